@@ -10,7 +10,7 @@ public final class Main {
 
     public static void main(String[] arguments) {
         SystemResolver.keepStaleAddresses();
-        JavaProxyDefaults.fixDefaults();
+        JavaProxyDefaults.overrideJvmDefaults();
         System.exit(new Cli(System.out, System.err).run(arguments));
     }
 }

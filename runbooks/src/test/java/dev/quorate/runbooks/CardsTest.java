@@ -57,13 +57,13 @@ class CardsTest {
     }
 
     private void ofMembership() throws InterruptedException {
-        asked("a wiped member", THREE, cluster -> cluster.wipe(2), "replace member 10.0.1.2");
+        asked("a wiped member", THREE, cluster -> cluster.wipeMemberData(2), "replace member 10.0.1.2");
         asked("a milder cure fits", THREE, cluster -> cluster.kill(2), "replace member 10.0.1.2");
         asked("a host is gone", WITH_SPARE, cluster -> cluster.powerOff(2), "replace member 10.0.1.2 with 10.0.1.4");
         asked(
                 "two dead of five",
                 FIVE,
-                cluster -> List.of(2, 4).forEach(cluster::wipe),
+                cluster -> List.of(2, 4).forEach(cluster::wipeMemberData),
                 "replace members 10.0.1.2,10.0.1.4");
         asked("two hosts join", new Size(3, 0, 2), _ -> {}, "add members 10.0.1.4,10.0.1.5");
         for (var story : List.of(Story.ADD_MEMBER, Story.PROMOTE_PROXY, Story.REMOVE_FOLLOWER, Story.MOVE_FOLLOWER)) {

@@ -32,11 +32,12 @@ final class CommandsPageTest {
                     PAGE, page.substring(0, page.indexOf(START)) + START + tables + page.substring(page.indexOf(END)));
         }
         assertThat(Files.readString(PAGE)).contains(START + tables + END);
-        assertThat(grammar.forms()).allMatch(commandForm -> tables.contains("`" + commandForm.usage() + "`"));
+        assertThat(grammar.listCommandForms())
+                .allMatch(commandForm -> tables.contains("`" + commandForm.usage() + "`"));
     }
 
     private String table(String kind) {
-        return grammar.forms().stream()
+        return grammar.listCommandForms().stream()
                 .filter(commandForm -> commandForm.helpHeading().equals(kind))
                 .map(commandForm -> "| `" + commandForm.usage() + "` | " + commandForm.summary() + " |\n")
                 .collect(Collectors.joining("", "## " + kind + "\n\n| say | for |\n|---|---|\n", "\n"));
@@ -44,13 +45,13 @@ final class CommandsPageTest {
 
     @Test
     void every_question_and_plan_can_be_a_button_and_no_vote_or_order() {
-        for (var commandForm : grammar.forms()) {
+        for (var commandForm : grammar.listCommandForms()) {
             var command = filled(commandForm);
             assertThat(grammar.parse(command)).as(command).isNotInstanceOf(ParsedCommand.NotUnderstood.class);
             assertThat(CommandButton.of(command).isEmpty())
                     .as(command)
                     .isEqualTo(commandForm.helpHeading().equals(DECISIONS)
-                            && !commandForm.head().equals("ack"));
+                            && !commandForm.leadingWords().equals("ack"));
         }
         assertThat(Stream.of("please approve 7f3a", "quorate stop", "stop.", "/abort", "Stop", "logs " + "a".repeat(92))
                         .flatMap(text -> CommandButton.of(text).stream()))

@@ -12,8 +12,8 @@ class SecondGenerationTroubleTest {
     private static TestBot loneSurvivor() {
         var bot = new TestBot(new Size(3, 0, 0), "2.3.8");
         bot.cluster.kill(1);
-        bot.cluster.wipe(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
         return bot;
     }
 

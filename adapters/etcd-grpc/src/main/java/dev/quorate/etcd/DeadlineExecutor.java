@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 /// does.
 final class DeadlineExecutor implements AutoCloseable {
     /// Extra time after the deadline, in which the work can notice the timeout itself.
-    private static final Duration GRACE = Duration.ofMillis(250);
+    private static final Duration DEADLINE_GRACE = Duration.ofMillis(250);
 
     private final Clock clock;
     private final ExecutorService threads;
@@ -74,7 +74,7 @@ final class DeadlineExecutor implements AutoCloseable {
     <T> Optional<T> runWithin(Duration deadline, Callable<T> work) {
         var under = threads.submit(work);
         try {
-            return Optional.of(under.get(deadline.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
+            return Optional.of(under.get(deadline.plus(DEADLINE_GRACE).toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException _) {
             return Optional.empty();
         } catch (InterruptedException _) {

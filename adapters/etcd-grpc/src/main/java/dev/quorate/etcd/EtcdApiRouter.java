@@ -34,12 +34,12 @@ import java.util.function.Function;
 public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     /// Asking for a member's generation may take a quarter of a call's deadline. Earlier observations have nearly
     /// always found it already.
-    private static final int SHARE = 4;
+    private static final int DETECTION_DIVISOR = 4;
 
     private final GrpcEtcd grpc;
     private final HttpEtcd http;
     private final Optional<SshTunnelPort> tunnel;
-    private final Map<Url, Generation> known = new ConcurrentHashMap<>();
+    private final Map<Url, Generation> apiByEndpoint = new ConcurrentHashMap<>();
 
     public EtcdApiRouter(EtcdAccess access, Clock clock) {
         grpc = new GrpcEtcd(access, clock);
@@ -52,9 +52,9 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
         return observeWith(endpoint, deadline, port -> port.observe(endpoint, deadline));
     }
 
-    private EndpointView observeWith(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> first) {
+    private EndpointView observeWith(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> observer) {
         tunnel.ifPresent(way -> way.awaitLogins(endpoint));
-        return blameTunnelIfDown(endpoint, observeInKnownApi(endpoint, deadline, first));
+        return blameTunnelIfDown(endpoint, observeInKnownApi(endpoint, deadline, observer));
     }
 
     /// A missing answer counts against the member only if the tunnel to it works.
@@ -69,12 +69,12 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     /// Uses the API that the endpoint spoke last. Only an answer that does not fit makes it ask again, because
     /// a silent endpoint would use up the whole deadline.
-    private EndpointView observeInKnownApi(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> first) {
+    private EndpointView observeInKnownApi(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> observer) {
         var time = GrpcDeadlines.after(deadline);
-        var before = known.getOrDefault(endpoint, Generation.V3);
-        var view = first.apply(clientFor(before));
+        var before = apiByEndpoint.getOrDefault(endpoint, Generation.V3);
+        var view = observer.apply(clientFor(before));
         if (view instanceof EndpointView.Answered) {
-            known.putIfAbsent(endpoint, before);
+            apiByEndpoint.putIfAbsent(endpoint, before);
         }
         if (!mayBeWrongApi(view, before)) {
             return view;
@@ -89,7 +89,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView poll(Url endpoint, Duration deadline) {
-        if (known.get(endpoint) != Generation.V3) {
+        if (apiByEndpoint.get(endpoint) != Generation.V3) {
             return observeWith(endpoint, deadline, port -> port.poll(endpoint, deadline));
         }
         var time = GrpcDeadlines.after(deadline);
@@ -163,8 +163,8 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     private Generation findGeneration(Url endpoint, Duration deadline) {
-        return Optional.ofNullable(known.get(endpoint))
-                .or(() -> detectGeneration(endpoint, deadline.dividedBy(SHARE)))
+        return Optional.ofNullable(apiByEndpoint.get(endpoint))
+                .or(() -> detectGeneration(endpoint, deadline.dividedBy(DETECTION_DIVISOR)))
                 .orElse(Generation.V3);
     }
 
@@ -177,9 +177,9 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     /// Checks whether the wrong API may have been used. That shows as a broken connection, a failed handshake or an
     /// odd answer. An upgraded member may still serve the v2 API, and reports its new version there.
-    private static boolean mayBeWrongApi(EndpointView view, Generation asked) {
+    private static boolean mayBeWrongApi(EndpointView view, Generation triedApi) {
         return switch (view) {
-            case EndpointView.Answered answered -> answered.status().version().generation() != asked;
+            case EndpointView.Answered answered -> answered.status().version().generation() != triedApi;
             case EndpointView.Silent silent -> silent.kind() == Silence.TLS || silent.kind() == Silence.OTHER;
         };
     }
@@ -188,7 +188,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     private Optional<Generation> detectGeneration(Url endpoint, Duration within) {
         var spoken =
                 http.readVersion(endpoint, within).map(said -> said.speaksV2Only() ? Generation.V2 : Generation.V3);
-        spoken.ifPresent(generation -> known.put(endpoint, generation));
+        spoken.ifPresent(generation -> apiByEndpoint.put(endpoint, generation));
         return spoken;
     }
 }

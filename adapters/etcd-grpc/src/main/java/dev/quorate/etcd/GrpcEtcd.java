@@ -88,7 +88,8 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     @Override
     public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
         return executor.runWithin(
-                        deadline, () -> new SharedChangeFinder(authTokens).findChange(change, endpoint, deadline))
+                        deadline,
+                        () -> new SharedChangeFinder(authTokens).checkMemberHasChange(change, endpoint, deadline))
                 .orElse(Shared.UNKNOWN);
     }
 
@@ -112,7 +113,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
-        return calls.execute(call, via, deadline, TransferListener.TO_THE_END);
+        return calls.execute(call, via, deadline, TransferListener.ALWAYS_CONTINUE);
     }
 
     @Override

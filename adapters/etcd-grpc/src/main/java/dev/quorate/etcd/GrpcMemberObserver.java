@@ -37,15 +37,15 @@ final class GrpcMemberObserver {
     private static final String NO_LEADER = "it has no leader";
 
     /// Time reserved for fetching the member's own list if the linearizable read times out.
-    private static final Duration LOCAL_LIST_TIME = Duration.ofMillis(300);
+    private static final Duration LOCAL_MEMBERS_TIME = Duration.ofMillis(300);
 
     /// Time reserved for what a member tells without a login.
-    private static final Duration WITHOUT_LOGIN = Duration.ofMillis(700);
+    private static final Duration ANONYMOUS_TIME = Duration.ofMillis(700);
     /// A member that has a quorum reads from it in less.
-    private static final Duration QUORUM_READ = Duration.ofMillis(200);
+    private static final Duration QUORUM_READ_TIME = Duration.ofMillis(200);
 
     /// A connection that has timed out gets a third of the next poll to show that it lives.
-    private static final int SHARE_AFTER_TIMEOUT = 3;
+    private static final int LIVENESS_DIVISOR = 3;
 
     private final GrpcDialer dialer;
     private final AuthTokens authTokens;
@@ -65,11 +65,11 @@ final class GrpcMemberObserver {
     Observation observe(Url endpoint, Duration within) throws NoStatusException {
         var deadline = GrpcDeadlines.after(within);
         try {
-            return observeOnce(endpoint, deadline, within);
+            return observeOnNewChannel(endpoint, deadline, within);
         } catch (StatusRuntimeException e) {
             // A token can expire between two calls.
-            if (authTokens.isConfigured() && CallFailure.of(e).needsNewToken()) {
-                return observeOnce(endpoint, deadline, within);
+            if (authTokens.hasLogin() && CallFailure.of(e).needsNewToken()) {
+                return observeOnNewChannel(endpoint, deadline, within);
             }
             throw e;
         }
@@ -79,7 +79,7 @@ final class GrpcMemberObserver {
     Observation poll(Url endpoint, Duration within) throws NoStatusException {
         var deadline = GrpcDeadlines.after(within);
         var old = pool.take(endpoint);
-        var usable = old.filter(connection -> connection.isUsable(within.dividedBy(SHARE_AFTER_TIMEOUT)));
+        var usable = old.filter(connection -> connection.isUsable(within.dividedBy(LIVENESS_DIVISOR)));
         if (usable.isEmpty()) {
             old.ifPresent(PooledChannel::close);
         }
@@ -110,7 +110,7 @@ final class GrpcMemberObserver {
     private Observation pollPooled(PooledChannel connection, Url endpoint, Deadline deadline, Duration within)
             throws NoStatusException {
         try {
-            return pollOnce(connection, endpoint, deadline, within);
+            return pollOnChannel(connection, endpoint, deadline, within);
         } catch (StatusRuntimeException e) {
             if (isTimeout(e)) {
                 connection.recordTimeout();
@@ -130,18 +130,18 @@ final class GrpcMemberObserver {
     }
 
     /// Unlike a full observation, it does not wait for an election to end.
-    private Observation pollOnce(PooledChannel connection, Url endpoint, Deadline deadline, Duration within)
+    private Observation pollOnChannel(PooledChannel connection, Url endpoint, Deadline deadline, Duration within)
             throws NoStatusException {
         try {
-            var line = connection.authenticate(
-                    () -> authTokens.authenticate(connection.channel(), endpoint, deadline, WITHOUT_LOGIN));
-            var answer = requestStatus(line, deadline);
+            var authed = connection.authenticate(
+                    () -> authTokens.authenticate(connection.channel(), endpoint, deadline, ANONYMOUS_TIME));
+            var answer = requestStatus(authed, deadline);
             var status = toStatus(answer);
             var reading = status.leader().isNobody() && !status.learner()
-                    ? new NotCurrent(NO_LEADER, readLocalMembers(line, deadline))
-                    : readFromQuorum(line, deadline, status, within, answer.getErrorsCount() > 0);
+                    ? new NotCurrent(NO_LEADER, readLocalMembers(authed, deadline))
+                    : readFromQuorum(authed, deadline, status, within, answer.getErrorsCount() > 0);
             if (reading instanceof Current) {
-                connection.recordRead();
+                connection.recordSuccessfulRead();
             }
             return new Observation(status, reading);
         } catch (AuthTokens.NoTokenException noToken) {
@@ -153,12 +153,12 @@ final class GrpcMemberObserver {
         pool.close();
     }
 
-    private Observation observeOnce(Url endpoint, Deadline deadline, Duration within) throws NoStatusException {
+    private Observation observeOnNewChannel(Url endpoint, Deadline deadline, Duration within) throws NoStatusException {
         var channel = dialer.openChannel(endpoint, within);
         try {
-            var line = authTokens.authenticate(channel, endpoint, deadline, WITHOUT_LOGIN);
-            var status = readStatus(line, deadline);
-            return new Observation(status, readFromQuorum(line, deadline, status, within, true));
+            var authed = authTokens.authenticate(channel, endpoint, deadline, ANONYMOUS_TIME);
+            var status = readStatus(authed, deadline);
+            return new Observation(status, readFromQuorum(authed, deadline, status, within, true));
         } catch (AuthTokens.NoTokenException noToken) {
             return observeWithoutLogin(channel, endpoint, deadline, within, noToken);
         } finally {
@@ -192,19 +192,21 @@ final class GrpcMemberObserver {
     /// etcd asks the quorum first and checks permissions afterwards, so a denied read proves a quorum too.
     private static boolean hasQuorum(Channel channel, Deadline deadline) {
         try {
-            readRevision(channel, deadline.minimum(GrpcDeadlines.after(QUORUM_READ)));
+            readRevision(channel, deadline.minimum(GrpcDeadlines.after(QUORUM_READ_TIME)));
             return true;
         } catch (StatusRuntimeException e) {
             return CallFailure.of(e).isDenial();
         }
     }
 
-    private static Status readStatus(Channel line, Deadline deadline) {
-        return toStatus(requestStatus(line, deadline));
+    private static Status readStatus(Channel authed, Deadline deadline) {
+        return toStatus(requestStatus(authed, deadline));
     }
 
-    private static StatusResponse requestStatus(Channel line, Deadline deadline) {
-        return MaintenanceGrpc.newBlockingStub(line).withDeadline(deadline).status(StatusRequest.getDefaultInstance());
+    private static StatusResponse requestStatus(Channel authed, Deadline deadline) {
+        return MaintenanceGrpc.newBlockingStub(authed)
+                .withDeadline(deadline)
+                .status(StatusRequest.getDefaultInstance());
     }
 
     private static Status toStatus(StatusResponse answer) {
@@ -217,26 +219,26 @@ final class GrpcMemberObserver {
     /// Listing alarms is an entry in the log, which every member syncs. A status without errors shows that there are
     /// none.
     private static Reading readFromQuorum(
-            Channel line, Deadline deadline, Status status, Duration within, boolean listsAlarms) {
+            Channel authed, Deadline deadline, Status status, Duration within, boolean listsAlarms) {
         if (status.learner()) {
             return new NotCurrent("it is a learner");
         }
         try {
-            return readCurrentState(line, GrpcDeadlines.shorten(deadline, LOCAL_LIST_TIME), listsAlarms);
+            return readCurrentState(authed, GrpcDeadlines.shorten(deadline, LOCAL_MEMBERS_TIME), listsAlarms);
         } catch (StatusRuntimeException e) {
-            return new NotCurrent(explainFailedRead(e, within), readLocalMembers(line, deadline));
+            return new NotCurrent(explainFailedRead(e, within), readLocalMembers(authed, deadline));
         }
     }
 
     /// Fetches the list after the read has returned, so that it is at least as new. Listing alarms goes through Raft
     /// anyway, so it need not wait for the read.
-    private static Reading readCurrentState(Channel line, Deadline deadline, boolean listsAlarms) {
+    private static Reading readCurrentState(Channel authed, Deadline deadline, boolean listsAlarms) {
         Future<AlarmResponse> alarming = listsAlarms
-                ? MaintenanceGrpc.newFutureStub(line).withDeadline(deadline).alarm(GrpcMessages.listAlarmsRequest())
+                ? MaintenanceGrpc.newFutureStub(authed).withDeadline(deadline).alarm(GrpcMessages.listAlarmsRequest())
                 : CompletableFuture.completedFuture(AlarmResponse.getDefaultInstance());
-        var revision = readRevision(line, deadline);
+        var revision = readRevision(authed, deadline);
         var members =
-                ClusterGrpc.newBlockingStub(line).withDeadline(deadline).memberList(GrpcMessages.memberListRequest());
+                ClusterGrpc.newBlockingStub(authed).withDeadline(deadline).memberList(GrpcMessages.memberListRequest());
         var alarms = GrpcDeadlines.await(alarming, deadline);
         return GrpcMessages.toMembers(members)
                 .<Reading>map(list -> new Current(revision, list, GrpcMessages.toAlarms(alarms)))
@@ -244,9 +246,9 @@ final class GrpcMemberObserver {
     }
 
     /// Returns the member list that this member has applied locally, which may be stale.
-    private static List<Member> readLocalMembers(Channel line, Deadline deadline) {
+    private static List<Member> readLocalMembers(Channel authed, Deadline deadline) {
         try {
-            var cluster = ClusterGrpc.newBlockingStub(line).withDeadline(deadline);
+            var cluster = ClusterGrpc.newBlockingStub(authed).withDeadline(deadline);
             var answer = cluster.memberList(MemberListRequest.getDefaultInstance());
             return GrpcMessages.toMembers(answer).orElse(List.of());
         } catch (StatusRuntimeException _) {
@@ -254,10 +256,10 @@ final class GrpcMemberObserver {
         }
     }
 
-    private static long readRevision(Channel line, Deadline deadline) {
+    private static long readRevision(Channel authed, Deadline deadline) {
         var key = ByteString.copyFromUtf8(AuthTokens.PROBE_KEY);
         var request = RangeRequest.newBuilder().setKey(key).setKeysOnly(true).build();
-        var answer = KVGrpc.newBlockingStub(line).withDeadline(deadline).range(request);
+        var answer = KVGrpc.newBlockingStub(authed).withDeadline(deadline).range(request);
         return answer.getHeader().getRevision();
     }
 

@@ -19,8 +19,8 @@ import java.util.Optional;
 
 /// Converts between etcd's messages and the core's types.
 final class GrpcMessages {
-    private static final int LINEARIZABLE = 1;
-    private static final int CORRUPT = 2;
+    private static final int LINEARIZABLE_FIELD = 1;
+    private static final int CORRUPT_ALARM = 2;
 
     private GrpcMessages() {}
 
@@ -28,7 +28,8 @@ final class GrpcMessages {
     /// member has applied, so a linearizable read is made first.
     static MemberListRequest memberListRequest() {
         var yes = UnknownFieldSet.Field.newBuilder().addVarint(1).build();
-        var fields = UnknownFieldSet.newBuilder().addField(LINEARIZABLE, yes).build();
+        var fields =
+                UnknownFieldSet.newBuilder().addField(LINEARIZABLE_FIELD, yes).build();
         return MemberListRequest.newBuilder().setUnknownFields(fields).build();
     }
 
@@ -45,7 +46,7 @@ final class GrpcMessages {
     }
 
     static boolean isCorrupt(AlarmMember raised) {
-        return raised.getAlarmValue() == CORRUPT;
+        return raised.getAlarmValue() == CORRUPT_ALARM;
     }
 
     /// Converts the status. Empty if the version cannot be parsed, which means that this is not an etcd we know.
@@ -95,7 +96,7 @@ final class GrpcMessages {
     private static Alarm toAlarm(AlarmMember alarm) {
         var kind = switch (alarm.getAlarmValue()) {
             case io.etcd.jetcd.api.AlarmType.NOSPACE_VALUE -> Alarm.Kind.NOSPACE;
-            case CORRUPT -> Alarm.Kind.CORRUPT;
+            case CORRUPT_ALARM -> Alarm.Kind.CORRUPT;
             default -> Alarm.Kind.UNKNOWN;
         };
         return new Alarm(new MemberId(alarm.getMemberID()), kind);

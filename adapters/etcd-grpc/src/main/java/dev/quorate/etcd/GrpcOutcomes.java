@@ -19,25 +19,25 @@ final class GrpcOutcomes {
 
     static CallOutcome of(CallFailure failure, EtcdCall call, Url via, Duration within) {
         if (failure.isDenial()) {
-            return refuseDenied(failure);
+            return mapAccessDenied(failure);
         }
         return switch (failure.code()) {
             case NOT_FOUND ->
-                new Refused(describeSubject(call)
+                new Refused(describeCallTarget(call)
                         + " is not in the cluster: it was removed before, or the id is wrong. Ask `members`.");
             case FAILED_PRECONDITION ->
-                findIncapability(failure, via).orElseGet(() -> mapPrecondition(failure, call, via));
-            case UNAVAILABLE -> findIncapability(failure, via).orElseGet(() -> mapUnavailable(failure, via, within));
+                mapNotCapable(failure, via).orElseGet(() -> mapPrecondition(failure, call, via));
+            case UNAVAILABLE -> mapNotCapable(failure, via).orElseGet(() -> mapUnavailable(failure, via, within));
             case RESOURCE_EXHAUSTED -> mapExhausted(failure, via);
             case DATA_LOSS ->
                 new Refused("etcd holds corrupt data and refuses changes; find the corrupt member first.");
             case INVALID_ARGUMENT, OUT_OF_RANGE ->
-                new Refused("etcd does not accept " + describeSubject(call) + " as an argument" + quoteMessage(failure)
-                        + "; nothing was changed.");
+                new Refused("etcd does not accept " + describeCallTarget(call) + " as an argument"
+                        + quoteMessage(failure) + "; nothing was changed.");
             case UNIMPLEMENTED -> new Refused("The etcd at " + via + " does not know this call; it is older than 3.4.");
             case DEADLINE_EXCEEDED -> timedOut(within);
-            case PERMISSION_DENIED, UNAUTHENTICATED -> refuseDenied(failure);
-            case UNKNOWN -> isTooFewStarted(failure) ? tooFewStarted() : unknownOutcome(failure);
+            case PERMISSION_DENIED, UNAUTHENTICATED -> mapAccessDenied(failure);
+            case UNKNOWN -> lacksStartedMembers(failure) ? refuseTooFewMembers() : unknownOutcome(failure);
             case OK, CANCELLED, ALREADY_EXISTS, ABORTED, INTERNAL -> unknownOutcome(failure);
         };
     }
@@ -59,11 +59,11 @@ final class GrpcOutcomes {
 
     /// A definite refusal that etcd 3.4 to 3.6 send with the code UNKNOWN: server/etcdserver/api/v3rpc/util.go answers
     /// with the client's form of this one error, which carries no code over the wire.
-    private static boolean isTooFewStarted(CallFailure failure) {
+    private static boolean lacksStartedMembers(CallFailure failure) {
         return failure.isFromEtcd() && failure.mentions("not enough started members");
     }
 
-    private static CallOutcome tooFewStarted() {
+    private static CallOutcome refuseTooFewMembers() {
         return new Refused("Too few members have started for this change; start or remove those that were added"
                 + " and never started.");
     }
@@ -72,13 +72,13 @@ final class GrpcOutcomes {
         return new Unknown("the call ended with " + failure.code() + quoteMessage(failure));
     }
 
-    private static CallOutcome refuseDenied(CallFailure failure) {
+    private static CallOutcome mapAccessDenied(CallFailure failure) {
         return new Refused("etcd refused it, " + NoAnswerCause.classifyDenial(failure) + "; nothing was changed.");
     }
 
     /// etcd 3.6 uses FAILED_PRECONDITION where 3.4 and 3.5 use UNAVAILABLE. Both codes also have other meanings, so
     /// the message decides.
-    private static Optional<CallOutcome> findIncapability(CallFailure failure, Url via) {
+    private static Optional<CallOutcome> mapNotCapable(CallFailure failure, Url via) {
         if (failure.isNotCapable()) {
             return Optional.of(new NotNow(via + " has just started and does not know the cluster version yet."));
         }
@@ -89,26 +89,26 @@ final class GrpcOutcomes {
 
     private static CallOutcome mapPrecondition(CallFailure failure, EtcdCall call, Url via) {
         if (failure.mentions("in sync with leader")) {
-            return new NotNow(describeSubject(call) + " is not in sync with the leader yet.");
+            return new NotNow(describeCallTarget(call) + " is not in sync with the leader yet.");
         }
         if (failure.mentions("can only promote a learner")) {
-            return new Refused(describeSubject(call) + " is not a learner, so there is nothing to promote.");
+            return new Refused(describeCallTarget(call) + " is not a learner, so there is nothing to promote.");
         }
         if (failure.mentions("Peer URLs already exists") || failure.mentions("member ID already exist")) {
-            return new Refused(describeSubject(call)
+            return new Refused(describeCallTarget(call)
                     + " is already in the cluster. Ask `members` to see whether it is the right one.");
         }
         if (failure.mentions("too many learner members")) {
             return new Refused("etcd allows no further learner. Promote or remove the existing one first.");
         }
-        if (isTooFewStarted(failure)) {
-            return tooFewStarted();
+        if (lacksStartedMembers(failure)) {
+            return refuseTooFewMembers();
         }
         if (failure.mentions("not leader")) {
             return new Refused(via + " is not the leader; only the leader's own endpoint moves leadership.");
         }
         if (failure.mentions("bad leader transferee")) {
-            return new Refused(describeSubject(call) + " is not a voter of this cluster. Pick a healthy voter.");
+            return new Refused(describeCallTarget(call) + " is not a voter of this cluster. Pick a healthy voter.");
         }
         return new Refused(
                 "etcd says that the cluster is not ready for it" + quoteMessage(failure) + "; nothing was changed.");
@@ -123,10 +123,10 @@ final class GrpcOutcomes {
         if (failure.isNeverSent()) {
             return notSent(failure.causes().getFirst(), via, within);
         }
-        return new Unknown(explainUndecided(failure));
+        return new Unknown(explainUnknownOutcome(failure));
     }
 
-    private static String explainUndecided(CallFailure failure) {
+    private static String explainUnknownOutcome(CallFailure failure) {
         if (failure.mentions("leader changed") || failure.mentions("leader failure")) {
             return "the leader changed while etcd was deciding";
         }
@@ -147,7 +147,7 @@ final class GrpcOutcomes {
                 : new Unknown("the answer was larger than this bot reads");
     }
 
-    static String describeSubject(EtcdCall call) {
+    static String describeCallTarget(EtcdCall call) {
         return switch (call) {
             case EtcdCall.MoveLeader(var to) -> "Member " + to.hex();
             case EtcdCall.Remove(var member) -> "Member " + member.hex();

@@ -42,16 +42,16 @@ final class KeyspaceReader {
     /// start.
     private static final List<String> KUBERNETES_KEYS = List.of("compact_rev_key", "/registry/namespaces/default");
 
-    private static final Duration CONNECT = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final long PING_SECONDS = 20;
 
     /// How often the disk is checked while a snapshot arrives.
-    private static final long CHECKED_BYTES = 32L << 20;
+    private static final long SPACE_CHECK_BYTES = 32L << 20;
 
     private final GrpcDialer dialer;
     private final AuthTokens authTokens;
     private final Path directory;
-    private final Semaphore reading = new Semaphore(1);
+    private final Semaphore downloadPermit = new Semaphore(1);
 
     KeyspaceReader(GrpcDialer dialer, AuthTokens authTokens, Path directory) {
         this.dialer = dialer;
@@ -92,7 +92,7 @@ final class KeyspaceReader {
 
     /// Reads one snapshot at a time, so that repeated questions cannot load the cluster.
     Usage readUsage(Url endpoint, Duration within) {
-        if (!reading.tryAcquire()) {
+        if (!downloadPermit.tryAcquire()) {
             return new Usage.Unread("I am reading a snapshot of it for somebody else");
         }
         var deadline = GrpcDeadlines.after(within);
@@ -101,7 +101,7 @@ final class KeyspaceReader {
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException e) {
             return new Usage.Unread(NoAnswerCause.of(e, endpoint, within).clause());
         } finally {
-            reading.release();
+            downloadPermit.release();
         }
     }
 
@@ -115,11 +115,11 @@ final class KeyspaceReader {
     }
 
     private NettyChannelBuilder channelBuilder(Url endpoint) {
-        return dialer.channelBuilder(endpoint, CONNECT).keepAliveTime(PING_SECONDS, TimeUnit.SECONDS);
+        return dialer.channelBuilder(endpoint, CONNECT_TIMEOUT).keepAliveTime(PING_SECONDS, TimeUnit.SECONDS);
     }
 
     private Channel authenticate(ManagedChannel channel, Url endpoint, Deadline deadline) {
-        return authTokens.authenticate(channel, endpoint, deadline.minimum(GrpcDeadlines.after(CONNECT)));
+        return authTokens.authenticate(channel, endpoint, deadline.minimum(GrpcDeadlines.after(CONNECT_TIMEOUT)));
     }
 
     /// Only the whole file tells free pages from used ones, so it goes to the disk. It loses its name as soon as it is
@@ -127,7 +127,7 @@ final class KeyspaceReader {
     private Usage readUsage(Url endpoint, Deadline deadline) {
         try {
             new SnapshotDirectory(directory).create();
-            var path = Files.createTempFile(directory, "space", PartialSnapshot.ENDING);
+            var path = Files.createTempFile(directory, "space", PartialSnapshot.FILE_SUFFIX);
             try (var file = FileChannel.open(
                     path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
                 download(endpoint, deadline, file);
@@ -165,7 +165,7 @@ final class KeyspaceReader {
     private static final class FileSink implements SnapshotStream.Sink {
         private final FileChannel file;
         private final Path directory;
-        private long nextCheck;
+        private long nextSpaceCheck;
 
         FileSink(FileChannel file, Path directory) {
             this.file = file;
@@ -174,14 +174,14 @@ final class KeyspaceReader {
 
         @Override
         public void accept(SnapshotResponse piece) throws IOException {
-            if (file.position() >= nextCheck) {
+            if (file.position() >= nextSpaceCheck) {
                 var disk = Files.getFileStore(directory);
                 var left = disk.getUsableSpace() - piece.getRemainingBytes();
                 var space = new Disk.Space(directory.toString(), left, disk.getTotalSpace());
                 if (space.freeBytes() < space.neededBytes()) {
                     throw new DiskFullException();
                 }
-                nextCheck += CHECKED_BYTES;
+                nextSpaceCheck += SPACE_CHECK_BYTES;
             }
             for (var bytes = piece.getBlob().asReadOnlyByteBuffer(); bytes.hasRemaining(); ) {
                 file.write(bytes);

@@ -22,12 +22,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Asks one member for the hash of what it holds up to a revision, over a connection of its own.
 final class KvHashReader {
-    private static final long UNSIGNED = 0xffff_ffffL;
+    private static final long UINT32_MASK = 0xffff_ffffL;
     /// A second try must begin at once, or the next compaction overtakes it too.
-    private static final Duration STAYS_WARM = Duration.ofMinutes(2);
+    private static final Duration PAGE_CACHE_LIFETIME = Duration.ofMinutes(2);
 
     private final AuthTokens authTokens;
-    private final Map<Url, Deadline> warm = new ConcurrentHashMap<>();
+    private final Map<Url, Deadline> cacheWarmUntil = new ConcurrentHashMap<>();
 
     KvHashReader(AuthTokens authTokens) {
         this.authTokens = authTokens;
@@ -36,7 +36,7 @@ final class KvHashReader {
     DataHash readHash(Url endpoint, long revision, Duration within) {
         try {
             var answer = authTokens.callMaintenance(endpoint, within, etcd -> requestHash(etcd, endpoint, revision));
-            return new DataHash.Hashed(revision, answer.getCompactRevision(), answer.getHash() & UNSIGNED);
+            return new DataHash.Hashed(revision, answer.getCompactRevision(), answer.getHash() & UINT32_MASK);
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException e) {
             return explainFailure(e, endpoint, within);
         }
@@ -45,17 +45,17 @@ final class KvHashReader {
     private HashKVResponse requestHash(MaintenanceGrpc.MaintenanceBlockingStub etcd, Url endpoint, long revision) {
         var status = etcd.status(StatusRequest.getDefaultInstance());
         var newest = status.getHeader().getRevision();
-        if (status.getDbSize() > EtcdReader.LARGE_BYTES && newest >= revision && !isPageCacheWarm(endpoint)) {
+        if (status.getDbSize() > EtcdReader.PREFETCH_ABOVE_BYTES && newest >= revision && !isPageCacheWarm(endpoint)) {
             // This older call touches every page, and holds no lock that a write or a compaction needs. Its result
             // belongs to no revision.
             etcd.hash(HashRequest.getDefaultInstance());
-            warm.put(endpoint, GrpcDeadlines.after(STAYS_WARM));
+            cacheWarmUntil.put(endpoint, GrpcDeadlines.after(PAGE_CACHE_LIFETIME));
         }
         return hashAtRevision(etcd, revision, newest);
     }
 
     private boolean isPageCacheWarm(Url endpoint) {
-        var until = warm.get(endpoint);
+        var until = cacheWarmUntil.get(endpoint);
         return until != null && !until.isExpired();
     }
 

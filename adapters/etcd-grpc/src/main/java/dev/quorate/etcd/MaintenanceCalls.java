@@ -22,7 +22,7 @@ import java.util.function.Function;
 /// Compacts or defragments at one member. Both may take minutes, so they use a bare channel that notices a dead host.
 record MaintenanceCalls(GrpcDialer dialer, ClientInterceptor login, Url via, Duration within) {
     /// Kept short, so that the check before the call is still valid when the call is sent.
-    private static final Duration CONNECT = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     /// etcd allows a ping every 5 s, and a blocked member still answers them.
     private static final long PING_SECONDS = 20;
@@ -30,20 +30,20 @@ record MaintenanceCalls(GrpcDialer dialer, ClientInterceptor login, Url via, Dur
     /// Compacts in two rounds. etcd 3.4 counts the pages of a compaction as free only after its next write, and under
     /// NOSPACE there is none but the second round.
     CallOutcome compact(long revision) {
-        return callMember(line -> {
+        return callMember(authed -> {
             if (revision > 1) {
-                compact(line, revision - 1);
+                compact(authed, revision - 1);
             }
-            compact(line, revision);
+            compact(authed, revision);
             return new CallOutcome.Done(List.of("compacted to revision " + revision));
         });
     }
 
     /// etcd refuses a revision that is compacted already, but first waits until the member has finished with it.
-    private void compact(Channel line, long revision) {
+    private void compact(Channel authed, long revision) {
         var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
         try {
-            var keys = KVGrpc.newBlockingStub(line).withDeadline(GrpcDeadlines.after(within));
+            var keys = KVGrpc.newBlockingStub(authed).withDeadline(GrpcDeadlines.after(within));
             keys.compact(request.build());
         } catch (StatusRuntimeException e) {
             if (!CallFailure.of(e).mentions("has been compacted")) {
@@ -53,9 +53,9 @@ record MaintenanceCalls(GrpcDialer dialer, ClientInterceptor login, Url via, Dur
     }
 
     CallOutcome defragment() {
-        return callMember(line -> {
+        return callMember(authed -> {
             try {
-                MaintenanceGrpc.newBlockingStub(line)
+                MaintenanceGrpc.newBlockingStub(authed)
                         .withDeadline(GrpcDeadlines.after(within))
                         .defragment(DefragmentRequest.getDefaultInstance());
                 return new CallOutcome.Done(List.of("defragmented " + via.host()));
@@ -73,16 +73,16 @@ record MaintenanceCalls(GrpcDialer dialer, ClientInterceptor login, Url via, Dur
     }
 
     private CallOutcome callMember(Function<Channel, CallOutcome> call) {
-        var channel = dialer.channelBuilder(via, CONNECT)
+        var channel = dialer.channelBuilder(via, CONNECT_TIMEOUT)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .build();
         try {
             try {
-                if (!GrpcDialer.awaitConnection(channel, GrpcDeadlines.after(CONNECT))) {
+                if (!GrpcDialer.awaitConnection(channel, GrpcDeadlines.after(CONNECT_TIMEOUT))) {
                     return new CallOutcome.NotNow(via + " takes no connection; nothing was sent.");
                 }
             } catch (StatusRuntimeException e) {
-                return GrpcOutcomes.notSent(e, via, CONNECT);
+                return GrpcOutcomes.notSent(e, via, CONNECT_TIMEOUT);
             }
             return call.apply(ClientInterceptors.intercept(channel, login));
         } finally {

@@ -100,7 +100,7 @@ record MutatingCalls(GrpcDialer dialer, AuthTokens logins, SnapshotSaver saver) 
             throws ExecutionException, TimeoutException, InterruptedException {
         var leases = session.client().getLeaseClient();
         var tried = new ArrayList<CompletableFuture<?>>();
-        for (var count = 0; count < AuthTokens.WRITES_AT_ONCE; count++) {
+        for (var count = 0; count < AuthTokens.FILLER_WRITES; count++) {
             tried.add(leases.grant(LEASE_SECONDS));
         }
         session.await(CompletableFuture.anyOf(tried.toArray(CompletableFuture[]::new)));

@@ -18,26 +18,28 @@ import java.util.function.Supplier;
 /// Reads keys with range requests that one member answers by itself, and that return no value.
 record RangeKeyReader(KVGrpc.KVBlockingStub keys) implements KeyReader {
     /// As the key it means the first key, and as the end of a range it means no end.
-    private static final String OPEN = "\0";
+    private static final String UNBOUNDED = "\0";
 
     /// The member loads the values of a page, although it does not send them.
-    private static final int PAGE = 500;
+    private static final int PAGE_SIZE = 500;
 
     KeyCount countCurrentKeys() {
-        var all = keys.range(rangeRequest(OPEN, OPEN, 0).setCountOnly(true).build());
+        var all = keys.range(
+                rangeRequest(UNBOUNDED, UNBOUNDED, 0).setCountOnly(true).build());
         return new KeyCount(all.getHeader().getRevision(), all.getCount());
     }
 
     @Override
     public OptionalLong countKeys(long revision) {
-        var request = rangeRequest(OPEN, OPEN, revision).setCountOnly(true).build();
+        var request =
+                rangeRequest(UNBOUNDED, UNBOUNDED, revision).setCountOnly(true).build();
         var answer = readUnlessCompacted(() -> keys.range(request));
         return answer.stream().mapToLong(RangeResponse::getCount).findFirst();
     }
 
     @Override
-    public Optional<Page> readDeletedKeys(String from, long before, long after) {
-        return readUnlessCompacted(() -> readPage(from, before, after));
+    public Optional<Page> readDeletedKeys(String from, long oldRevision, long newRevision) {
+        return readUnlessCompacted(() -> readPage(from, oldRevision, newRevision));
     }
 
     @Override
@@ -45,17 +47,18 @@ record RangeKeyReader(KVGrpc.KVBlockingStub keys) implements KeyReader {
         return keys.range(rangeRequest(key, "", 0).setCountOnly(true).build()).getCount() > 0;
     }
 
-    private Page readPage(String from, long before, long after) {
-        var first = keys.range(rangeRequest(from, OPEN, before).setLimit(PAGE).build());
+    private Page readPage(String from, long oldRevision, long newRevision) {
+        var first = keys.range(
+                rangeRequest(from, UNBOUNDED, oldRevision).setLimit(PAGE_SIZE).build());
         if (first.getKvsCount() == 0) {
             return new Page(Map.of(), Optional.empty());
         }
-        var end = decodeKey(first.getKvsList().getLast().getKey()) + OPEN;
+        var end = decodeKey(first.getKvsList().getLast().getKey()) + UNBOUNDED;
         var gone = new HashMap<String, Long>();
         // etcd 3.7 leaves out the leases unless it has to sort by value.
-        var earlier = rangeRequest(from, end, before).setSortTarget(RangeRequest.SortTarget.VALUE);
+        var earlier = rangeRequest(from, end, oldRevision).setSortTarget(RangeRequest.SortTarget.VALUE);
         keys.range(earlier.build()).getKvsList().forEach(key -> gone.put(decodeKey(key.getKey()), key.getLease()));
-        var later = rangeRequest(from, end, after).setLimit(2L * PAGE);
+        var later = rangeRequest(from, end, newRevision).setLimit(2L * PAGE_SIZE);
         keys.range(later.build()).getKvsList().forEach(key -> gone.remove(decodeKey(key.getKey())));
         return new Page(gone, Optional.of(end).filter(_ -> first.getMore()));
     }

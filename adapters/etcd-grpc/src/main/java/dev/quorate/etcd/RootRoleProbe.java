@@ -19,11 +19,11 @@ record RootRoleProbe(AuthTokens logins) {
 
     /// Empty if we are root, or if the member does not say.
     Optional<Vitals.Denial> findDenial(Url endpoint, Duration within) {
-        return findFailure(endpoint, within).filter(CallFailure::isDenial).map(NoAnswerCause::classifyDenial);
+        return tryRootOnlyCall(endpoint, within).filter(CallFailure::isDenial).map(NoAnswerCause::classifyDenial);
     }
 
     Probe.Result check(Url endpoint, Duration within) {
-        return findFailure(endpoint, within)
+        return tryRootOnlyCall(endpoint, within)
                 .filter(failure -> !failure.mentions("is a future revision"))
                 .map(failure -> failure.isDenial()
                         ? new Probe.Result.Unmet(NoAnswerCause.describeDenial(NoAnswerCause.classifyDenial(failure)))
@@ -31,7 +31,7 @@ record RootRoleProbe(AuthTokens logins) {
                 .orElseGet(Probe.Result.Met::new);
     }
 
-    private Optional<CallFailure> findFailure(Url endpoint, Duration within) {
+    private Optional<CallFailure> tryRootOnlyCall(Url endpoint, Duration within) {
         try {
             var request = HashKVRequest.newBuilder().setRevision(Long.MAX_VALUE).build();
             logins.callMaintenance(endpoint, within, etcd -> etcd.hashKV(request));

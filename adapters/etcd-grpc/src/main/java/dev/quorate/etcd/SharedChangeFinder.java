@@ -24,20 +24,20 @@ import java.util.Set;
 /// value.
 record SharedChangeFinder(AuthTokens logins) {
     /// A read without a revision returns the current state.
-    private static final long NOW = 0;
+    private static final long CURRENT_REVISION = 0;
 
     /// As both ends of a range it means all keys.
-    private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[] {0});
+    private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[] {0});
 
     /// To search by revision, a member loads all its values into memory.
-    private static final long MOST_SEARCHED = 64L << 20;
+    private static final long MAX_SEARCH_BYTES = 64L << 20;
 
-    Shared findChange(StoredChange change, Url endpoint, Duration within) {
+    Shared checkMemberHasChange(StoredChange change, Url endpoint, Duration within) {
         try {
-            return logins.callMember(endpoint, within, (line, deadline) -> {
-                var keys = KVGrpc.newBlockingStub(line).withDeadline(deadline);
-                var shared = findChange(change, keys);
-                return shared == Shared.UNKNOWN && !change.recent().isEmpty() && isDatabaseSmall(line, deadline)
+            return logins.callMember(endpoint, within, (channel, deadline) -> {
+                var keys = KVGrpc.newBlockingStub(channel).withDeadline(deadline);
+                var shared = checkMemberHasChange(change, keys);
+                return shared == Shared.UNKNOWN && !change.recent().isEmpty() && isDatabaseSmall(channel, deadline)
                         ? compareRecentKeys(change, keys)
                         : shared;
             });
@@ -46,7 +46,7 @@ record SharedChangeFinder(AuthTokens logins) {
         }
     }
 
-    private static Shared findChange(StoredChange change, KVGrpc.KVBlockingStub keys) {
+    private static Shared checkMemberHasChange(StoredChange change, KVGrpc.KVBlockingStub keys) {
         try {
             var found = readKeyAt(change.revision(), change, keys);
             if (change.deletion()) {
@@ -59,13 +59,13 @@ record SharedChangeFinder(AuthTokens logins) {
             if (failure.mentions("is a future revision")) {
                 return Shared.NO;
             }
-            return failure.mentions("has been compacted") ? compareByCreation(change, keys) : Shared.UNKNOWN;
+            return failure.mentions("has been compacted") ? compareByKeyRevisions(change, keys) : Shared.UNKNOWN;
         }
     }
 
     /// Decides by the key's revisions, which survive compaction if the key still exists.
-    private static Shared compareByCreation(StoredChange change, KVGrpc.KVBlockingStub keys) {
-        return readKeyAt(NOW, change, keys)
+    private static Shared compareByKeyRevisions(StoredChange change, KVGrpc.KVBlockingStub keys) {
+        return readKeyAt(CURRENT_REVISION, change, keys)
                 .filter(key -> !change.deletion() && key.getCreateRevision() <= change.revision())
                 .map(key -> {
                     if (key.getCreateRevision() != change.created() || key.getModRevision() < change.revision()) {
@@ -81,8 +81,8 @@ record SharedChangeFinder(AuthTokens logins) {
     /// copy lacks, the two have different histories.
     private static Shared compareRecentKeys(StoredChange change, KVGrpc.KVBlockingStub keys) {
         var stayed = keys.range(RangeRequest.newBuilder()
-                .setKey(EVERYTHING)
-                .setRangeEnd(EVERYTHING)
+                .setKey(ALL_KEYS)
+                .setRangeEnd(ALL_KEYS)
                 .setMinModRevision(change.recent().firstKey())
                 .setMaxModRevision(change.revision())
                 .setKeysOnly(true)
@@ -94,9 +94,9 @@ record SharedChangeFinder(AuthTokens logins) {
         return isForeign ? Shared.NO : Shared.UNKNOWN;
     }
 
-    private static boolean isDatabaseSmall(Channel line, Deadline deadline) {
-        var etcd = MaintenanceGrpc.newBlockingStub(line).withDeadline(deadline);
-        return etcd.status(StatusRequest.getDefaultInstance()).getDbSizeInUse() <= MOST_SEARCHED;
+    private static boolean isDatabaseSmall(Channel channel, Deadline deadline) {
+        var etcd = MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline);
+        return etcd.status(StatusRequest.getDefaultInstance()).getDbSizeInUse() <= MAX_SEARCH_BYTES;
     }
 
     private static Optional<KeyValue> readKeyAt(long revision, StoredChange change, KVGrpc.KVBlockingStub keys) {
@@ -106,7 +106,7 @@ record SharedChangeFinder(AuthTokens logins) {
         return keys.range(request.build()).getKvsList().stream().findFirst();
     }
 
-    private static Shared toShared(boolean is) {
-        return is ? Shared.YES : Shared.NO;
+    private static Shared toShared(boolean isShared) {
+        return isShared ? Shared.YES : Shared.NO;
     }
 }

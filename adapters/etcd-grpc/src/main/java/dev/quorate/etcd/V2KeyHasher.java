@@ -13,8 +13,8 @@ import java.util.zip.CRC32C;
 
 /// Hashes the keys of one member of etcd 2 as they are at this moment, with their values and indexes.
 final class V2KeyHasher {
-    private static final String ALL = "/v2/keys/?recursive=true&sorted=true";
-    private static final long MOST_BYTES = 64L << 20;
+    private static final String ALL_KEYS_PATH = "/v2/keys/?recursive=true&sorted=true";
+    private static final long MAX_BYTES = 64L << 20;
     private static final JsonFactory JSON = new JsonFactory();
 
     /// Fields about a key's remaining lifetime. They are not hashed, because they differ at each read.
@@ -22,14 +22,14 @@ final class V2KeyHasher {
 
     private V2KeyHasher() {}
 
-    static DataHash hash(EtcdHttpConnection http, long atLeast) throws IOException, InterruptedException {
-        var answer = http.stream(ALL);
+    static DataHash hash(EtcdHttpConnection http, long minIndex) throws IOException, InterruptedException {
+        var answer = http.stream(ALL_KEYS_PATH);
         try (var body = answer.body()) {
             var index = answer.headers().firstValueAsLong("X-Etcd-Index").orElse(0);
             if (answer.statusCode() != 200) {
                 return new DataHash.Failed("it lists its keys with status " + answer.statusCode());
             }
-            return index < atLeast ? new DataHash.Behind() : hash(body, index);
+            return index < minIndex ? new DataHash.Behind() : hash(body, index);
         }
     }
 
@@ -37,8 +37,8 @@ final class V2KeyHasher {
         var sum = new CRC32C();
         try (var parser = JSON.createParser(body)) {
             for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (parser.currentLocation().getByteOffset() > MOST_BYTES) {
-                    return new DataHash.Unable("its keys are more than " + (MOST_BYTES >> 20) + " MiB");
+                if (parser.currentLocation().getByteOffset() > MAX_BYTES) {
+                    return new DataHash.Unable("its keys are more than " + (MAX_BYTES >> 20) + " MiB");
                 }
                 if (token == JsonToken.FIELD_NAME && LIFETIME_FIELDS.contains(parser.currentName())) {
                     parser.nextToken();

@@ -23,11 +23,11 @@ import java.util.List;
 /// read goes through the member's log, so the list is at least as new. `/health` reports less and takes a quarter of
 /// a second (etcd 2, etcdserver/etcdhttp/client.go).
 record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
-    private static final String PROBE = "/v2/keys/" + AuthTokens.PROBE_KEY + "?quorum=true";
+    private static final String QUORUM_READ_PATH = "/v2/keys/" + AuthTokens.PROBE_KEY + "?quorum=true";
     /// Time reserved for fetching the member's own list if the quorum read times out.
-    private static final Duration LOCAL_LIST_TIME = Duration.ofMillis(300);
+    private static final Duration LOCAL_MEMBERS_TIME = Duration.ofMillis(300);
 
-    private static final String STATISTICS = "/v2/stats/self";
+    private static final String SELF_STATS_PATH = "/v2/stats/self";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     /// Enough pauses to cover the second for which etcd counts an entry as sent or received, plus one.
     private static final int MAX_POLLS = 21;
@@ -61,12 +61,12 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
     /// divides by a zero interval, cannot write that rate as JSON, and returns nothing (etcd,
     /// etcdserver/stats/queue.go).
     private EtcdHttpResponse readStatistics() throws IOException, InterruptedException {
-        var answer = http.get(STATISTICS);
+        var answer = http.get(SELF_STATS_PATH);
         for (var poll = 0;
                 poll < MAX_POLLS && answer.isSuccess() && answer.body().isEmpty();
                 poll++) {
             clock.pause(POLL_INTERVAL);
-            answer = http.get(STATISTICS);
+            answer = http.get(SELF_STATS_PATH);
         }
         return answer;
     }
@@ -80,7 +80,7 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
 
     private Reading readFromQuorum() throws IOException, InterruptedException {
         try {
-            return readCurrentMembers(http.get(PROBE, LOCAL_LIST_TIME));
+            return readCurrentMembers(http.get(QUORUM_READ_PATH, LOCAL_MEMBERS_TIME));
         } catch (HttpTimeoutException _) {
             return new NotCurrent(
                     "it cannot read from a quorum within " + within.toMillis() + " ms", readLocalMembers());

@@ -24,18 +24,18 @@ final class V2Outcomes {
         return switch (answer.status()) {
             case 200, 201, 204 -> new Done(List.of(describeSuccess(answer, call)));
             case 400, 405, 415 ->
-                new Refused("etcd does not accept " + GrpcOutcomes.describeSubject(call) + quoteMessage(answer)
+                new Refused("etcd does not accept " + GrpcOutcomes.describeCallTarget(call) + quoteMessage(answer)
                         + "; nothing was changed.");
             case 401, 403 -> new Refused("etcd refused it, " + describeDenial(answer) + "; nothing was changed.");
             case 404 ->
-                new Refused(GrpcOutcomes.describeSubject(call)
+                new Refused(GrpcOutcomes.describeCallTarget(call)
                         + " is not in the cluster: the id is wrong, or it has left. Ask `members`.");
             case 409 ->
-                new Refused(GrpcOutcomes.describeSubject(call)
+                new Refused(GrpcOutcomes.describeCallTarget(call)
                         + " is already in the cluster. Ask `members` to see whether it is the right one.");
             case 410 ->
-                new Refused(
-                        GrpcOutcomes.describeSubject(call) + " was removed before, and etcd never reuses a member id.");
+                new Refused(GrpcOutcomes.describeCallTarget(call)
+                        + " was removed before, and etcd never reuses a member id.");
             default ->
                 new Unknown("etcd answered with status " + answer.status() + quoteMessage(answer)
                         + ", so the change may or may not have been applied");
@@ -67,7 +67,7 @@ final class V2Outcomes {
     private static String describeSuccess(EtcdHttpResponse answer, EtcdCall call) {
         return call instanceof EtcdCall.Add(var peerUrl, _)
                 ? "added voter " + answer.json().path("id").asText() + " at " + peerUrl
-                : GrpcOutcomes.describeSubject(call) + ": done, status " + answer.status();
+                : GrpcOutcomes.describeCallTarget(call) + ": done, status " + answer.status();
     }
 
     private static String quoteMessage(EtcdHttpResponse answer) {

@@ -80,7 +80,7 @@ final class SlowSnapshotTest {
     @Test
     void a_snapshot_that_arrives_slowly_arrives() {
         var start = System.nanoTime();
-        assertThat(save("slow.db", STILL, TransferListener.TO_THE_END)).isInstanceOf(CallOutcome.Done.class);
+        assertThat(save("slow.db", STILL, TransferListener.ALWAYS_CONTINUE)).isInstanceOf(CallOutcome.Done.class);
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(STILL.multipliedBy(2));
     }
 

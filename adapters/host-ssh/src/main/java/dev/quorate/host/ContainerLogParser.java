@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /// Parses a container's log lines, `TIME STREAM F|P TEXT`. A reconnect resends old lines; their time identifies them.
 public final class ContainerLogParser {
     private static final Pattern LINE = Pattern.compile("(?s)(\\d{4}-\\S{15,40}) std(?:out|err) [FP] ?(.*)");
-    private static final int MOST_AT_ONCE = 1000;
+    private static final int MAX_SAME_TIME_LINES = 1000;
 
-    private final Set<String> ofLatest = new HashSet<>();
-    private Instant latest = Instant.EPOCH;
+    private final Set<String> linesAtLatestTime = new HashSet<>();
+    private Instant latestTime = Instant.EPOCH;
 
     static boolean isContainerLine(String line) {
         return LINE.matcher(line).matches();
@@ -32,13 +32,13 @@ public final class ContainerLogParser {
     }
 
     private boolean isNew(Instant at, String text, Instant from) {
-        if (at.isBefore(from) || at.isBefore(latest)) {
+        if (at.isBefore(from) || at.isBefore(latestTime)) {
             return false;
         }
-        if (at.isAfter(latest) || ofLatest.size() > MOST_AT_ONCE) {
-            ofLatest.clear();
+        if (at.isAfter(latestTime) || linesAtLatestTime.size() > MAX_SAME_TIME_LINES) {
+            linesAtLatestTime.clear();
         }
-        latest = at;
-        return ofLatest.add(text);
+        latestTime = at;
+        return linesAtLatestTime.add(text);
     }
 }

@@ -26,12 +26,12 @@ import java.util.Optional;
 /// `walDirectory` is empty if the log is in the data directory.
 public record HostActionRunner(Redactor redaction, String walDirectory) {
     /// What each of our scripts prints first.
-    private static final String BEGUN = "begun\n";
+    private static final String START_MARKER = "begun\n";
 
     /// Exit statuses of our scripts.
-    private static final int NOTHING_CHANGED = 3;
+    private static final int EXIT_UNCHANGED = 3;
 
-    private static final int HALF_DONE = 4;
+    private static final int EXIT_HALF_DONE = 4;
 
     /// Runs the action, and then the observation in the same SSH command.
     Result run(Action.OnHost action, Optional<ScriptCommand> observation, SshConnection connection, Deadline deadline) {
@@ -43,7 +43,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
         }
         var alone = action.as(Action.CommitLog.class)
                 .map(commit -> new WalReader(redaction, connection, commit.dataDirectory(), walDirectory, deadline)
-                        .readTail(commit.host())
+                        .prepareCommit(commit.host())
                         .map(tail -> tail.buildCommitCommand(commit.dataDirectory())))
                 .orElseGet(() -> Optional.of(buildCommand(action)));
         if (alone.isEmpty()) {
@@ -97,8 +97,8 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 ScriptArguments.isUser(owner)
                         ? validateDataPath(directory, "member")
                         : Optional.of("The user's name has characters that I do not allow");
-            case Action.WriteSettings(_, var path, var owner, _) -> validateSettings(path, owner);
-            case Action.RemoveSettings(_, var path) -> validateSettings(path, "root");
+            case Action.WriteSettings(_, var path, var owner, _) -> validateSettingsFile(path, owner);
+            case Action.RemoveSettings(_, var path) -> validateSettingsFile(path, "root");
             case Action.MoveManifest(_, var from, var to) ->
                 faultUnless(
                         ScriptArguments.isManifestMove(from, to) || ScriptArguments.isManifestMove(to, from),
@@ -172,21 +172,21 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
 
     private CallOutcome toOutcome(Action.OnHost action, SshConnection connection, ScriptOutcome.Exited exited) {
         // The login shell may have printed something before us.
-        var begun = exited.out().indexOf(BEGUN);
+        var begun = exited.out().indexOf(START_MARKER);
         if (begun < 0) {
             return new CallOutcome.Refused(action.host() + ": sudo without a password does not work for "
                     + connection.user() + redaction.quoteInParens(exited.err())
                     + "; nothing was changed. Allow it in /etc/sudoers.d.");
         }
-        var rest = exited.out().substring(begun + BEGUN.length()).lines().toList();
+        var rest = exited.out().substring(begun + START_MARKER.length()).lines().toList();
         return switch (exited.status()) {
             case 0 -> toSuccess(action, rest);
-            case HALF_DONE ->
+            case EXIT_HALF_DONE ->
                 new CallOutcome.Unknown(
                         action.host() + ": the command only partly succeeded" + redaction.quoteInParens(exited.err()));
-            case ScriptCommand.TIMED_OUT, ScriptCommand.KILLED ->
+            case ScriptCommand.EXIT_TIMED_OUT, ScriptCommand.EXIT_KILLED ->
                 new CallOutcome.Unknown(action.host() + ": the command timed out");
-            case NOTHING_CHANGED ->
+            case EXIT_UNCHANGED ->
                 new CallOutcome.Refused(action.host() + " refused: " + exited.describeFailure(redaction) + ".");
             // A signal on the host, for example at shutdown, can end a script at any point.
             default ->
@@ -241,15 +241,15 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     }
 
     private static Optional<String> validateDataPath(String directory, String suffix) {
-        var fits = ScriptArguments.isPath(directory)
+        var isValid = ScriptArguments.isPath(directory)
                 && directory.indexOf('/', 1) > 0
                 && ScriptArguments.isNameSuffix(suffix);
-        return faultUnless(fits, "The data directory or the suffix has characters that I do not allow");
+        return faultUnless(isValid, "The data directory or the suffix has characters that I do not allow");
     }
 
-    private static Optional<String> validateSettings(String path, String owner) {
-        var fits = ScriptArguments.isOurSettings(path) && ScriptArguments.isUser(owner);
-        return faultUnless(fits, "We only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
+    private static Optional<String> validateSettingsFile(String path, String owner) {
+        var isValid = ScriptArguments.isOurSettingsFile(path) && ScriptArguments.isUser(owner);
+        return faultUnless(isValid, "We only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
     }
 
     private static Optional<String> validateSnapshot(Action.SendSnapshot sent) {
@@ -263,25 +263,25 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
 
     /// etcd's names, lists and tokens contain no blank and nothing that starts an option.
     private static Optional<String> validateRestore(Action.RestoreData restore) {
-        var fits = ScriptArguments.isUser(restore.owner())
+        var isValid = ScriptArguments.isUser(restore.owner())
                 && ScriptArguments.isEtcdTool(restore.program())
-                && ScriptArguments.isEtcdValue(restore.memberName())
-                && ScriptArguments.isEtcdValue(restore.initialCluster())
-                && ScriptArguments.isEtcdValue(restore.token())
+                && ScriptArguments.isEtcdFlagValue(restore.memberName())
+                && ScriptArguments.isEtcdFlagValue(restore.initialCluster())
+                && ScriptArguments.isEtcdFlagValue(restore.token())
                 && (restore.fromAside().isPresent() || ScriptArguments.isSnapshotName(restore.snapshotName()))
                 && restore.bump() >= 0
                 && RestoredIdCalculator.computeIds(restore).isPresent();
-        return fits
+        return isValid
                 ? validateDataPath(restore.dataDirectory(), restore.fromAside().orElse(restore.snapshotName()))
                 : Optional.of("The restore has a name, a list or a token that we may not use");
     }
 
     private static Optional<String> validateDropIn(String unit, String path) {
-        var fits = ScriptArguments.isUnit(unit) && ScriptArguments.isOurDropIn(path, unit);
-        return faultUnless(fits, "We only write and remove /run/systemd/system/UNIT.d/zz-quorate-*.conf");
+        var isValid = ScriptArguments.isUnit(unit) && ScriptArguments.isOurDropIn(path, unit);
+        return faultUnless(isValid, "We only write and remove /run/systemd/system/UNIT.d/zz-quorate-*.conf");
     }
 
-    private static Optional<String> faultUnless(boolean fits, String fault) {
-        return fits ? Optional.empty() : Optional.of(fault);
+    private static Optional<String> faultUnless(boolean isValid, String fault) {
+        return isValid ? Optional.empty() : Optional.of(fault);
     }
 }

@@ -39,12 +39,12 @@ record HostCertificateReader(
         TlsFiles tls,
         Function<ScriptCommand, Optional<String>> script,
         Function<List<Probe>, Map<Probe, Probe.Result>> probe) {
-    private static final String CHAIN_BYTES = "16384";
+    private static final String MAX_CHAIN_BYTES = "16384";
     /// The system's bundle of authorities fits.
-    private static final String BUNDLE_BYTES = "300000";
+    private static final String MAX_BUNDLE_BYTES = "300000";
 
-    private static final String HEALTH = "/health?exclude=NOSPACE";
-    private static final List<String> OF_KUBEADM =
+    private static final String HEALTH_PATH = "/health?exclude=NOSPACE";
+    private static final List<String> KUBEADM_CERTS =
             List.of("apiserver", "apiserver-kubelet-client", "front-proxy-client");
     private static final List<String> KUBECONFIGS =
             List.of("admin.conf", "super-admin.conf", "controller-manager.conf", "scheduler.conf");
@@ -55,12 +55,12 @@ record HostCertificateReader(
             this(kind, subject, "", "");
         }
 
-        static Query file(String path, String mostBytes) {
-            return new Query("file", path, mostBytes, "");
+        static Query file(String path, String maxBytes) {
+            return new Query("file", path, maxBytes, "");
         }
 
-        static Query call(Url port, String path, CertificateFile as) {
-            return new Query("call", hostAndPort(port) + path, as.path(), as.keyPath());
+        static Query call(Url port, String path, CertificateFile clientCert) {
+            return new Query("call", hostAndPort(port) + path, clientCert.path(), clientCert.keyPath());
         }
 
         ScriptOutput findSection(ScriptOutput report) {
@@ -76,7 +76,7 @@ record HostCertificateReader(
         }
     }
 
-    Optional<HostCertificates> readCertificates(List<Url> peers, boolean callsItself) {
+    Optional<HostCertificates> readCertificates(List<Url> peers, boolean testsOwnPorts) {
         if (tls.listKeyPairs().isEmpty()
                 || !tls.pathsByVariable().values().stream().allMatch(ScriptArguments::isPath)) {
             return Optional.empty();
@@ -86,8 +86,8 @@ record HostCertificateReader(
         if (files.isEmpty()) {
             return Optional.empty();
         }
-        var found = parseCertificates(checkKeys(parseKeyPairs(files.get())), files.get());
-        var ownPorts = callsItself ? callOwnPorts(found) : Optional.of(Connections.NONE);
+        var found = parseCertificates(probePrivateKeys(parseKeyPairs(files.get())), files.get());
+        var ownPorts = testsOwnPorts ? testOwnTlsPorts(found) : Optional.of(Connections.NONE);
         return ownPorts.flatMap(own -> findRefusingPeers(found, peers)
                         .map(refusing -> new Connections(own.shown(), own.dialed(), refusing, own.healthy())))
                 .map(found::withConnections);
@@ -96,7 +96,7 @@ record HostCertificateReader(
     private List<KeyPair> parseKeyPairs(ScriptOutput files) {
         return tls.listKeyPairs().stream()
                 .filter(pair -> pair.use() != Use.CLIENT
-                        || Query.file(pair.certificate(), CHAIN_BYTES)
+                        || Query.file(pair.certificate(), MAX_CHAIN_BYTES)
                                 .findSection(files)
                                 .has("certificates"))
                 .map(pair -> parseKeyPair(pair, files))
@@ -109,11 +109,11 @@ record HostCertificateReader(
                         keyFolders().map(folder -> new Query("busy", folder)),
                         tls.listKeyPairs().stream()
                                 .flatMap(pair -> Stream.of(
-                                        Query.file(pair.certificate(), CHAIN_BYTES),
-                                        Query.file(pair.certificate() + TlsFiles.STAGED, CHAIN_BYTES),
+                                        Query.file(pair.certificate(), MAX_CHAIN_BYTES),
+                                        Query.file(pair.certificate() + TlsFiles.STAGED_SUFFIX, MAX_CHAIN_BYTES),
                                         new Query("staged", pair.certificate()),
                                         new Query("staged", pair.key()))),
-                        authorityPaths().values().stream().map(path -> Query.file(path, BUNDLE_BYTES)),
+                        authorityPaths().values().stream().map(path -> Query.file(path, MAX_BUNDLE_BYTES)),
                         authorityKeyPaths().map(path -> new Query("exists", path)),
                         kubeadmQueries().values().stream(),
                         Stream.of(new Query("program", "kubeadm")),
@@ -147,7 +147,7 @@ record HostCertificateReader(
     private Map<String, Query> kubeadmQueries() {
         var others = new TreeMap<String, Query>();
         tls.kubeadmFolder().ifPresent(folder -> {
-            OF_KUBEADM.forEach(name -> others.put(name, Query.file(folder + "/" + name + ".crt", CHAIN_BYTES)));
+            KUBEADM_CERTS.forEach(name -> others.put(name, Query.file(folder + "/" + name + ".crt", MAX_CHAIN_BYTES)));
             KUBECONFIGS.forEach(name -> others.put(name, new Query("kubeconfig", "/etc/kubernetes/" + name)));
         });
         return others;
@@ -155,20 +155,21 @@ record HostCertificateReader(
 
     private static KeyPair parseKeyPair(TlsFiles.KeyPairPaths pair, ScriptOutput files) {
         UnaryOperator<String> next =
-                path -> new Query("staged", path).isConfirmedIn(files) ? path + TlsFiles.STAGED : path;
+                path -> new Query("staged", path).isConfirmedIn(files) ? path + TlsFiles.STAGED_SUFFIX : path;
         var current = parseCertificateFile(pair.certificate(), pair.key(), files);
         var staged = parseCertificateFile(next.apply(pair.certificate()), next.apply(pair.key()), files);
         return new KeyPair(pair, current, staged.equals(current) ? Optional.empty() : Optional.of(staged));
     }
 
     private static CertificateFile parseCertificateFile(String path, String keyPath, ScriptOutput files) {
-        return new CertificateFile(path, keyPath, Query.file(path, CHAIN_BYTES).findChain(files), Optional.empty());
+        return new CertificateFile(
+                path, keyPath, Query.file(path, MAX_CHAIN_BYTES).findChain(files), Optional.empty());
     }
 
     private HostCertificates parseCertificates(List<KeyPair> pairs, ScriptOutput files) {
         var authorities = new EnumMap<Use, Credentials.Pem>(Use.class);
         authorityPaths().forEach((use, path) -> {
-            var chain = Query.file(path, BUNDLE_BYTES).findChain(files);
+            var chain = Query.file(path, MAX_BUNDLE_BYTES).findChain(files);
             authorities.put(use, new Credentials.Pem(path, chain));
         });
         var others = new TreeMap<String, CertificateChain>();
@@ -185,7 +186,7 @@ record HostCertificateReader(
                 clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, Connections.NONE);
     }
 
-    private List<KeyPair> checkKeys(List<KeyPair> pairs) {
+    private List<KeyPair> probePrivateKeys(List<KeyPair> pairs) {
         var results = probe.apply(pairs.stream()
                 .flatMap(pair -> Stream.of(pair.current(), pair.stagedOrCurrent()))
                 .flatMap(this::keyProbes)
@@ -214,17 +215,17 @@ record HostCertificateReader(
                 new Probe.KeyPair(host, file.path(), file.keyPath()));
     }
 
-    private Optional<Connections> callOwnPorts(HostCertificates found) {
+    private Optional<Connections> testOwnTlsPorts(HostCertificates found) {
         var client = Stream.of(Use.CLIENT, Use.SERVER, Use.PEER)
                 .flatMap(use -> found.findPair(use).stream())
                 .map(KeyPair::current)
                 .min(Comparator.comparing(file ->
                         file.chain().filter(CertificateChain::servesClient).isEmpty()));
         var calls = new EnumMap<Use, Query>(Use.class);
-        client.flatMap(as -> tls.findTlsUrl(Use.SERVER).map(port -> Query.call(port, HEALTH, as)))
+        client.flatMap(clientCert -> tls.findTlsUrl(Use.SERVER).map(port -> Query.call(port, HEALTH_PATH, clientCert)))
                 .ifPresent(call -> calls.put(Use.SERVER, call));
         findPeerClientPair(found)
-                .flatMap(as -> tls.findTlsUrl(Use.PEER).map(port -> Query.call(port, "", as.current())))
+                .flatMap(clientCert -> tls.findTlsUrl(Use.PEER).map(port -> Query.call(port, "", clientCert.current())))
                 .ifPresent(call -> calls.put(Use.PEER, call));
         var health = new ArrayList<Query>();
         Optional.ofNullable(calls.get(Use.SERVER)).ifPresent(health::add);
@@ -266,13 +267,13 @@ record HostCertificateReader(
                 .filter(url -> url.scheme().equals("http"))
                 .filter(_ -> tls.unit().container().isEmpty() || tls.unit().isPod())
                 .findFirst()
-                .map(url -> new Query("plain", hostAndPort(url) + HEALTH));
+                .map(url -> new Query("plain", hostAndPort(url) + HEALTH_PATH));
     }
 
-    private Optional<Query> etcdctlQuery(CertificateFile as) {
+    private Optional<Query> etcdctlQuery(CertificateFile clientCert) {
         return tls.findTlsUrl(Use.SERVER)
                 .flatMap(port -> tls.findCaFile(Use.CLIENT)
-                        .map(ca -> new Query("etcdctl", port + " " + ca, as.path(), as.keyPath())));
+                        .map(ca -> new Query("etcdctl", port + " " + ca, clientCert.path(), clientCert.keyPath())));
     }
 
     private static boolean isHealthy(ScriptOutput answer) {

@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 final class HostObserver {
     private static final Logger LOG = LoggerFactory.getLogger(HostObserver.class);
 
-    private static final int USUAL_PORT = 2379;
-    private static final int MOST_CANDIDATES = 8;
+    private static final int DEFAULT_CLIENT_PORT = 2379;
+    private static final int MAX_CANDIDATE_UNITS = 8;
     private static final Failed UNSAFE_FOCUS = new Failed(
             Obstacle.OTHER,
             "the plan names a unit or a directory that no command may name",
@@ -47,11 +47,11 @@ final class HostObserver {
     private final Map<Address, Integer> clientPorts;
     private final Clock clock;
     private final Redactor redaction;
-    private final Map<Address, CachedVersions> programs = new ConcurrentHashMap<>();
+    private final Map<Address, CachedVersions> versionsByHost = new ConcurrentHashMap<>();
     private final Map<Address, FullObservation> fullObservations = new ConcurrentHashMap<>();
 
     private final Map<Address, String> walDirectories = new ConcurrentHashMap<>();
-    private final Map<Address, String> containers = new ConcurrentHashMap<>();
+    private final Map<Address, String> podmanContainers = new ConcurrentHashMap<>();
 
     HostObserver(Clock clock, Redactor redaction, Map<Address, Integer> clientPorts) {
         this.clientPorts = clientPorts;
@@ -75,8 +75,8 @@ final class HostObserver {
     }
 
     /// Returns the detached podman container that an observation saw on the host, or an empty string.
-    String logContainer(Address host) {
-        return containers.getOrDefault(host, "");
+    String podmanContainer(Address host) {
+        return podmanContainers.getOrDefault(host, "");
     }
 
     /// Returns the command for a brief observation after an action, if an earlier full one found that the unit owns
@@ -91,7 +91,7 @@ final class HostObserver {
     }
 
     /// Parses the output of that brief observation. Returns empty if it is incomplete or invalid.
-    Optional<HostView> parseBrief(HostFocus focus, String out, Duration took) {
+    Optional<HostView> parseBriefObservation(HostFocus focus, String out, Duration took) {
         var host = focus.address();
         try {
             var parser =
@@ -142,7 +142,7 @@ final class HostObserver {
                 .flatMap(this::buildBriefCommand)
                 .map(command -> connection.run(command, deadline))
                 .flatMap(answer -> answer instanceof ScriptOutcome.Exited exited
-                        ? parseBrief(focus.get(), exited.out(), exited.took())
+                        ? parseBriefObservation(focus.get(), exited.out(), exited.took())
                         : Optional.empty());
     }
 
@@ -176,7 +176,7 @@ final class HostObserver {
         return Arrays.stream(found.report().text("candidates").split("\\s+", -1))
                 .filter(ScriptArguments::isUnit)
                 .distinct()
-                .limit(MOST_CANDIDATES)
+                .limit(MAX_CANDIDATE_UNITS)
                 .map(unit -> runScript(host, connection, unit, Optional.empty(), deadline))
                 .filter(other -> other instanceof Parsed(_, var parser)
                         && parser.clientPorts().contains(clientPort(host)))
@@ -185,7 +185,7 @@ final class HostObserver {
     }
 
     private int clientPort(Address host) {
-        return clientPorts.getOrDefault(host, USUAL_PORT);
+        return clientPorts.getOrDefault(host, DEFAULT_CLIENT_PORT);
     }
 
     private sealed interface ScriptAttempt {}
@@ -196,17 +196,17 @@ final class HostObserver {
 
     private static boolean lacksDataDirectory(HostFactsParser parser) {
         var directory = parser.findDataDirectory();
-        return directory.isPresent() && !parser.coversDirectory(directory.get());
+        return directory.isPresent() && !parser.hasDirectoryFacts(directory.get());
     }
 
     private ScriptAttempt runScript(
             Address host, SshConnection connection, String unit, Optional<HostFocus> focus, Deadline deadline) {
         var directory = focus.map(HostFocus::dataDirectory);
-        var known = Optional.ofNullable(programs.get(host));
-        var program = known.map(CachedVersions::path).orElse("");
-        var stamp = known.map(CachedVersions::stamp).orElse("");
+        var cachedVersions = Optional.ofNullable(versionsByHost.get(host));
+        var program = cachedVersions.map(CachedVersions::path).orElse("");
+        var stamp = cachedVersions.map(CachedVersions::stamp).orElse("");
         var arguments = new ArrayList<>(List.of(unit, directory.orElse(""), program, stamp, ""));
-        if (clientPort(host) != USUAL_PORT) {
+        if (clientPort(host) != DEFAULT_CLIENT_PORT) {
             arguments.add(Integer.toString(clientPort(host)));
         }
         var command = ScriptCommand.of(HostScript.LOOK, arguments.toArray(String[]::new))
@@ -215,7 +215,7 @@ final class HostObserver {
             case ScriptOutcome.NotSent(var obstacle, var why, var instead) -> new Failed(obstacle, why, instead);
             case ScriptOutcome.Lost(var obstacle, var why) ->
                 new Failed(obstacle, why + " while I read", "I only read there, so it is safe to ask again.");
-            case ScriptOutcome.Exited exited -> parseOutput(host, connection, exited, directory, known);
+            case ScriptOutcome.Exited exited -> parseOutput(host, connection, exited, directory, cachedVersions);
         };
     }
 
@@ -224,7 +224,7 @@ final class HostObserver {
             SshConnection connection,
             ScriptOutcome.Exited exited,
             Optional<String> directory,
-            Optional<CachedVersions> known) {
+            Optional<CachedVersions> cachedVersions) {
         var report = ScriptOutput.parse(exited.out());
         if (!report.has("root")) {
             return new Failed(
@@ -253,7 +253,8 @@ final class HostObserver {
                     "inspecting it timed out" + redaction.quoteInParens(exited.err()),
                     "Check the load on the host.");
         }
-        var remembered = known.filter(cached -> cached.path().equals(report.text("program")))
+        var remembered = cachedVersions
+                .filter(cached -> cached.path().equals(report.text("program")))
                 .filter(cached -> cached.stamp().equals(report.text("stamp")))
                 .map(CachedVersions::versions);
         var parser = new HostFactsParser(report, directory, remembered);
@@ -265,7 +266,8 @@ final class HostObserver {
         var path = report.text("program");
         var stamp = report.text("stamp");
         if (ScriptArguments.isPath(path) && ScriptArguments.isFileStamp(stamp)) {
-            parser.parseVersions().ifPresent(versions -> programs.put(host, new CachedVersions(path, stamp, versions)));
+            parser.parseVersions()
+                    .ifPresent(versions -> versionsByHost.put(host, new CachedVersions(path, stamp, versions)));
         }
     }
 
@@ -275,7 +277,7 @@ final class HostObserver {
         if (facts.data().isPresent()) {
             walDirectories.put(host, parser.walDirectory());
         }
-        parser.findLogContainer().ifPresent(name -> containers.put(host, name));
+        parser.findPodmanContainer().ifPresent(name -> podmanContainers.put(host, name));
         var roots = parser.report().text("roots");
         fullObservations.put(host, new FullObservation(clock.now(), roots, facts));
         return new Reached(host, buildEvidence(host, start), facts);

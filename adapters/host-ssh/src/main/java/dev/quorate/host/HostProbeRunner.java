@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 /// the data directory.
 record HostProbeRunner(Redactor redaction, String walDirectory) {
     private static final Pattern LINE = Pattern.compile("(\\d{1,4}) (\\d{1,3}) (.*)");
-    private static final int WORDS = 4;
+    private static final int ARGS_PER_PROBE = 4;
 
     /// Statuses of try.sh.
-    private static final int NOT_MET = 3;
+    private static final int EXIT_NOT_MET = 3;
 
-    private static final int RESET = 6;
+    private static final int EXIT_RESET = 6;
 
     Map<Probe, Probe.Result> run(List<Probe> probes, SshConnection connection, Deadline deadline) {
         var results = new HashMap<Probe, Probe.Result>();
@@ -35,7 +35,7 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
                 probes.stream().filter(probe -> toArguments(probe).isPresent()).toList();
         var words = sent.stream()
                 .flatMap(probe -> Stream.concat(toArguments(probe).orElseThrow().stream(), Stream.generate(() -> ""))
-                        .limit(WORDS))
+                        .limit(ARGS_PER_PROBE))
                 .toArray(String[]::new);
         var answer = connection.run(ScriptCommand.of(HostScript.TRY, words).withWalDirectory(walDirectory), deadline);
         var silence = new Probe.Result.Unreached(explainNoResult(answer, connection.user()));
@@ -76,12 +76,13 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
         return results;
     }
 
-    private Probe.Result toResult(int status, String said) {
+    private Probe.Result toResult(int status, String output) {
         return switch (status) {
             case 0 -> new Probe.Result.Met();
-            case NOT_MET -> new Probe.Result.Unmet(redaction.quoteStderr(said));
-            case RESET -> new Probe.Result.Reset();
-            default -> new Probe.Result.Untried(said.isBlank() ? "exit status " + status : redaction.quoteStderr(said));
+            case EXIT_NOT_MET -> new Probe.Result.Unmet(redaction.quoteStderr(output));
+            case EXIT_RESET -> new Probe.Result.Reset();
+            default ->
+                new Probe.Result.Untried(output.isBlank() ? "exit status " + status : redaction.quoteStderr(output));
         };
     }
 

@@ -13,14 +13,16 @@ final class JournalCursor {
     private JournalCursor() {}
 
     /// Describes the gap when the host has removed the entry `lost`, after which we wanted to continue reading.
-    static String describeGap(String lost, String found) {
-        var from = readHexField(lost, "i=");
-        var to = readHexField(found, "i=");
-        var count = from.isPresent() && to.isPresent() && readField(lost, "s=").equals(readField(found, "s="))
+    static String describeGap(String lostCursor, String foundCursor) {
+        var from = readHexField(lostCursor, "i=");
+        var to = readHexField(foundCursor, "i=");
+        var count = from.isPresent()
+                        && to.isPresent()
+                        && readField(lostCursor, "s=").equals(readField(foundCursor, "s="))
                 ? Math.max(0, to.getAsLong() - from.getAsLong() - 1) + " entries of all units"
                 : "an unknown number of entries";
-        return "lines may be missing here: " + count + formatTime(lost, "", " from ") + formatTime(found, " up to", " ")
-                + " are between what we read and what the host still has";
+        return "lines may be missing here: " + count + formatTime(lostCursor, "", " from ")
+                + formatTime(foundCursor, " up to", " ") + " are between what we read and what the host still has";
     }
 
     private static String formatTime(String cursor, String before, String between) {

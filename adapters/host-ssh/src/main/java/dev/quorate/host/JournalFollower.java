@@ -31,8 +31,8 @@ final class JournalFollower implements JournalTail {
     /// start continues in the background and loses nothing: we request all entries since we started.
     private static final Duration START_WAIT = Duration.ofMillis(5);
 
-    private static final Duration OPENING = Duration.ofSeconds(10);
-    private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
     /// The host ends a reader after this time, and we restart it. This limits what a dead bot leaves running.
     private static final Duration MAX_READ_TIME = Duration.ofHours(1);
@@ -40,26 +40,26 @@ final class JournalFollower implements JournalTail {
     private static final Duration STOP_WAIT = Duration.ofMillis(900);
 
     /// Well below the size at which an answer is cut.
-    private static final int MOST_AT_ONCE = 128 * 1024;
+    private static final int MAX_OUTPUT_BYTES = 128 * 1024;
 
     private final SshConnection connection;
     private final String unit;
     private final String container;
     private final Clock clock;
-    private final JournalLineParser lines;
-    private final long began = System.nanoTime();
-    private final CountDownLatch sent = new CountDownLatch(1);
+    private final JournalLineParser parser;
+    private final long startNanos = System.nanoTime();
+    private final CountDownLatch commandSent = new CountDownLatch(1);
     private final Thread thread;
     private volatile boolean closed;
     private volatile @Nullable OutputStream stdin;
 
     private JournalFollower(
-            SshConnection connection, String unit, String container, Clock clock, JournalLineParser lines) {
+            SshConnection connection, String unit, String container, Clock clock, JournalLineParser parser) {
         this.container = container;
         this.connection = connection;
         this.unit = unit;
         this.clock = clock;
-        this.lines = lines;
+        this.parser = parser;
         // Uses a platform thread. A flood of lines keeps the reader busy for minutes, and a virtual thread yields its
         // core only when it blocks. On a machine with few cores, votes would not be acknowledged.
         this.thread = Thread.ofPlatform().daemon().name("journal of " + unit).unstarted(this::followUntilClosed);
@@ -67,29 +67,29 @@ final class JournalFollower implements JournalTail {
 
     /// `container` names a podman container whose log may be a file, or is empty.
     static JournalTail start(
-            SshConnection connection, String unit, String container, Clock clock, JournalLineParser lines) {
+            SshConnection connection, String unit, String container, Clock clock, JournalLineParser parser) {
         if (!ScriptArguments.isUnit(unit)) {
             LOG.warn("no journal is followed: the unit has a name that no command may name");
             return JournalTail.NONE;
         }
-        var following = new JournalFollower(connection, unit, container, clock, lines);
+        var following = new JournalFollower(connection, unit, container, clock, parser);
         following.thread.start();
-        following.waitUntilSent();
+        following.awaitCommandSent();
         return following;
     }
 
     /// The log file of a container is not in the journal, and a flood does not fit into one answer.
     @Override
     public boolean catchUp() {
-        if (!container.isEmpty() || Container.isKubelet(unit) || lines.startMicros() == 0) {
+        if (!container.isEmpty() || Container.isKubelet(unit) || parser.startMicros() == 0) {
             return false;
         }
         var command =
-                ScriptCommand.of(HostScript.JOURNAL_REST, unit, lines.cursor(), Long.toString(lines.startMicros()));
-        if (connection.run(command, Deadline.after(OPENING)) instanceof ScriptOutcome.Exited rest
+                ScriptCommand.of(HostScript.JOURNAL_REST, unit, parser.cursor(), Long.toString(parser.startMicros()));
+        if (connection.run(command, Deadline.after(CONNECT_TIMEOUT)) instanceof ScriptOutcome.Exited rest
                 && rest.status() == 0
-                && rest.out().length() < MOST_AT_ONCE) {
-            lines.acceptLastEntries(rest.out().lines().toList());
+                && rest.out().length() < MAX_OUTPUT_BYTES) {
+            parser.acceptFinalEntries(rest.out().lines().toList());
             return true;
         }
         return false;
@@ -113,9 +113,9 @@ final class JournalFollower implements JournalTail {
         }
     }
 
-    private void waitUntilSent() {
+    private void awaitCommandSent() {
         try {
-            var _ = sent.await(START_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = commandSent.await(START_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -126,7 +126,7 @@ final class JournalFollower implements JournalTail {
             while (!closed) {
                 connectAndRead();
                 if (!closed) {
-                    clock.pause(BETWEEN_TRIES);
+                    clock.pause(RETRY_PAUSE);
                 }
             }
         } catch (InterruptedException e) {
@@ -135,7 +135,7 @@ final class JournalFollower implements JournalTail {
     }
 
     private void connectAndRead() throws InterruptedException {
-        var deadline = Deadline.after(OPENING);
+        var deadline = Deadline.after(CONNECT_TIMEOUT);
         if (!connection.acquireChannel(deadline)) {
             return;
         }
@@ -156,13 +156,13 @@ final class JournalFollower implements JournalTail {
     }
 
     private void readSession(Session session) throws IOException {
-        var age = Long.toString(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began));
-        lines.beginConnection();
-        var from = lines.startMicros() > 0 ? Long.toString(lines.startMicros()) : "";
-        var command = ScriptCommand.of(HostScript.FOLLOW, unit, lines.cursor(), age, from, container);
-        var running = session.exec(command.toFollowLine(connection.user(), MAX_READ_TIME));
+        var age = Long.toString(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startNanos));
+        parser.beginConnection();
+        var from = parser.startMicros() > 0 ? Long.toString(parser.startMicros()) : "";
+        var command = ScriptCommand.of(HostScript.FOLLOW, unit, parser.cursor(), age, from, container);
+        var running = session.exec(command.toStreamingShellLine(connection.user(), MAX_READ_TIME));
         stdin = running.getOutputStream();
-        sent.countDown();
+        commandSent.countDown();
         if (closed) {
             closeStdin();
         }
@@ -176,7 +176,7 @@ final class JournalFollower implements JournalTail {
         var reader = new ScriptLineReader(out);
         for (var line = reader.readLine(); line != null; line = reader.readLine()) {
             if (!closed) {
-                lines.accept(line);
+                parser.accept(line);
             }
         }
     }

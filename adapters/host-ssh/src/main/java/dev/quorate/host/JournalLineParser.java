@@ -17,21 +17,21 @@ import java.util.function.Consumer;
 /// Turns the output of follow.sh into readable lines, and remembers the position in the journal.
 final class JournalLineParser {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String FROM = "from ";
-    private static final String DROPPED = "N_DROPPED";
-    private static final String SUPPRESSED =
+    private static final String START_TIME_PREFIX = "from ";
+    private static final String DROPPED_COUNT_FIELD = "N_DROPPED";
+    private static final String SUPPRESSED_NOTE =
             " lines of this unit were suppressed by journald: they came too fast for it";
     private static final String NO_TEXT = "[an entry without a text, or with one too long for journalctl]";
 
     private final LineRedactor redaction;
     private final Consumer<String> sink;
-    private final ContainerLogParser file = new ContainerLogParser();
+    private final ContainerLogParser containerParser = new ContainerLogParser();
     private String cursor = "";
 
     /// The previous connection's last entry. The host sends it first if it still has it. Empty once it has arrived.
-    private String known = "";
+    private String resumeCursor = "";
 
-    private long from;
+    private long startMicros;
     private boolean ended;
 
     JournalLineParser(Redactor redaction, Consumer<String> sink) {
@@ -46,19 +46,19 @@ final class JournalLineParser {
 
     /// Starts reading over a new connection, which begins with the last entry of the previous one.
     synchronized void beginConnection() {
-        known = cursor;
+        resumeCursor = cursor;
     }
 
     /// Returns the host's time, in microseconds, from which the first connection read entries; zero until it is
     /// known.
     synchronized long startMicros() {
-        return from;
+        return startMicros;
     }
 
     /// Takes those entries of a second reading that have not arrived yet, and no line after them.
-    synchronized void acceptLastEntries(List<String> entries) {
+    synchronized void acceptFinalEntries(List<String> entries) {
         var last = cursor;
-        known = "";
+        resumeCursor = "";
         entries.stream()
                 .dropWhile(entry -> !last.isEmpty() && !last.equals(readCursor(entry)))
                 .skip(last.isEmpty() ? 0 : 1)
@@ -79,12 +79,14 @@ final class JournalLineParser {
         if (ended) {
             return;
         }
-        if (line.startsWith(FROM)) {
-            parseStartTime(line.substring(FROM.length()));
+        if (line.startsWith(START_TIME_PREFIX)) {
+            parseStartTime(line.substring(START_TIME_PREFIX.length()));
             return;
         }
         if (ContainerLogParser.isContainerLine(line)) {
-            file.parseIfNew(line, Instant.EPOCH.plus(from, ChronoUnit.MICROS)).ifPresent(this::emitLine);
+            containerParser
+                    .parseIfNew(line, Instant.EPOCH.plus(startMicros, ChronoUnit.MICROS))
+                    .ifPresent(this::emitLine);
             return;
         }
         try {
@@ -99,24 +101,24 @@ final class JournalLineParser {
     }
 
     private void parseStartTime(String micros) {
-        if (from == 0 && micros.matches("\\d{1,18}")) {
-            from = Long.parseLong(micros);
+        if (startMicros == 0 && micros.matches("\\d{1,18}")) {
+            startMicros = Long.parseLong(micros);
         }
     }
 
     private void acceptEntry(JsonNode entry) {
         var reached = entry.path("__CURSOR").asText();
-        if (!known.isEmpty()) {
-            var isThere = known.equals(reached);
-            var lost = known;
-            known = "";
+        if (!resumeCursor.isEmpty()) {
+            var isThere = resumeCursor.equals(reached);
+            var lost = resumeCursor;
+            resumeCursor = "";
             if (isThere) {
                 return;
             }
             sink.accept(OutputGapMarker.of(JournalCursor.describeGap(lost, reached)));
         }
         if (isSuppression(entry)) {
-            sink.accept(OutputGapMarker.of(entry.path(DROPPED).asText() + SUPPRESSED));
+            sink.accept(OutputGapMarker.of(entry.path(DROPPED_COUNT_FIELD).asText() + SUPPRESSED_NOTE));
         } else {
             readMessage(entry.path("MESSAGE")).lines().forEach(this::emitLine);
         }
@@ -128,7 +130,7 @@ final class JournalLineParser {
     /// Detects journald's own suppression message. An entry written by a program can have neither of these fields.
     private static boolean isSuppression(JsonNode entry) {
         return entry.path("_TRANSPORT").asText().equals("driver")
-                && entry.path(DROPPED).asText().matches("\\d{1,18}");
+                && entry.path(DROPPED_COUNT_FIELD).asText().matches("\\d{1,18}");
     }
 
     /// journalctl returns invalid UTF-8 and text with control characters as an array of bytes. It returns a field that

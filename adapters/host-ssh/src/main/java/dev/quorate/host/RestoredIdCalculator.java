@@ -15,13 +15,13 @@ final class RestoredIdCalculator {
     private RestoredIdCalculator() {}
 
     /// Returns the ids. Empty if etcd would refuse the list, or if the member is not in it with its peer URL.
-    static Optional<WalIdentity> computeIds(Action.RestoreData made) {
-        return parseFounders(made.initialCluster())
+    static Optional<WalIdentity> computeIds(Action.RestoreData restore) {
+        return parseFounders(restore.initialCluster())
                 .filter(founders -> founders.stream()
-                        .anyMatch(one -> one.name().equals(made.memberName())
-                                && one.peerUrls().contains(made.peerUrl())))
-                .flatMap(founders -> Genesis.of(made.token(), founders))
-                .flatMap(genesis -> Optional.ofNullable(genesis.memberIds().get(made.memberName()))
+                        .anyMatch(one -> one.name().equals(restore.memberName())
+                                && one.peerUrls().contains(restore.peerUrl())))
+                .flatMap(founders -> Genesis.of(restore.token(), founders))
+                .flatMap(genesis -> Optional.ofNullable(genesis.memberIds().get(restore.memberName()))
                         .map(member -> new WalIdentity(member, genesis.clusterId())));
     }
 

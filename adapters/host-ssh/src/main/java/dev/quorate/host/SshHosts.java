@@ -41,8 +41,8 @@ public final class SshHosts implements HostPort, AutoCloseable {
     private final Clock clock;
     private final Redactor redaction;
     private final HostObserver observer;
-    private final SshConnectionFactory shared;
-    private final Runnable leave;
+    private final SshConnectionFactory factory;
+    private final Runnable releaseFactory;
 
     private final Map<Address, SshConnection> connections = new ConcurrentHashMap<>();
 
@@ -51,7 +51,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     private final Map<Address, SshConnection> dataConnections = new ConcurrentHashMap<>();
 
     /// The configured name to dial for a host that goes by another.
-    private final Map<Address, Address> dialed = new ConcurrentHashMap<>();
+    private final Map<Address, Address> configuredNames = new ConcurrentHashMap<>();
 
     private final SshSettings settings;
     private final Map<Address, Integer> clientPorts;
@@ -62,9 +62,9 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     /// All output from a host passes through `redaction`.
-    public SshHosts(SshSettings settings, Clock clock, Redactor redaction, SshConnectionFactory shared) {
-        this.shared = shared;
-        this.leave = shared.addUser();
+    public SshHosts(SshSettings settings, Clock clock, Redactor redaction, SshConnectionFactory factory) {
+        this.factory = factory;
+        this.releaseFactory = factory.retain();
         this.clock = clock;
         this.redaction = redaction;
         this.settings = settings;
@@ -74,7 +74,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public void addAlias(Address name, Address configured) {
-        dialed.put(name, configured);
+        configuredNames.put(name, configured);
         Optional.ofNullable(settings.clientPorts().get(configured)).ifPresent(port -> clientPorts.put(name, port));
     }
 
@@ -124,7 +124,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
-        return walReader(host, dataDirectory, deadline).findEntry(entry);
+        return walReader(host, dataDirectory, deadline).checkHasEntry(entry);
     }
 
     @Override
@@ -137,14 +137,15 @@ public final class SshHosts implements HostPort, AutoCloseable {
         var result = new HostActionRunner(redaction, focus.walDirectory())
                 .run(action, observer.buildBriefCommand(focus), connectionFor(action), Deadline.after(deadline));
         return result.outcome() instanceof CallOutcome.Done
-                ? new ActionResult(result.outcome(), observer.parseBrief(focus, result.observation(), result.took()))
+                ? new ActionResult(
+                        result.outcome(), observer.parseBriefObservation(focus, result.observation(), result.took()))
                 : ActionResult.withoutView(result.outcome());
     }
 
     @Override
     public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
         var lines = new JournalLineParser(redaction, line);
-        return JournalFollower.start(connectionFor(host), unit, observer.logContainer(host), clock, lines);
+        return JournalFollower.start(connectionFor(host), unit, observer.podmanContainer(host), clock, lines);
     }
 
     @Override
@@ -166,7 +167,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     public void close() {
         connections.values().forEach(SshConnection::close);
         dataConnections.values().forEach(SshConnection::close);
-        leave.run();
+        releaseFactory.run();
     }
 
     private WalReader walReader(Address host, String dataDirectory, Duration deadline) {
@@ -182,13 +183,13 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     private SshConnection connectionFor(Address host) {
         return connections.computeIfAbsent(
-                dialed.getOrDefault(host, host),
-                address -> shared.newConnection(settings.loginFor(address), SshConnectionFactory.Purpose.COMMANDS));
+                configuredNames.getOrDefault(host, host),
+                address -> factory.newConnection(settings.loginFor(address), SshConnectionFactory.Purpose.COMMANDS));
     }
 
     private SshConnection dataConnectionFor(Address host) {
         return dataConnections.computeIfAbsent(
-                dialed.getOrDefault(host, host),
-                address -> shared.newConnection(settings.loginFor(address), SshConnectionFactory.Purpose.DATA));
+                configuredNames.getOrDefault(host, host),
+                address -> factory.newConnection(settings.loginFor(address), SshConnectionFactory.Purpose.DATA));
     }
 }

@@ -96,7 +96,7 @@ final class HostCertificateReaderTest {
         assertThat(found.findPair(Use.SERVER).orElseThrow().current().chain().map(CertificateChain::subject))
                 .contains("CN=old");
         assertThat(found.authorityKey()).contains(folder + "/ca-key.pem");
-        assertThat(found.hasStaged() || found.isBusy()).isFalse();
+        assertThat(found.hasStagedFiles() || found.isBusy()).isFalse();
         assertThat(printed).noneMatch(out -> out.contains("PRIVATE"));
     }
 

@@ -28,7 +28,7 @@ public final class HttpCall {
     }
 
     /// What the `*` of the route stands for.
-    public String lastSegment() {
+    public String lastPathSegment() {
         return path().substring(path().lastIndexOf('/') + 1);
     }
 
@@ -59,12 +59,12 @@ public final class HttpCall {
         return Optional.ofNullable(request.getHttpURI().getQuery()).flatMap(query -> FormData.findField(query, name));
     }
 
-    /// Reads the body, which nothing has read before: check the sender first. Empty if it is longer than `mostBytes`.
-    public Optional<byte[]> readBody(int mostBytes) throws IOException {
-        if (request.getLength() > mostBytes) {
+    /// Reads the body, which nothing has read before: check the sender first. Empty if it is longer than `maxBytes`.
+    public Optional<byte[]> readBody(int maxBytes) throws IOException {
+        if (request.getLength() > maxBytes) {
             return Optional.empty();
         }
-        var read = Content.Source.asInputStream(request).readNBytes(mostBytes + 1);
-        return read.length > mostBytes ? Optional.empty() : Optional.of(read);
+        var read = Content.Source.asInputStream(request).readNBytes(maxBytes + 1);
+        return read.length > maxBytes ? Optional.empty() : Optional.of(read);
     }
 }

@@ -29,10 +29,10 @@ public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
 
     /// Room for the cookies of a proxy's login.
-    private static final int HEADER_BYTES = 16 * 1024;
+    private static final int MAX_HEADER_BYTES = 16 * 1024;
 
     /// Unless a reply says otherwise, a browser may neither keep it, frame it, nor run or load anything from it.
-    private static final Map<String, String> ON_EVERY_REPLY = Map.of(
+    private static final Map<String, String> SECURITY_HEADERS = Map.of(
             "Cache-Control", "no-store",
             "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'",
             "Cross-Origin-Resource-Policy", "same-origin",
@@ -118,7 +118,7 @@ public final class HttpListener implements AutoCloseable {
 
     private static boolean send(HttpReply reply, Response response, Callback done) {
         response.setStatus(reply.status());
-        ON_EVERY_REPLY.forEach(response.getHeaders()::put);
+        SECURITY_HEADERS.forEach(response.getHeaders()::put);
         reply.headers().forEach(response.getHeaders()::put);
         response.write(true, ByteBuffer.wrap(reply.body()), done);
         return true;
@@ -135,7 +135,7 @@ public final class HttpListener implements AutoCloseable {
     private static ServerConnector newConnector(Server server, Duration time) {
         var config = new HttpConfiguration();
         config.setSendServerVersion(false);
-        config.setRequestHeaderSize(HEADER_BYTES);
+        config.setRequestHeaderSize(MAX_HEADER_BYTES);
         config.setPersistentConnectionsEnabled(false);
         var made = new ServerConnector(server, 1, 1, new HttpConnectionFactory(config));
         made.setIdleTimeout(time.dividedBy(3).toMillis());

@@ -19,7 +19,7 @@ public final class Routes {
         boolean matchesPath(HttpCall call) {
             var asked = call.path();
             return path.equals(asked)
-                    || (!call.lastSegment().isEmpty()
+                    || (!call.lastPathSegment().isEmpty()
                             && path.equals(asked.substring(0, asked.lastIndexOf('/') + 1) + "*"));
         }
     }
@@ -39,8 +39,9 @@ public final class Routes {
         return and(new Routes(List.of(new Route("POST", path, answer))));
     }
 
-    public Routes and(Routes later) {
-        return new Routes(Stream.concat(routes.stream(), later.routes.stream()).toList());
+    public Routes and(Routes otherRoutes) {
+        return new Routes(
+                Stream.concat(routes.stream(), otherRoutes.routes.stream()).toList());
     }
 
     HttpReply dispatch(HttpCall call) throws IOException {

@@ -21,7 +21,7 @@ final class HttpListenerTest {
             .get(
                     "/things/*",
                     call -> HttpReply.text(
-                            200, call.lastSegment() + " " + call.query("q").orElse("-")))
+                            200, call.lastPathSegment() + " " + call.query("q").orElse("-")))
             .get("/broken", _ -> {
                 throw new IllegalStateException("an inner detail");
             })

@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 /// Reads AWS's standard environment variables, and contacts nobody. Unlike AWS's SDKs it never falls back to a
 /// metadata service: a bot whose keys were forgotten must not act with the rights of its machine.
 public final class AwsEnvironment {
-    private static final String WEB_TOKEN = "AWS_WEB_IDENTITY_TOKEN_FILE";
-    private static final String CONTAINER = "AWS_CONTAINER_CREDENTIALS_FULL_URI";
-    private static final String METADATA = "AWS_EC2_METADATA_SERVICE_ENDPOINT";
-    private static final String SHARED_FILE = "AWS_SHARED_CREDENTIALS_FILE";
-    private static final String EC2 = "169.254.169.254";
-    private static final String EC2_IPV6 = "[fd00:ec2::254]";
-    private static final String ECS = "169.254.170.2";
+    private static final String TOKEN_FILE_VAR = "AWS_WEB_IDENTITY_TOKEN_FILE";
+    private static final String CONTAINER_URI_VAR = "AWS_CONTAINER_CREDENTIALS_FULL_URI";
+    private static final String METADATA_URL_VAR = "AWS_EC2_METADATA_SERVICE_ENDPOINT";
+    private static final String SHARED_FILE_VAR = "AWS_SHARED_CREDENTIALS_FILE";
+    private static final String EC2_HOST = "169.254.169.254";
+    private static final String EC2_IPV6_HOST = "[fd00:ec2::254]";
+    private static final String ECS_HOST = "169.254.170.2";
 
     /// Plain HTTP to these does not leave the machine.
-    private static final Set<String> LOCAL =
-            Set.of("localhost", "127.0.0.1", "[::1]", EC2, EC2_IPV6, ECS, "169.254.170.23", "[fd00:ec2::23]");
+    private static final Set<String> LOCAL_HOSTS = Set.of(
+            "localhost", "127.0.0.1", "[::1]", EC2_HOST, EC2_IPV6_HOST, ECS_HOST, "169.254.170.23", "[fd00:ec2::23]");
 
     /// The values of `credentials` in the configuration.
     public enum CredentialKind {
@@ -94,25 +94,25 @@ public final class AwsEnvironment {
                     findVariable("AWS_SESSION_TOKEN").orElse(""));
             return new CredentialSource.Stored("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", () -> key);
         }
-        if (hasVariable(WEB_TOKEN)) {
+        if (hasVariable(TOKEN_FILE_VAR)) {
             return webIdentitySource(region);
         }
-        if (hasVariable(SHARED_FILE)) {
-            var file = Path.of(requireVariable(SHARED_FILE));
+        if (hasVariable(SHARED_FILE_VAR)) {
+            var file = Path.of(requireVariable(SHARED_FILE_VAR));
             var profile = findVariable("AWS_PROFILE").orElse("default");
             return new CredentialSource.Stored(
                     "the profile " + profile + " in " + file, () -> readProfile(file, profile));
         }
-        if (hasVariable(CONTAINER)) {
+        if (hasVariable(CONTAINER_URI_VAR)) {
             return containerSource();
         }
-        if (hasVariable(METADATA)) {
+        if (hasVariable(METADATA_URL_VAR)) {
             return instanceRoleSource();
         }
         throw new IOException(
                 "I have no credentials for S3. Write `access-key-id` and `secret-key-file`, or `credentials:"
                         + " instance-role` on EC2, or `credentials: container` on ECS, or set AWS_ACCESS_KEY_ID or "
-                        + WEB_TOKEN);
+                        + TOKEN_FILE_VAR);
     }
 
     private static S3AccessKey readProfile(Path file, String profile) throws IOException {
@@ -137,16 +137,16 @@ public final class AwsEnvironment {
                 endpoint("sts", region().orElse(region)),
                 requireVariable("AWS_ROLE_ARN"),
                 findVariable("AWS_ROLE_SESSION_NAME").orElse("quorate"),
-                Path.of(requireVariable(WEB_TOKEN)));
+                Path.of(requireVariable(TOKEN_FILE_VAR)));
     }
 
     private CredentialSource containerSource() throws IOException {
         var relative = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI";
         var file = findVariable("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE").map(Path::of);
         return new CredentialSource.Container(
-                hasVariable(CONTAINER)
-                        ? parseSafeUrl(CONTAINER, requireVariable(CONTAINER))
-                        : parseSafeUrl(relative, "http://" + ECS + requireVariable(relative)),
+                hasVariable(CONTAINER_URI_VAR)
+                        ? parseSafeUrl(CONTAINER_URI_VAR, requireVariable(CONTAINER_URI_VAR))
+                        : parseSafeUrl(relative, "http://" + ECS_HOST + requireVariable(relative)),
                 () -> file.isPresent()
                         ? Files.readString(file.get()).strip()
                         : findVariable("AWS_CONTAINER_AUTHORIZATION_TOKEN").orElse(""));
@@ -156,9 +156,10 @@ public final class AwsEnvironment {
         if (findVariable("AWS_EC2_METADATA_DISABLED").orElse("").equalsIgnoreCase("true")) {
             throw new IOException("AWS_EC2_METADATA_DISABLED forbids me to use the instance role");
         }
-        var host = findVariable(METADATA + "_MODE").orElse("").equalsIgnoreCase("IPv6") ? EC2_IPV6 : EC2;
+        var host =
+                findVariable(METADATA_URL_VAR + "_MODE").orElse("").equalsIgnoreCase("IPv6") ? EC2_IPV6_HOST : EC2_HOST;
         return new CredentialSource.InstanceRole(
-                parseSafeUrl(METADATA, findVariable(METADATA).orElse("http://" + host)));
+                parseSafeUrl(METADATA_URL_VAR, findVariable(METADATA_URL_VAR).orElse("http://" + host)));
     }
 
     private static URI parseSafeUrl(String origin, String text) throws IOException {
@@ -168,7 +169,7 @@ public final class AwsEnvironment {
                     && url.getRawUserInfo() == null
                     && url.getPort() <= 0xffff
                     && ("https".equals(url.getScheme())
-                            || ("http".equals(url.getScheme()) && LOCAL.contains(url.getHost())))) {
+                            || ("http".equals(url.getScheme()) && LOCAL_HOSTS.contains(url.getHost())))) {
                 return url;
             }
         } catch (URISyntaxException _) {

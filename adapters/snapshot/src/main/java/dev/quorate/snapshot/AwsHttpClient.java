@@ -26,29 +26,29 @@ import java.util.concurrent.TimeoutException;
 /// Carries the requests of one session, one at a time, and repeats them after a pause. It checks for cancellation
 /// several times a second, and follows no redirect.
 final class AwsHttpClient implements AutoCloseable {
-    private static final Duration TO_CONNECT = Duration.ofSeconds(10);
-    private static final Duration SILENCE = Duration.ofSeconds(30);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
     /// Some servers say nothing while they join the parts of an upload.
-    private static final Duration TO_JOIN = Duration.ofMinutes(5);
+    private static final Duration JOIN_PARTS_TIMEOUT = Duration.ofMinutes(5);
 
     /// A server that trickles is never silent.
-    private static final Duration LONGEST_CALL = Duration.ofMinutes(10);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final long FIRST_PAUSE_MILLIS = 500;
-    private static final long LONGEST_PAUSE_MILLIS = 20_000;
+    private static final long MAX_PAUSE_MILLIS = 20_000;
     private static final int TRIES_WHEN_BUSY = 8;
     private static final int TRIES_WITHOUT_ANSWER = 3;
-    private static final Set<String> SET_BY_JAVA = Set.of("host", "content-length");
+    private static final Set<String> RESTRICTED_HEADERS = Set.of("host", "content-length");
 
     /// `secrets` are taken out of whatever the server says.
     @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
     record Request(String method, URI url, Map<String, String> headers, byte[] body, List<String> secrets) {
         Duration idleTimeout() {
             return method.equals("POST") && String.valueOf(url.getRawQuery()).startsWith("uploadId=")
-                    ? TO_JOIN
-                    : SILENCE;
+                    ? JOIN_PARTS_TIMEOUT
+                    : IDLE_TIMEOUT;
         }
 
         String server() {
@@ -64,23 +64,23 @@ final class AwsHttpClient implements AutoCloseable {
     private final Network network;
     private final Clock clock;
     private final Cancellation cancellation;
-    private final boolean isDirect;
+    private final boolean bypassesProxy;
     private final HttpClient http;
-    private volatile Duration lastByte = Duration.ZERO;
+    private volatile Duration lastByteAt = Duration.ZERO;
 
     AwsHttpClient(Network network, Clock clock, Cancellation cancellation) {
         this(network, clock, cancellation, false);
     }
 
-    private AwsHttpClient(Network network, Clock clock, Cancellation cancellation, boolean isDirect) {
+    private AwsHttpClient(Network network, Clock clock, Cancellation cancellation, boolean bypassesProxy) {
         this.network = network;
         this.clock = clock;
         this.cancellation = cancellation;
-        this.isDirect = isDirect;
+        this.bypassesProxy = bypassesProxy;
         http = network.newClient()
-                .proxy(isDirect ? HttpClient.Builder.NO_PROXY : network.proxySelector())
+                .proxy(bypassesProxy ? HttpClient.Builder.NO_PROXY : network.proxySelector())
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TO_CONNECT)
+                .connectTimeout(CONNECT_TIMEOUT)
                 .build();
     }
 
@@ -93,21 +93,21 @@ final class AwsHttpClient implements AutoCloseable {
         return value.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
     }
 
-    AwsResponse send(S3Bucket.IoSupplier<Request> maker) throws IOException {
-        return send(maker, new byte[0]);
+    AwsResponse send(S3Bucket.IoSupplier<Request> requestFactory) throws IOException {
+        return send(requestFactory, new byte[0]);
     }
 
-    /// Makes the request anew for each try, so that its key and signature are fresh. An answer of the size of `spare`
-    /// is written into it, because Java grows its heap for large arrays before it collects them.
-    AwsResponse send(S3Bucket.IoSupplier<Request> maker, byte[] spare) throws IOException {
+    /// Makes the request anew for each try, so that its key and signature are fresh. An answer of the size of
+    /// `spareBuffer` is written into it, because Java grows its heap for large arrays before it collects them.
+    AwsResponse send(S3Bucket.IoSupplier<Request> requestFactory, byte[] spareBuffer) throws IOException {
         try {
             var unanswered = 0;
             for (var tries = 1; ; tries++) {
                 cancellation.throwIfCanceled();
-                var request = maker.read();
+                var request = requestFactory.read();
                 var askedSeconds = 0L;
                 try {
-                    var answer = sendOnce(request, spare);
+                    var answer = sendOnce(request, spareBuffer);
                     if (!answer.isTransient() || tries >= TRIES_WHEN_BUSY) {
                         return answer;
                     }
@@ -129,30 +129,31 @@ final class AwsHttpClient implements AutoCloseable {
     }
 
     private void backOff(int tries, long askedSeconds) throws IOException, InterruptedException {
-        var most = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << (tries - 1));
-        var millis = Math.clamp(
-                askedSeconds * 1000, ThreadLocalRandom.current().nextLong(most / 2, most), LONGEST_PAUSE_MILLIS);
-        for (var left = millis; left > 0; left -= POLL.toMillis()) {
+        var most = Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << (tries - 1));
+        var millis =
+                Math.clamp(askedSeconds * 1000, ThreadLocalRandom.current().nextLong(most / 2, most), MAX_PAUSE_MILLIS);
+        for (var left = millis; left > 0; left -= POLL_INTERVAL.toMillis()) {
             cancellation.throwIfCanceled();
-            clock.pause(Duration.ofMillis(Math.min(left, POLL.toMillis())));
+            clock.pause(Duration.ofMillis(Math.min(left, POLL_INTERVAL.toMillis())));
         }
     }
 
-    private AwsResponse sendOnce(Request request, byte[] spare)
+    private AwsResponse sendOnce(Request request, byte[] spareBuffer)
             throws IOException, ExecutionException, InterruptedException {
-        var built = (isDirect ? HttpRequest.newBuilder(request.url()) : network.newRequest(request.url()))
+        var built = (bypassesProxy ? HttpRequest.newBuilder(request.url()) : network.newRequest(request.url()))
                 .method(request.method(), bodyPublisher(request.body()));
         for (var header : request.headers().entrySet()) {
             // Java's own complaint would quote the value.
             if (!isValidHeader(header.getValue())) {
                 throw new IOException("the value for the header " + header.getKey() + " is not one line of ASCII");
             }
-            if (!SET_BY_JAVA.contains(header.getKey().toLowerCase(Locale.ROOT))) {
+            if (!RESTRICTED_HEADERS.contains(header.getKey().toLowerCase(Locale.ROOT))) {
                 built.header(header.getKey(), header.getValue());
             }
         }
-        lastByte = clock.elapsed();
-        var body = HttpResponse.BodyHandlers.limiting(head -> bodySubscriber(head, spare), S3FileStorage.PART_BYTES);
+        lastByteAt = clock.elapsed();
+        var body =
+                HttpResponse.BodyHandlers.limiting(head -> bodySubscriber(head, spareBuffer), S3FileStorage.PART_BYTES);
         var response = awaitResponse(request, http.sendAsync(built.build(), body));
         return new AwsResponse(request, response.statusCode(), response.headers(), response.body());
     }
@@ -164,39 +165,39 @@ final class AwsHttpClient implements AutoCloseable {
                         HttpRequest.BodyPublishers.ofInputStream(() -> new RequestBody(body)), body.length);
     }
 
-    private HttpResponse.BodySubscriber<byte[]> bodySubscriber(HttpResponse.ResponseInfo head, byte[] spare) {
-        lastByte = clock.elapsed();
+    private HttpResponse.BodySubscriber<byte[]> bodySubscriber(HttpResponse.ResponseInfo head, byte[] spareBuffer) {
+        lastByteAt = clock.elapsed();
         var announced = head.headers().firstValueAsLong("Content-Length").orElse(0);
-        var body = new ResponseBody(spare, Math.clamp(announced, 0, S3FileStorage.PART_BYTES));
+        var body = new ResponseBody(spareBuffer, Math.clamp(announced, 0, S3FileStorage.PART_BYTES));
         return HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofByteArrayConsumer(piece -> {
-                    lastByte = clock.elapsed();
+                    lastByteAt = clock.elapsed();
                     piece.ifPresent(body::writeBytes);
                 }),
                 _ -> body.bytes());
     }
 
-    private <T> T awaitResponse(Request request, Future<T> coming)
+    private <T> T awaitResponse(Request request, Future<T> pendingResponse)
             throws IOException, ExecutionException, InterruptedException {
-        var end = clock.elapsed().plus(LONGEST_CALL);
+        var end = clock.elapsed().plus(CALL_TIMEOUT);
         try {
             while (true) {
                 try {
-                    return coming.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
+                    return pendingResponse.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException _) {
                     cancellation.throwIfCanceled();
                 }
-                if (clock.elapsed().minus(lastByte).compareTo(request.idleTimeout()) > 0) {
+                if (clock.elapsed().minus(lastByteAt).compareTo(request.idleTimeout()) > 0) {
                     throw new HttpTimeoutException(request.server() + " did not answer for "
                             + request.idleTimeout().toSeconds() + " s");
                 }
                 if (clock.elapsed().compareTo(end) > 0) {
-                    throw new HttpTimeoutException(request.server() + " needed more than " + LONGEST_CALL.toMinutes()
+                    throw new HttpTimeoutException(request.server() + " needed more than " + CALL_TIMEOUT.toMinutes()
                             + " min for one request");
                 }
             }
         } finally {
-            coming.cancel(true);
+            pendingResponse.cancel(true);
         }
     }
 
@@ -213,16 +214,16 @@ final class AwsHttpClient implements AutoCloseable {
 
         @Override
         public synchronized int read(byte[] into, int offset, int length) {
-            lastByte = clock.elapsed();
+            lastByteAt = clock.elapsed();
             return super.read(into, offset, length);
         }
     }
 
     /// Saves a copy of megabytes when the length was announced.
     private static final class ResponseBody extends ByteArrayOutputStream {
-        ResponseBody(byte[] spare, int expected) {
+        ResponseBody(byte[] spareBuffer, int expected) {
             super(0);
-            buf = spare.length == expected ? spare : new byte[expected];
+            buf = spareBuffer.length == expected ? spareBuffer : new byte[expected];
         }
 
         synchronized byte[] bytes() {

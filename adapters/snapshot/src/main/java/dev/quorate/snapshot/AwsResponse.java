@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /// What S3, STS or a metadata service has answered.
 final class AwsResponse {
-    private static final int LONGEST_MESSAGE = 300;
+    private static final int MAX_MESSAGE_LENGTH = 300;
     private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
     private static final Set<String> TRANSIENT_CODES = Set.of(
             "SlowDown",
@@ -27,7 +27,7 @@ final class AwsResponse {
             "IDPCommunicationError");
 
     /// A signature, or a piece of a token.
-    private static final Pattern OPAQUE = Pattern.compile("[A-Za-z0-9+/=%_]{40,}");
+    private static final Pattern POSSIBLE_SECRET = Pattern.compile("[A-Za-z0-9+/=%_]{40,}");
 
     private final AwsHttpClient.Request request;
     private final int status;
@@ -106,12 +106,12 @@ final class AwsResponse {
     /// Quotes the error's code, and its message unless there is `advice`. Its other fields repeat the request.
     IOException toException(String advice) {
         var said = findError().map(xml -> S3Client.childText(xml, "Message")).orElse("");
-        var message = OPAQUE.matcher(withoutSecrets(said)).replaceAll("[hidden]");
+        var message = POSSIBLE_SECRET.matcher(withoutSecrets(said)).replaceAll("[hidden]");
         var head = (request.server() + " answers HTTP " + status + " " + withoutSecrets(errorCode())).strip();
         if (!advice.isEmpty()) {
             return new IOException(head + ". " + advice);
         }
-        var quoted = TextEscaper.truncate(TextEscaper.escapeLine(message).replace('`', '\''), LONGEST_MESSAGE);
+        var quoted = TextEscaper.truncate(TextEscaper.escapeLine(message).replace('`', '\''), MAX_MESSAGE_LENGTH);
         return new IOException(message.isEmpty() ? head : head + ": " + quoted);
     }
 

@@ -13,11 +13,11 @@ import java.util.Set;
 /// container. The page cache does not count: a restore always fills it, and the kernel takes it back.
 record CgroupMemoryGuard(List<Limit> limits) implements Cancellation {
     /// The reserve must cover what etcd allocates between two checks.
-    private static final long LEAST_RESERVE = 48L << 20;
+    private static final long MIN_RESERVE_BYTES = 48L << 20;
 
-    private static final long MOST_RESERVE = 512L << 20;
-    private static final Set<String> USED_IN_V1 = Set.of("total_rss", "total_shmem");
-    private static final Set<String> USED_IN_V2 =
+    private static final long MAX_RESERVE_BYTES = 512L << 20;
+    private static final Set<String> V1_USAGE_KEYS = Set.of("total_rss", "total_shmem");
+    private static final Set<String> V2_USAGE_KEYS =
             Set.of("anon", "shmem", "slab_unreclaimable", "kernel_stack", "pagetables", "sock");
 
     record Limit(long bytes, Path stat, Set<String> unreclaimable) {}
@@ -30,7 +30,7 @@ record CgroupMemoryGuard(List<Limit> limits) implements Cancellation {
             var isV2 = line.startsWith("0::");
             if (fields.length == 3 && (isV2 || fields[1].equals("memory"))) {
                 var mount = root.resolve("sys/fs/cgroup").resolve(fields[1]);
-                var unreclaimable = isV2 ? USED_IN_V2 : USED_IN_V1;
+                var unreclaimable = isV2 ? V2_USAGE_KEYS : V1_USAGE_KEYS;
                 // A container may be told the host's path, and see its own cgroup at the top.
                 for (var group = Path.of(mount + fields[2]).normalize();
                         group != null && group.startsWith(mount);
@@ -55,7 +55,7 @@ record CgroupMemoryGuard(List<Limit> limits) implements Cancellation {
                     .filter(fields -> limit.unreclaimable().contains(fields[0]))
                     .mapToLong(fields -> Long.parseLong(fields[1]))
                     .sum();
-            if (used > limit.bytes() - Math.clamp(limit.bytes() / 8, LEAST_RESERVE, MOST_RESERVE)) {
+            if (used > limit.bytes() - Math.clamp(limit.bytes() / 8, MIN_RESERVE_BYTES, MAX_RESERVE_BYTES)) {
                 throw new RestoreTester.OutOfMemory("I stopped the restore test at " + (used >> 20)
                         + " MiB, close to my memory limit of " + (limit.bytes() >> 20) + " MiB");
             }

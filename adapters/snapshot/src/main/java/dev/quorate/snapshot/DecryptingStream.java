@@ -9,8 +9,8 @@ import java.util.Optional;
 /// The plain bytes of a copy. Tells a damaged copy from storage that fails while it is read.
 final class DecryptingStream extends InputStream {
     private final FileStorage.Session session;
-    private InputStream stored = nullInputStream();
-    private InputStream plain = nullInputStream();
+    private InputStream ciphertext = nullInputStream();
+    private InputStream plaintext = nullInputStream();
     private Optional<IOException> storageFailure = Optional.empty();
 
     private DecryptingStream(FileStorage.Session session) {
@@ -21,7 +21,7 @@ final class DecryptingStream extends InputStream {
     static InputStream open(FileStorage.Session session, String name, AgeKeys keys) throws IOException {
         var copy = new DecryptingStream(session);
         try {
-            copy.stored = session.read(name);
+            copy.ciphertext = session.read(name);
             copy.readHeader(keys);
             return copy;
         } catch (IOException | RuntimeException e) {
@@ -32,7 +32,7 @@ final class DecryptingStream extends InputStream {
 
     private void readHeader(AgeKeys keys) throws IOException {
         try {
-            plain = keys.decryptFrom(new FilterInputStream(stored) {
+            plaintext = keys.decryptFrom(new FilterInputStream(ciphertext) {
                 @Override
                 public int read(byte[] bytes, int offset, int length) throws IOException {
                     try {
@@ -58,7 +58,7 @@ final class DecryptingStream extends InputStream {
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
         try {
-            return plain.read(bytes, offset, length);
+            return plaintext.read(bytes, offset, length);
         } catch (IOException | RuntimeException _) {
             throw storageFailure.orElseGet(
                     () -> new OffSiteStorage.DamagedCopy("it was cut or changed after it was encrypted"));
@@ -68,7 +68,7 @@ final class DecryptingStream extends InputStream {
     @Override
     public void close() throws IOException {
         try (session) {
-            stored.close();
+            ciphertext.close();
         }
     }
 }

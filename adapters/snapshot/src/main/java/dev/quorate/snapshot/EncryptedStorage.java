@@ -31,18 +31,18 @@ import java.util.stream.Collectors;
 /// Keeps each snapshot as `NAME.age`, which `age --decrypt` opens. `NAME.properties` is written after it, and
 /// describes it in plain text, so that a new bot can choose without fetching all.
 public final class EncryptedStorage implements OffSiteStorage {
-    static final String ENDING = ".age";
+    static final String COPY_SUFFIX = ".age";
 
-    private static final String NOTE = ".properties";
-    private static final Pattern COPY = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}\\.age");
+    private static final String METADATA_SUFFIX = ".properties";
+    private static final Pattern COPY_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}\\.age");
     private static final int BUFFER_BYTES = 64 << 10;
-    private static final int LONGEST_NOTE = 4096;
-    private static final int MOST_COPIES = 2000;
+    private static final int MAX_METADATA_BYTES = 4096;
+    private static final int MAX_COPIES = 2000;
 
     private final FileStorage storage;
     private final AgeKeys keys;
     /// The storage is listed every minute, so a metadata file is read only when it has changed.
-    private final Map<FileStorage.Entry, Optional<Snapshot>> notes = new ConcurrentHashMap<>();
+    private final Map<FileStorage.Entry, Optional<Snapshot>> metadataCache = new ConcurrentHashMap<>();
 
     public EncryptedStorage(FileStorage storage, AgeKeys keys) {
         this.storage = storage;
@@ -58,7 +58,7 @@ public final class EncryptedStorage implements OffSiteStorage {
     }
 
     static boolean isCopyName(String name) {
-        return COPY.matcher(name).matches();
+        return COPY_NAME.matcher(name).matches();
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class EncryptedStorage implements OffSiteStorage {
     public boolean put(Snapshot snapshot, Cancellation cancellation) throws IOException {
         try (var session = storage.openSession(cancellation)) {
             var sum = Sha256.newDigest();
-            try (var upload = session.write(snapshot.fileName() + ENDING);
+            try (var upload = session.write(snapshot.fileName() + COPY_SUFFIX);
                     var file = new DigestInputStream(Files.newInputStream(Path.of(snapshot.path())), sum)) {
                 encrypt(file, upload, cancellation);
                 if (!Sha256.toHex(sum).equals(snapshot.sha256())) {
@@ -97,7 +97,7 @@ public final class EncryptedStorage implements OffSiteStorage {
 
     private static void writeMetadata(Snapshot snapshot, FileStorage.Session session) throws IOException {
         var note = SnapshotMetadata.forCopy(snapshot).toBytes();
-        try (var upload = session.write(snapshot.fileName() + NOTE)) {
+        try (var upload = session.write(snapshot.fileName() + METADATA_SUFFIX)) {
             upload.add(note, 0, note.length);
             upload.commit();
         }
@@ -131,38 +131,39 @@ public final class EncryptedStorage implements OffSiteStorage {
                     .collect(Collectors.toMap(FileStorage.Entry::name, entry -> entry, (_, later) -> later));
             var complete = entries.keySet().stream()
                     .filter(EncryptedStorage::isCopyName)
-                    .map(copy -> copy.substring(0, copy.length() - ENDING.length()))
-                    .filter(name -> entries.containsKey(name + NOTE))
+                    .map(copy -> copy.substring(0, copy.length() - COPY_SUFFIX.length()))
+                    .filter(name -> entries.containsKey(name + METADATA_SUFFIX))
                     // A bucket may forbid deleting, and then grows for years. Our names end with their time.
                     .sorted(Comparator.<String, Boolean>comparing(wanted::contains)
                             .thenComparing(name -> name.substring(name.lastIndexOf('-') + 1))
                             .reversed())
-                    .limit(Math.max(MOST_COPIES, wanted.size()))
+                    .limit(Math.max(MAX_COPIES, wanted.size()))
                     .toList();
             var copies = new ArrayList<ListedCopy>();
             var current = new HashSet<FileStorage.Entry>();
             for (var name : complete) {
                 cancellation.throwIfCanceled();
-                var copy = Objects.requireNonNull(entries.get(name + ENDING));
-                var note = Objects.requireNonNull(entries.get(name + NOTE));
+                var copy = Objects.requireNonNull(entries.get(name + COPY_SUFFIX));
+                var note = Objects.requireNonNull(entries.get(name + METADATA_SUFFIX));
                 current.add(note);
                 readMetadata(name, note, session)
                         .ifPresent(snapshot -> copies.add(new ListedCopy(snapshot, copy.bytes(), copy.version())));
             }
-            notes.keySet().retainAll(current);
+            metadataCache.keySet().retainAll(current);
             return copies;
         }
     }
 
     private Optional<Snapshot> readMetadata(String name, FileStorage.Entry note, FileStorage.Session session)
             throws IOException {
-        var known = notes.get(note);
+        var known = metadataCache.get(note);
         if (known != null) {
             return known;
         }
         try (var text = session.read(note.name())) {
-            var read = SnapshotMetadata.parse(text.readNBytes(LONGEST_NOTE)).toSnapshot(name, Provenance.Maker.FETCH);
-            notes.put(note, read);
+            var read = SnapshotMetadata.parse(text.readNBytes(MAX_METADATA_BYTES))
+                    .toSnapshot(name, Provenance.Maker.FETCH);
+            metadataCache.put(note, read);
             return read;
         } catch (NoSuchFileException _) {
             return Optional.empty();
@@ -171,21 +172,21 @@ public final class EncryptedStorage implements OffSiteStorage {
 
     @Override
     public InputStream open(String fileName, Cancellation cancellation) throws IOException {
-        return DecryptingStream.open(storage.openSession(cancellation), fileName + ENDING, keys);
+        return DecryptingStream.open(storage.openSession(cancellation), fileName + COPY_SUFFIX, keys);
     }
 
     /// The metadata goes first, so that half a deletion is never listed.
     @Override
     public void delete(String fileName, Cancellation cancellation) throws IOException {
         try (var session = storage.openSession(cancellation)) {
-            session.delete(fileName + NOTE);
-            session.delete(fileName + ENDING);
+            session.delete(fileName + METADATA_SUFFIX);
+            session.delete(fileName + COPY_SUFFIX);
         }
     }
 
     /// Writes, reads and deletes a small file. Returns why the deletion failed: a bucket may forbid that on purpose.
     public Optional<String> testAccess() throws IOException {
-        var name = ".check" + ENDING;
+        var name = ".check" + COPY_SUFFIX;
         var words = "Quorate tried this place.".getBytes(StandardCharsets.UTF_8);
         try (var session = storage.forAccessTest().openSession(Cancellation.NEVER)) {
             try (var upload = session.write(name)) {
@@ -193,7 +194,7 @@ public final class EncryptedStorage implements OffSiteStorage {
                 upload.commit();
             }
             try (var back = session.read(name)) {
-                var bytes = (canDecrypt() ? keys.decryptFrom(back) : back).readNBytes(LONGEST_NOTE);
+                var bytes = (canDecrypt() ? keys.decryptFrom(back) : back).readNBytes(MAX_METADATA_BYTES);
                 if (canDecrypt() ? !Arrays.equals(bytes, words) : bytes.length <= words.length) {
                     throw new IOException("it gave back something else than I wrote");
                 }

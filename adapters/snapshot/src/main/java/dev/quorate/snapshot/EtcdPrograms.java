@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /// keys.
 public record EtcdPrograms(List<Path> folders) {
     private static final Pattern VERSION = Pattern.compile("(?i)version: (\\d+\\.\\d+\\.\\d+)");
-    private static final Duration WITHIN = Duration.ofSeconds(20);
-    private static final int MOST_SAID = 1024;
+    private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(20);
+    private static final int MAX_OUTPUT_BYTES = 1024;
 
     public EtcdPrograms {
         folders = List.copyOf(folders);
@@ -47,10 +47,11 @@ public record EtcdPrograms(List<Path> folders) {
                 + wanted.major() + "." + wanted.minor() + " for a restore test";
     }
 
-    private Optional<Program> findProgram(String name, String question, Version wanted) throws InterruptedException {
+    private Optional<Program> findProgram(String name, String versionArgument, Version wanted)
+            throws InterruptedException {
         for (var folder : folders) {
             var path = folder.resolve(name).toAbsolutePath();
-            var version = Files.isExecutable(path) ? readVersion(path, question) : Optional.<Version>empty();
+            var version = Files.isExecutable(path) ? readVersion(path, versionArgument) : Optional.<Version>empty();
             if (version.filter(wanted::sameMinor).isPresent()) {
                 return Optional.of(new Program(path, version.get()));
             }
@@ -58,17 +59,21 @@ public record EtcdPrograms(List<Path> folders) {
         return Optional.empty();
     }
 
-    private static Optional<Version> readVersion(Path program, String question) throws InterruptedException {
+    private static Optional<Version> readVersion(Path program, String versionArgument) throws InterruptedException {
         try {
-            var process = ScratchFolder.isolatedProcess(List.of(program.toString(), question))
+            var process = ScratchFolder.isolatedProcess(List.of(program.toString(), versionArgument))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try (var out = process.getInputStream()) {
-                if (!process.waitFor(WITHIN)) {
+                if (!process.waitFor(VERSION_TIMEOUT)) {
                     return Optional.empty();
                 }
-                var said = new String(out.readNBytes(Math.min(MOST_SAID, out.available())), StandardCharsets.UTF_8);
-                return VERSION.matcher(said).results().findFirst().flatMap(found -> Version.parse(found.group(1)));
+                var versionOutput =
+                        new String(out.readNBytes(Math.min(MAX_OUTPUT_BYTES, out.available())), StandardCharsets.UTF_8);
+                return VERSION.matcher(versionOutput)
+                        .results()
+                        .findFirst()
+                        .flatMap(found -> Version.parse(found.group(1)));
             } finally {
                 process.destroyForcibly();
             }

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /// A folder, usually on another disk. `root` is never created: if it is missing, that disk may not be mounted.
 public record FolderFileStorage(Path root, String cluster) implements FileStorage {
-    private static final String PART = ".part";
+    private static final String PARTIAL_SUFFIX = ".part";
     private static final long SPACE_CHECK_BYTES = 8L << 20;
 
     @Override
@@ -75,7 +75,7 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
                 Files.createDirectories(folder());
                 // What a crash left may be of a snapshot that is never copied again.
                 for (var left : listNames()) {
-                    if (left.endsWith(EncryptedStorage.ENDING + PART)
+                    if (left.endsWith(EncryptedStorage.COPY_SUFFIX + PARTIAL_SUFFIX)
                             && !name.startsWith(".")
                             && !left.startsWith(".")) {
                         delete(left);
@@ -103,21 +103,21 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
 
     private final class FileUpload implements Upload {
         private final Path target;
-        private final Path part;
+        private final Path partialFile;
         private final FileChannel file;
-        private long nextCheck;
+        private long nextSpaceCheck;
 
         FileUpload(Path target) throws IOException {
             this.target = target;
-            part = target.resolveSibling(target.getFileName() + PART);
-            Files.deleteIfExists(part);
-            file = FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            partialFile = target.resolveSibling(target.getFileName() + PARTIAL_SUFFIX);
+            Files.deleteIfExists(partialFile);
+            file = FileChannel.open(partialFile, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         }
 
         @Override
         public void add(byte[] bytes, int offset, int length) throws IOException {
-            if (file.position() >= nextCheck) {
-                nextCheck = file.position() + SPACE_CHECK_BYTES;
+            if (file.position() >= nextSpaceCheck) {
+                nextSpaceCheck = file.position() + SPACE_CHECK_BYTES;
                 requireSpace();
                 // Otherwise the last sync would have gigabytes to write, and pass for a hang.
                 file.force(false);
@@ -141,7 +141,7 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
         @Override
         public void commit() throws IOException {
             file.force(true);
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(partialFile, target, StandardCopyOption.ATOMIC_MOVE);
             try (var parent = FileChannel.open(folder(), StandardOpenOption.READ)) {
                 parent.force(true);
             }
@@ -150,7 +150,7 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
         @Override
         public void close() throws IOException {
             file.close();
-            Files.deleteIfExists(part);
+            Files.deleteIfExists(partialFile);
         }
     }
 }

@@ -27,16 +27,16 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
         implements RestoreTester {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int PAGES_BETWEEN_CHECKS = 1024;
-    private static final Duration AT_LEAST = Duration.ofMinutes(3);
-    private static final long SLOWEST_BYTES_A_SECOND = 5 << 20;
+    private static final Duration BASE_TIMEOUT = Duration.ofMinutes(3);
+    private static final long MIN_BYTES_PER_SECOND = 5 << 20;
 
     /// A shell adds the signal's number to this.
-    private static final int SIGNALED = 128;
+    private static final int SIGNAL_EXIT_BASE = 128;
 
-    private static final int LONGEST_COMPLAINT = 200;
+    private static final int MAX_ERROR_LENGTH = 200;
 
     /// Go ends with the same code for these as for bad data.
-    private static final Pattern SHORTAGE = Pattern.compile("no space left|quota exceeded|too many open files");
+    private static final Pattern RESOURCE_ERROR = Pattern.compile("no space left|quota exceeded|too many open files");
 
     public LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock) {
         this(home, programs, clock, Path.of("/"));
@@ -80,15 +80,15 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
                 return new NoEtcdBinary(EtcdPrograms.describeMissing(version.get()));
             }
             cancellation.throwIfCanceled();
-            return restore(snapshot, hashAt, toolset.get(), addLimits(snapshot, cancellation));
+            return restore(snapshot, hashAt, toolset.get(), limitTimeAndMemory(snapshot, cancellation));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Cancellation.Preempted("I am shutting down");
         }
     }
 
-    private Cancellation addLimits(Snapshot snapshot, Cancellation cancellation) {
-        var most = AT_LEAST.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
+    private Cancellation limitTimeAndMemory(Snapshot snapshot, Cancellation cancellation) {
+        var most = BASE_TIMEOUT.plusSeconds(snapshot.bytes() / MIN_BYTES_PER_SECOND);
         var end = clock.elapsed().plus(most);
         var memory = CgroupMemoryGuard.readLimits(systemRoot);
         return () -> {
@@ -131,14 +131,14 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
             ScratchFolder.ChildProcess program, EtcdPrograms.Toolset toolset, Cancellation cancellation)
             throws IOException, InterruptedException {
         program.throwIfOutOfMemory();
-        if (program.process().exitValue() > SIGNALED) {
+        if (program.process().exitValue() > SIGNAL_EXIT_BASE) {
             throw new IOException(
-                    program.name() + " got signal " + (program.process().exitValue() - SIGNALED));
+                    program.name() + " got signal " + (program.process().exitValue() - SIGNAL_EXIT_BASE));
         }
         var complaint = program.findErrorLine();
         var why = program.name() + " failed: "
-                + TextEscaper.truncate(TextEscaper.escapeLine(stripLogPrefix(complaint)), LONGEST_COMPLAINT);
-        if (SHORTAGE.matcher(complaint).find()) {
+                + TextEscaper.truncate(TextEscaper.escapeLine(stripLogPrefix(complaint)), MAX_ERROR_LENGTH);
+        if (RESOURCE_ERROR.matcher(complaint).find()) {
             throw new IOException(why);
         }
         try (var scratch = new ScratchFolder(home)) {

@@ -21,8 +21,8 @@ import java.util.Set;
 /// Requests to one bucket. The library only signs them, because its own client knows no deadline for writing, and not
 /// the bot's proxy and authorities.
 final class S3Client implements AutoCloseable {
-    private static final int BEYOND_THE_END = 416;
-    private static final Set<String> STALE_KEY =
+    private static final int RANGE_NOT_SATISFIABLE = 416;
+    private static final Set<String> STALE_KEY_CODES =
             Set.of("ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId");
 
     private final S3Bucket bucket;
@@ -59,11 +59,11 @@ final class S3Client implements AutoCloseable {
                 .orElseThrow(() -> new IOException(bucket.server() + " does not answer as S3 does. Check `url`"));
     }
 
-    /// Returns fewer bytes at the end of the object. May overwrite and return `spare`.
-    byte[] readRange(String key, long from, int length, byte[] spare) throws IOException {
+    /// Returns fewer bytes at the end of the object. May overwrite and return `spareBuffer`.
+    byte[] readRange(String key, long from, int length, byte[] spareBuffer) throws IOException {
         var range = Map.of("Range", "bytes=" + from + "-" + (from + length - 1));
-        var answer = sendRenewingKey(() -> signRequest(HttpMethod.GET, key, Map.of(), range, new byte[0]), spare);
-        if (answer.status() == BEYOND_THE_END) {
+        var answer = sendRenewingKey(() -> signRequest(HttpMethod.GET, key, Map.of(), range, new byte[0]), spareBuffer);
+        if (answer.status() == RANGE_NOT_SATISFIABLE) {
             return new byte[0];
         }
         if (!answer.isOk()) {
@@ -73,14 +73,14 @@ final class S3Client implements AutoCloseable {
     }
 
     /// Repeating is safe: at worst it leaves an empty upload, which the next one removes.
-    private AwsResponse sendRenewingKey(S3Bucket.IoSupplier<AwsHttpClient.Request> request, byte[] spare)
+    private AwsResponse sendRenewingKey(S3Bucket.IoSupplier<AwsHttpClient.Request> request, byte[] spareBuffer)
             throws IOException {
-        var answer = http.send(request, spare);
-        if (!STALE_KEY.contains(answer.errorCode())) {
+        var answer = http.send(request, spareBuffer);
+        if (!STALE_KEY_CODES.contains(answer.errorCode())) {
             return answer;
         }
         bucket.credentials().invalidate();
-        return http.send(request, spare);
+        return http.send(request, spareBuffer);
     }
 
     private AwsHttpClient.Request signRequest(

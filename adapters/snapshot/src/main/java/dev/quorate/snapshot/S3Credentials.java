@@ -27,10 +27,10 @@ public final class S3Credentials {
     private static final Logger LOG = LoggerFactory.getLogger(S3Credentials.class);
 
     /// EC2 has the next key ready this long before the last one expires.
-    private static final Duration EARLY = Duration.ofMinutes(5);
+    private static final Duration RENEWAL_MARGIN = Duration.ofMinutes(5);
 
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
-    private static final String ROLES = "/latest/meta-data/iam/security-credentials/";
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
+    private static final String ROLES_PATH = "/latest/meta-data/iam/security-credentials/";
 
     /// The times are those of `Clock.elapsed`.
     private record CachedKey(S3AccessKey key, Duration renewAt, Duration endsAt) {}
@@ -57,13 +57,14 @@ public final class S3Credentials {
             cached = key.expires().map(end -> {
                 var life = Duration.between(clock.now(), end);
                 var endsAt = clock.elapsed().plus(life);
-                return new CachedKey(key, endsAt.minus(Collections.min(List.of(EARLY, life.dividedBy(2)))), endsAt);
+                return new CachedKey(
+                        key, endsAt.minus(Collections.min(List.of(RENEWAL_MARGIN, life.dividedBy(2)))), endsAt);
             });
             return key;
         } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
-            var again = clock.elapsed().plus(AFTER_FAILURE);
+            var again = clock.elapsed().plus(RETRY_DELAY);
             var old = known.filter(one -> again.compareTo(one.endsAt()) < 0).orElseThrow(() -> e);
             LOG.warn("the key for S3 expires soon, and was not renewed: {}", IoErrorText.describe(e));
             cached = Optional.of(new CachedKey(old.key(), again, old.endsAt()));
@@ -126,11 +127,11 @@ public final class S3Credentials {
             var lifetime = Map.of("X-aws-ec2-metadata-token-ttl-seconds", "300");
             var token = sendRequest(local, "PUT", service.resolve("/latest/api/token"), lifetime);
             var session = Map.of("X-aws-ec2-metadata-token", token.orThrow().text());
-            var roles = sendRequest(local, "GET", service.resolve(ROLES), session);
+            var roles = sendRequest(local, "GET", service.resolve(ROLES_PATH), session);
             if (roles.isNotFound() || !roles.orThrow().text().matches("[\\w+=,.@-]{1,128}")) {
                 throw new IOException("this instance has no IAM role. Attach an instance profile");
             }
-            return parseJsonKey(sendRequest(local, "GET", service.resolve(ROLES + roles.text()), session));
+            return parseJsonKey(sendRequest(local, "GET", service.resolve(ROLES_PATH + roles.text()), session));
         }
     }
 

@@ -24,10 +24,10 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
     private static final int RANGE_BYTES = 4 << 20;
 
     /// A file up to this size needs no buffer for a whole part.
-    private static final int SMALL_BYTES = 64 << 10;
+    private static final int INITIAL_BUFFER_BYTES = 64 << 10;
 
     /// Enough for 50,000 snapshots.
-    private static final int MOST_PAGES = 100;
+    private static final int MAX_LIST_PAGES = 100;
 
     @Override
     public String name() {
@@ -45,7 +45,7 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
         public List<Entry> listEntries() throws IOException {
             var entries = new ArrayList<Entry>();
             var query = new HashMap<>(Map.of("list-type", "2", "prefix", prefix, "delimiter", "/"));
-            for (var pages = 0; pages < MOST_PAGES; pages++) {
+            for (var pages = 0; pages < MAX_LIST_PAGES; pages++) {
                 var page = s3.sendForXml(HttpMethod.GET, "", query, new byte[0]);
                 for (var object : page.childrenWithName("Contents")) {
                     var key = S3Client.childText(object, "Key");
@@ -59,7 +59,7 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
                 }
                 query.put("continuation-token", S3Client.childText(page, "NextContinuationToken"));
             }
-            throw new IOException("its list has more than " + MOST_PAGES + " pages");
+            throw new IOException("its list has more than " + MAX_LIST_PAGES + " pages");
         }
 
         private static long parseSize(XmlElement object) throws IOException {
@@ -98,8 +98,8 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
         private final String key;
         private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
         private byte[] range = new byte[0];
-        private long fetched;
-        private boolean isLast;
+        private long fetchedBytes;
+        private boolean isLastRange;
 
         RangeInputStream(S3Client s3, String key) {
             this.s3 = s3;
@@ -117,10 +117,10 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
         }
 
         private ByteArrayInputStream currentPart() throws IOException {
-            if (part.available() == 0 && !isLast) {
-                range = s3.readRange(key, fetched, RANGE_BYTES, range);
-                fetched += range.length;
-                isLast = range.length != RANGE_BYTES;
+            if (part.available() == 0 && !isLastRange) {
+                range = s3.readRange(key, fetchedBytes, RANGE_BYTES, range);
+                fetchedBytes += range.length;
+                isLastRange = range.length != RANGE_BYTES;
                 part = new ByteArrayInputStream(range);
             }
             return part;
@@ -133,10 +133,10 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
 
         private final S3Client s3;
         private final String key;
-        private final StringBuilder sent = new StringBuilder();
-        private byte[] part = new byte[SMALL_BYTES];
-        private int count;
-        private int filled;
+        private final StringBuilder sentPartsXml = new StringBuilder();
+        private byte[] part = new byte[INITIAL_BUFFER_BYTES];
+        private int partCount;
+        private int bufferedBytes;
         private Optional<String> upload = Optional.empty();
 
         S3Upload(S3Client s3, String key) {
@@ -147,14 +147,14 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
         @Override
         public void add(byte[] bytes, int offset, int length) throws IOException {
             for (var done = 0; done < length; ) {
-                if (filled == PART_BYTES) {
+                if (bufferedBytes == PART_BYTES) {
                     sendPart(part);
-                } else if (filled == part.length) {
+                } else if (bufferedBytes == part.length) {
                     part = Arrays.copyOf(part, PART_BYTES);
                 }
-                var taken = Math.min(length - done, part.length - filled);
-                System.arraycopy(bytes, offset + done, part, filled, taken);
-                filled += taken;
+                var taken = Math.min(length - done, part.length - bufferedBytes);
+                System.arraycopy(bytes, offset + done, part, bufferedBytes, taken);
+                bufferedBytes += taken;
                 done += taken;
             }
         }
@@ -165,14 +165,14 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
                 upload = Optional.of(S3Client.childText(
                         s3.sendForXml(HttpMethod.POST, key, Map.of("uploads", ""), new byte[0]), "UploadId"));
             }
-            count++;
-            var query = Map.of("partNumber", Integer.toString(count), "uploadId", upload.orElseThrow());
+            partCount++;
+            var query = Map.of("partNumber", Integer.toString(partCount), "uploadId", upload.orElseThrow());
             var tag = s3.send(HttpMethod.PUT, key, query, bytes)
                     .header("ETag")
                     .orElseThrow(() -> new IOException("it took a part and gave no ETag"));
-            sent.append("<Part><PartNumber>" + count + "</PartNumber><ETag>"
+            sentPartsXml.append("<Part><PartNumber>" + partCount + "</PartNumber><ETag>"
                     + tag.replace("&", "&amp;").replace("<", "&lt;") + "</ETag></Part>");
-            filled = 0;
+            bufferedBytes = 0;
         }
 
         /// Parts that a killed bot has left are invisible, and paid for. Not every key may list them.
@@ -196,13 +196,13 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
 
         @Override
         public void commit() throws IOException {
-            var last = Arrays.copyOf(part, filled);
+            var last = Arrays.copyOf(part, bufferedBytes);
             if (upload.isEmpty()) {
                 s3.send(HttpMethod.PUT, key, Map.of(), last);
                 return;
             }
             sendPart(last);
-            var list = "<CompleteMultipartUpload xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">" + sent
+            var list = "<CompleteMultipartUpload xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">" + sentPartsXml
                     + "</CompleteMultipartUpload>";
             var query = Map.of("uploadId", upload.orElseThrow());
             var _ = s3.sendForXml(HttpMethod.POST, key, query, list.getBytes(StandardCharsets.UTF_8));

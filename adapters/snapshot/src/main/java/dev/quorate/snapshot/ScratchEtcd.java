@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 /// A cluster of one member in a scratch folder. It listens on Unix sockets there and on no port: a port on loopback
 /// would serve every secret of the cluster to every user of this machine.
 record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancellation cancellation) {
-    private static final String NAME = "drill";
+    private static final String MEMBER_NAME = "drill";
 
     /// etcd takes `host:port` for the name of a socket file in its working directory.
-    private static final String CLIENT = "unix://client:0";
+    private static final String CLIENT_URL = "unix://client:0";
 
-    private static final String PEER = "unix://peer:0";
+    private static final String PEER_URL = "unix://peer:0";
     private static final long SPARE_QUOTA = 1L << 30;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -51,9 +51,9 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
         return scratch.start(
                 toolset.etcd(),
                 addIdentityFlags(
-                        "--listen-client-urls=" + CLIENT,
-                        "--advertise-client-urls=" + CLIENT,
-                        "--listen-peer-urls=" + PEER,
+                        "--listen-client-urls=" + CLIENT_URL,
+                        "--advertise-client-urls=" + CLIENT_URL,
+                        "--listen-peer-urls=" + PEER_URL,
                         "--quota-backend-bytes=" + (bytes + SPARE_QUOTA),
                         "--logger=zap",
                         "--log-level=error"));
@@ -61,10 +61,10 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
 
     private List<String> addIdentityFlags(String... words) {
         var identity = Stream.of(
-                "--name=" + NAME,
+                "--name=" + MEMBER_NAME,
                 "--data-dir=data",
-                "--initial-cluster=" + NAME + "=" + PEER,
-                "--initial-advertise-peer-urls=" + PEER,
+                "--initial-cluster=" + MEMBER_NAME + "=" + PEER_URL,
+                "--initial-advertise-peer-urls=" + PEER_URL,
                 "--initial-cluster-token=" + scratch.folder().getFileName());
         return Stream.concat(Stream.of(words), identity).toList();
     }
@@ -105,8 +105,8 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
         return runEtcdctl("1h", "endpoint", "hashkv", "--rev=" + revision).map(answer -> answer.at("/0/HashKV"));
     }
 
-    private Optional<JsonNode> runEtcdctl(String within, String... words) throws IOException, InterruptedException {
-        var flags = Stream.of("--endpoints=" + CLIENT, "--write-out=json", "--command-timeout=" + within);
+    private Optional<JsonNode> runEtcdctl(String timeout, String... words) throws IOException, InterruptedException {
+        var flags = Stream.of("--endpoints=" + CLIENT_URL, "--write-out=json", "--command-timeout=" + timeout);
         var arguments = Stream.concat(flags, Stream.of(words)).toList();
         var call = scratch.start(toolset.etcdctl(), arguments);
         return call.awaitSuccess(cancellation) ? Optional.of(JSON.readTree(call.readOutput())) : Optional.empty();

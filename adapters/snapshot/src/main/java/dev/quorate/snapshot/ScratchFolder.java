@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
 /// A private folder and the programs that run in it. Neither outlives the bot, even if that is killed: shells wait on
 /// pipes from the bot, and the kernel closes those.
 final class ScratchFolder implements Closeable {
-    private static final Duration POLL = Duration.ofMillis(50);
-    private static final int KILLED = 128 + 9;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final int SIGKILL_EXIT_CODE = 128 + 9;
     private static final Pattern NO_MEMORY = Pattern.compile("cannot allocate memory|out of memory");
-    private static final Duration TO_END = Duration.ofSeconds(30);
-    private static final int MOST_SAID = 64 << 10;
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_OUTPUT_BYTES = 64 << 10;
 
     /// Removes the folder unless the bot says that it has. A dying program may add a last file, hence twice.
     private static final String CLEANUP_SCRIPT = """
@@ -46,7 +46,7 @@ final class ScratchFolder implements Closeable {
 
     private final Path folder;
     private final Process cleaner;
-    private final List<Process> started = new ArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
 
     ScratchFolder(Path parent) throws IOException {
         Files.createDirectories(parent);
@@ -81,41 +81,41 @@ final class ScratchFolder implements Closeable {
         boolean awaitSuccess(Cancellation cancellation) throws IOException, InterruptedException {
             do {
                 cancellation.throwIfCanceled();
-            } while (!process.waitFor(POLL));
+            } while (!process.waitFor(POLL_INTERVAL));
             throwIfOutOfMemory();
             return process.exitValue() == 0;
         }
 
         /// For a program that has ended.
         void throwIfOutOfMemory() throws IOException {
-            if (process.exitValue() == KILLED) {
+            if (process.exitValue() == SIGKILL_EXIT_CODE) {
                 throw new RestoreTester.OutOfMemory(name + " got signal 9, so it was probably OOM-killed");
             }
             if (process.exitValue() != 0
-                    && NO_MEMORY.matcher(readStart(errors) + findErrorLine()).find()) {
+                    && NO_MEMORY.matcher(readHead(errors) + findErrorLine()).find()) {
                 throw new RestoreTester.OutOfMemory(name + " ran out of memory");
             }
         }
 
         /// Go's traces can be so long that their cause is not in the end of the file.
-        private static String readStart(Path file) throws IOException {
+        private static String readHead(Path file) throws IOException {
             try (var in = Files.newInputStream(file)) {
-                return new String(in.readNBytes(MOST_SAID), StandardCharsets.UTF_8);
+                return new String(in.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
             }
         }
 
         /// Whether it has ended after a short wait.
         boolean hasEnded() throws InterruptedException {
-            return process.waitFor(POLL);
+            return process.waitFor(POLL_INTERVAL);
         }
 
         String readOutput() throws IOException {
-            return readEnd(out);
+            return readTail(out);
         }
 
         /// Returns the line that best says why it failed. A trace of Go follows the line that matters.
         String findErrorLine() throws IOException {
-            var lines = readEnd(errors).lines().filter(line -> !line.isBlank()).toList();
+            var lines = readTail(errors).lines().filter(line -> !line.isBlank()).toList();
             return lines.stream()
                     .filter(Pattern.compile("^(panic|fatal error|Error): |\"level\":\"(fatal|panic)\"")
                             .asPredicate())
@@ -124,10 +124,10 @@ final class ScratchFolder implements Closeable {
                     .orElse("exit code " + process.exitValue());
         }
 
-        private static String readEnd(Path file) throws IOException {
+        private static String readTail(Path file) throws IOException {
             try (var in = Files.newInputStream(file)) {
-                in.skipNBytes(Math.max(0, Files.size(file) - MOST_SAID));
-                return new String(in.readNBytes(MOST_SAID), StandardCharsets.UTF_8);
+                in.skipNBytes(Math.max(0, Files.size(file) - MAX_OUTPUT_BYTES));
+                return new String(in.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
             }
         }
     }
@@ -143,8 +143,8 @@ final class ScratchFolder implements Closeable {
                 .redirectOutput(out.toFile())
                 .redirectError(errors.toFile())
                 .start();
-        started.removeIf(old -> !old.isAlive());
-        started.add(process);
+        processes.removeIf(old -> !old.isAlive());
+        processes.add(process);
         return new ChildProcess(name, process, out, errors);
     }
 
@@ -152,16 +152,16 @@ final class ScratchFolder implements Closeable {
     @Override
     public void close() throws IOException {
         try (var word = cleaner.getOutputStream()) {
-            for (var process : started) {
+            for (var process : processes) {
                 process.getOutputStream().close();
             }
-            for (var process : started) {
-                process.waitFor(TO_END);
+            for (var process : processes) {
+                process.waitFor(EXIT_TIMEOUT);
             }
             deleteRecursively(folder);
             word.write('\n');
             word.flush();
-            cleaner.waitFor(TO_END);
+            cleaner.waitFor(EXIT_TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

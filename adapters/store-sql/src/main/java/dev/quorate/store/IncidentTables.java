@@ -21,7 +21,7 @@ import org.jdbi.v3.core.Jdbi;
 record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) implements IncidentRecord {
     /// Stands before the cluster's name. An older release then finds no incident among a cluster's runs, and it takes
     /// one that ends with `closed` for a run that is over. So it can still use the store.
-    private static final String CLUSTER = "incident/";
+    private static final String CLUSTER_PREFIX = "incident/";
 
     private static final StrictJson<IncidentEvent> JSON = new StrictJson<>(IncidentEvent.class, "the event");
 
@@ -34,9 +34,9 @@ record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) impl
         }
         var body = JSON.write(where, entry.event());
         var end = record.write(() -> database.inTransaction(transaction -> {
-            RunTables.requireNext(transaction, id, entry.sequence());
+            RunTables.requireNextSequence(transaction, id, entry.sequence());
             if (entry.event() instanceof IncidentEvent.Opened opened) {
-                RunTables.insertRun(transaction, id, CLUSTER + opened.cluster(), new Place("", ""), "");
+                RunTables.insertRun(transaction, id, CLUSTER_PREFIX + opened.cluster(), new Place("", ""), "");
             }
             return rows.insertSealed(
                     transaction, id, entry.sequence(), entry.at(), entry.event().getClass(), body);
@@ -57,7 +57,7 @@ record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) impl
             }
             rows.requireSigned(id, stored);
             if (entries.isEmpty()
-                    ? isListed(incident)
+                    ? incidentExists(incident)
                     : !(entries.getFirst().event() instanceof IncidentEvent.Opened)) {
                 throw new StoreException(incident + " cannot be believed: its opening is missing");
             }
@@ -65,7 +65,7 @@ record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) impl
         });
     }
 
-    private boolean isListed(IncidentId incident) {
+    private boolean incidentExists(IncidentId incident) {
         return !queryIds("and r.id = :id", Map.of("id", incident.value())).isEmpty();
     }
 
@@ -76,18 +76,18 @@ record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) impl
 
     @Override
     public List<IncidentId> ofCluster(String cluster) {
-        return record.query(() ->
-                queryIds("and r.cluster = :cluster order by r.number desc", Map.of("cluster", CLUSTER + cluster)));
+        return record.query(() -> queryIds(
+                "and r.cluster = :cluster order by r.number desc", Map.of("cluster", CLUSTER_PREFIX + cluster)));
     }
 
     @Override
     public List<IncidentId> openDuring(RunId run) {
-        return record.query(() ->
-                queryIds("""
-                    and r.cluster = (select :prefix || cluster from run where id = :run) and exists (
-                        select 1 from run_event e where e.run_id = r.id and e.kind = 'plan-asked' and e.body like :quoted)
-                    order by r.number\
-                    """, Map.of("prefix", CLUSTER, "run", run.value(), "quoted", "%\"value\":\"" + run + "\"%")));
+        return record.query(() -> queryIds(
+                """
+                and r.cluster = (select :prefix || cluster from run where id = :run) and exists (
+                    select 1 from run_event e where e.run_id = r.id and e.kind = 'plan-asked' and e.body like :quoted)
+                order by r.number\
+                """, Map.of("prefix", CLUSTER_PREFIX, "run", run.value(), "quoted", "%\"value\":\"" + run + "\"%")));
     }
 
     /// Times are compared as text, which is right to the second.

@@ -13,8 +13,8 @@ public final class LeaderLease {
     private final LeaseTable.Holder holder;
     private final LeaseTiming timing;
     private final MonotonicClock monotonic;
-    private Duration until;
-    private Optional<String> lost = Optional.empty();
+    private Duration expiresAt;
+    private Optional<String> lossReason = Optional.empty();
 
     /// - `taken`: the value of `monotonic` when the attempt to take the lease started
     LeaderLease(
@@ -23,7 +23,7 @@ public final class LeaderLease {
         this.holder = holder;
         this.timing = timing;
         this.monotonic = monotonic;
-        this.until = taken.plus(timing.lease());
+        this.expiresAt = taken.plus(timing.lease());
     }
 
     /// Returns the fencing token. Each owner's is higher than all earlier ones that the store knows.
@@ -37,16 +37,16 @@ public final class LeaderLease {
 
     /// Whether this bot may act now.
     public synchronized boolean isHeld() {
-        if (lost.isEmpty() && monotonic.upperBound().compareTo(until) >= 0) {
+        if (lossReason.isEmpty() && monotonic.elapsedAtMost().compareTo(expiresAt) >= 0) {
             markLost("the lease ran out: no beat went through for "
                     + timing.lease().toSeconds() + " s");
         }
-        return lost.isEmpty();
+        return lossReason.isEmpty();
     }
 
     /// Returns why the lease was lost, as text for people.
     public synchronized String lossReason() {
-        return lost.orElse("it is held");
+        return lossReason.orElse("it is held");
     }
 
     /// Call this several times within the lease's duration. If the store is down, the lease lasts until it expires.
@@ -54,7 +54,7 @@ public final class LeaderLease {
         if (!isHeld()) {
             return;
         }
-        var began = monotonic.upperBound();
+        var began = monotonic.elapsedAtMost();
         if (table.heartbeat(holder)) {
             extend(began.plus(timing.lease()));
         } else {
@@ -64,14 +64,14 @@ public final class LeaderLease {
 
     private synchronized void extend(Duration end) {
         // A heartbeat that returns after expiry renews nothing, because a standby may have taken over.
-        if (isHeld() && end.compareTo(until) > 0) {
-            until = end;
+        if (isHeld() && end.compareTo(expiresAt) > 0) {
+            expiresAt = end;
         }
     }
 
     synchronized void markLost(String why) {
-        if (lost.isEmpty()) {
-            lost = Optional.of(why);
+        if (lossReason.isEmpty()) {
+            lossReason = Optional.of(why);
         }
     }
 

@@ -23,7 +23,7 @@ public final class LeaseCandidate implements AutoCloseable {
     private final String owner;
     private final LeaseTiming timing;
     private final MonotonicClock monotonic;
-    private volatile Optional<Heartbeat> seen = Optional.empty();
+    private volatile Optional<Heartbeat> lastHeartbeat = Optional.empty();
 
     /// - `since`: the value of `monotonic` when the row was first seen in this state
     private record Heartbeat(LeaseTable.Row row, Duration since) {}
@@ -63,7 +63,7 @@ public final class LeaseCandidate implements AutoCloseable {
             var schema = SchemaMigrator.ofPostgresql(address.toString(), pool);
             try {
                 PostgresqlConnections.requireDurability(address, pool);
-                schema.createOrCheck();
+                schema.createOrCheckSchema();
                 var candidate = new LeaseCandidate(address, pool, schema, key, owner, timing, monotonic);
                 candidate.requireSameKey();
                 return candidate;
@@ -75,7 +75,7 @@ public final class LeaseCandidate implements AutoCloseable {
     }
 
     /// Tries once to lead, and returns the audit record on success. Throws StoreException if the store is down.
-    public Optional<PostgresqlAuditRecord> tryLead() {
+    public Optional<PostgresqlAuditRecord> tryAcquireLease() {
         return PostgresqlErrors.runTranslating(address, () -> {
             var row = leases.read();
             return isExpired(row) ? tryTakeOver(row) : Optional.empty();
@@ -89,8 +89,9 @@ public final class LeaseCandidate implements AutoCloseable {
 
     /// Returns the leader as of the last read of the lease. It is empty if nobody led, or if the leader's lease has
     /// run out and nobody has taken over.
-    public Optional<String> leader() {
-        return seen.filter(beat -> !beat.row().isFree())
+    public Optional<String> leadingBot() {
+        return lastHeartbeat
+                .filter(beat -> !beat.row().isFree())
                 .filter(beat -> heartbeatAge(beat).compareTo(beat.row().trusted()) <= 0)
                 .map(beat -> beat.row().owner());
     }
@@ -103,22 +104,23 @@ public final class LeaseCandidate implements AutoCloseable {
 
     /// Counts from the end of the query, so that this bot never overestimates the heartbeat's age.
     private Heartbeat trackHeartbeat(LeaseTable.Row row) {
-        var beat = seen.filter(known -> known.row().equals(row))
-                .orElseGet(() -> new Heartbeat(row, monotonic.lowerBound()));
-        seen = Optional.of(beat);
+        var beat = lastHeartbeat
+                .filter(known -> known.row().equals(row))
+                .orElseGet(() -> new Heartbeat(row, monotonic.elapsedAtLeast()));
+        lastHeartbeat = Optional.of(beat);
         return beat;
     }
 
     private Duration heartbeatAge(Heartbeat beat) {
-        return monotonic.lowerBound().minus(beat.since());
+        return monotonic.elapsedAtLeast().minus(beat.since());
     }
 
     /// Checks the tables before it takes the lease, because a newer bot may have led since this one started.
     private synchronized Optional<PostgresqlAuditRecord> tryTakeOver(LeaseTable.Row row) {
         try {
-            schema.createOrCheck();
+            schema.createOrCheckSchema();
             requireSameKey();
-            var began = monotonic.upperBound();
+            var began = monotonic.elapsedAtMost();
             if (!leases.tryAcquire(row, owner, timing.lease())) {
                 return Optional.empty();
             }
@@ -141,7 +143,7 @@ public final class LeaseCandidate implements AutoCloseable {
         try {
             schema.migrate();
             var record = new PostgresqlAuditRecord(address, pool, signatures, Optional.of(lease));
-            key.ifPresent(record::sign);
+            key.ifPresent(record::signIfUnsigned);
             return record;
         } catch (SQLException | RuntimeException e) {
             lease.release();

@@ -8,11 +8,11 @@ import java.time.Duration;
 /// - `longestCall`: a call that started in time ends within this time; etcd gives up after 7 s
 public record LeaseTiming(Duration lease, Duration longestCall) {
     /// An action waits 8 s for a membership call.
-    public static final Duration LONGEST_CALL = Duration.ofSeconds(10);
+    public static final Duration MAX_CALL_TIME = Duration.ofSeconds(10);
 
-    public static final Duration LEASE = Duration.ofSeconds(15);
+    public static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
 
     public static LeaseTiming of(Duration lease) {
-        return new LeaseTiming(lease, LONGEST_CALL);
+        return new LeaseTiming(lease, MAX_CALL_TIME);
     }
 }

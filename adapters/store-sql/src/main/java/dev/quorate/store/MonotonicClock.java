@@ -6,8 +6,8 @@ import java.time.Duration;
 /// side uses the one that is safe for it. Neither ever decreases.
 public interface MonotonicClock {
     /// Returns a lower bound, for a bot that waits for a lease to expire.
-    Duration lowerBound();
+    Duration elapsedAtLeast();
 
     /// Returns an upper bound that includes time while the machine was suspended, for a bot that holds a lease.
-    Duration upperBound();
+    Duration elapsedAtMost();
 }

@@ -51,8 +51,8 @@ public final class PostgresqlAuditRecord extends SqlAuditRecord {
         });
     }
 
-    void sign(SignedMarker marker) {
-        sign(address.toString(), marker, lease()::renew);
+    void signIfUnsigned(SignedMarker marker) {
+        signIfUnsigned(address.toString(), marker, lease()::renew);
     }
 
     /// The lease by which this bot leads.
@@ -126,7 +126,7 @@ public final class PostgresqlAuditRecord extends SqlAuditRecord {
 
     private RuntimeException handleFailure(RuntimeException fault) {
         var told = PostgresqlErrors.translate(address, fault);
-        if (!PostgresqlErrors.isClearRefusal(fault) && told instanceof StoreException) {
+        if (!PostgresqlErrors.isDefiniteRejection(fault) && told instanceof StoreException) {
             lease.ifPresent(held -> held.markLost(String.valueOf(told.getMessage())));
             // A server that went away has broken all connections, so the next query must get a new one.
             Optional.ofNullable(pool.getHikariPoolMXBean()).ifPresent(HikariPoolMXBean::softEvictConnections);

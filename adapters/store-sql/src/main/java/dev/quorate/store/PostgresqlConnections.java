@@ -13,13 +13,13 @@ final class PostgresqlConnections {
     /// Longer than the server's own limit on a statement, so that the server is the one that answers.
     private static final String ANSWER_SECONDS = "10";
 
-    private static final String JAVA_AUTHORITIES = "org.postgresql.ssl.DefaultJavaSSLFactory";
+    private static final String JAVA_SSL_FACTORY = "org.postgresql.ssl.DefaultJavaSSLFactory";
     /// A bot that stalls during a write keeps the lease row locked. Without the last limit, no bot could lead until it
     /// resumes.
-    private static final String LIMITS = "-c synchronous_commit=on -c lock_timeout=5s -c statement_timeout=8s"
+    private static final String SESSION_OPTIONS = "-c synchronous_commit=on -c lock_timeout=5s -c statement_timeout=8s"
             + " -c idle_in_transaction_session_timeout=4s";
-    private static final int WAIT_MILLIS = 8_000;
-    private static final int CONNECTIONS = 6;
+    private static final int POOL_WAIT_MILLIS = 8_000;
+    private static final int POOL_SIZE = 6;
 
     private PostgresqlConnections() {}
 
@@ -34,15 +34,15 @@ final class PostgresqlConnections {
         config.addDataSourceProperty("connectTimeout", CONNECT_SECONDS);
         config.addDataSourceProperty("socketTimeout", ANSWER_SECONDS);
         config.addDataSourceProperty("tcpKeepAlive", "true");
-        config.addDataSourceProperty("options", LIMITS);
+        config.addDataSourceProperty("options", SESSION_OPTIONS);
         config.addDataSourceProperty("sslmode", address.sslMode());
         address.rootCertificate()
                 .ifPresentOrElse(
                         file -> config.addDataSourceProperty("sslrootcert", file.toString()),
-                        () -> config.addDataSourceProperty("sslfactory", JAVA_AUTHORITIES));
-        config.setMaximumPoolSize(CONNECTIONS);
+                        () -> config.addDataSourceProperty("sslfactory", JAVA_SSL_FACTORY));
+        config.setMaximumPoolSize(POOL_SIZE);
         config.setMinimumIdle(1);
-        config.setConnectionTimeout(WAIT_MILLIS);
+        config.setConnectionTimeout(POOL_WAIT_MILLIS);
         config.setReadOnly(readOnly);
         return new HikariDataSource(config);
     }

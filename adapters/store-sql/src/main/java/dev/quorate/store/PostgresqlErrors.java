@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// cause, for the log.
 final class PostgresqlErrors {
     /// The first two characters of an SQLSTATE are its class.
-    private static final int CLASS = 2;
+    private static final int STATE_CLASS_LENGTH = 2;
 
     private PostgresqlErrors() {}
 
@@ -34,7 +34,7 @@ final class PostgresqlErrors {
 
     /// Returns whether the database clearly refused and is otherwise healthy. After any other error, the outcome of a
     /// change and the database's availability are unknown.
-    static boolean isClearRefusal(Exception fault) {
+    static boolean isDefiniteRejection(Exception fault) {
         var state = findSqlState(fault).orElse("");
         return fault instanceof StoreException || state.startsWith("22") || state.startsWith("23");
     }
@@ -51,7 +51,7 @@ final class PostgresqlErrors {
             case "57014" ->
                 " took longer over one statement than its server may: it is overloaded, or the record is very large";
             case "25P03" -> " cannot be written: this bot stalled during a write";
-            default -> describeStateClass(state.substring(0, Math.min(CLASS, state.length())));
+            default -> describeStateClass(state.substring(0, Math.min(STATE_CLASS_LENGTH, state.length())));
         };
     }
 

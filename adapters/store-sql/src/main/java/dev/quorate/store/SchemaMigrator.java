@@ -17,27 +17,27 @@ import org.flywaydb.core.api.exception.FlywayValidateException;
 
 /// Migrates the database schema to this program's version with Flyway, forward only.
 final class SchemaMigrator {
-    private static final String HISTORY = "schema_history";
-    private static final MigrationVersion SIGNATURES = MigrationVersion.fromVersion("4");
-    private static final Set<MigrationState> FROM_LATER =
+    private static final String HISTORY_TABLE = "schema_history";
+    private static final MigrationVersion SIGNING_VERSION = MigrationVersion.fromVersion("4");
+    private static final Set<MigrationState> FUTURE_STATES =
             EnumSet.of(MigrationState.FUTURE_SUCCESS, MigrationState.FUTURE_FAILED);
 
-    private final String store;
+    private final String storeName;
     private final DataSource source;
-    private final String tables;
+    private final String listTablesSql;
     private final Flyway flyway;
 
     /// - `store`: its name in messages
     /// - `dialect`: the folder of the migrations that only this database gets
     /// - `tables`: a query for the names of all tables
-    private SchemaMigrator(String store, DataSource source, String dialect, String tables) {
-        this.store = store;
+    private SchemaMigrator(String storeName, DataSource source, String dialect, String listTablesSql) {
+        this.storeName = storeName;
         this.source = source;
-        this.tables = tables;
+        this.listTablesSql = listTablesSql;
         this.flyway = Flyway.configure(SchemaMigrator.class.getClassLoader())
                 .dataSource(source)
                 .loggers("slf4j")
-                .table(HISTORY)
+                .table(HISTORY_TABLE)
                 .locations("classpath:dev/quorate/store/portable", "classpath:dev/quorate/store/" + dialect)
                 .failOnMissingLocations(true)
                 .validateMigrationNaming(true)
@@ -49,9 +49,9 @@ final class SchemaMigrator {
                 file.toString(), source, "sqlite", "select name from sqlite_master where type = 'table'");
     }
 
-    static SchemaMigrator ofPostgresql(String store, DataSource source) {
+    static SchemaMigrator ofPostgresql(String storeName, DataSource source) {
         return new SchemaMigrator(
-                store, source, "postgresql", "select tablename from pg_tables where schemaname = current_schema()");
+                storeName, source, "postgresql", "select tablename from pg_tables where schemaname = current_schema()");
     }
 
     void migrate() throws SQLException {
@@ -60,7 +60,7 @@ final class SchemaMigrator {
         try {
             flyway.migrate();
         } catch (FlywayValidateException e) {
-            throw new StoreException("the tables of the store " + store + " are not as Quorate made them", e);
+            throw new StoreException("the tables of the store " + storeName + " are not as Quorate made them", e);
         }
     }
 
@@ -72,9 +72,9 @@ final class SchemaMigrator {
         requireNotNewer(steps);
         if (Arrays.stream(steps.pending())
                 .anyMatch(
-                        step -> step.getVersion() != null && !step.getVersion().equals(SIGNATURES))) {
+                        step -> step.getVersion() != null && !step.getVersion().equals(SIGNING_VERSION))) {
             throw new StoreException(
-                    "the store " + store + " was written by an older Quorate; start this one's bot on it once");
+                    "the store " + storeName + " was written by an older Quorate; start this one's bot on it once");
         }
         return steps.pending().length == 0;
     }
@@ -84,14 +84,14 @@ final class SchemaMigrator {
     }
 
     private void requireNotNewer(MigrationInfoService steps) {
-        if (Arrays.stream(steps.all()).anyMatch(step -> FROM_LATER.contains(step.getState()))) {
-            throw new StoreException(
-                    "the store " + store + " was written by a newer Quorate than this one; use that or a later one");
+        if (Arrays.stream(steps.all()).anyMatch(step -> FUTURE_STATES.contains(step.getState()))) {
+            throw new StoreException("the store " + storeName
+                    + " was written by a newer Quorate than this one; use that or a later one");
         }
     }
 
     /// For a bot that does not lead yet. Creates the tables in an empty database; the leader migrates older ones.
-    void createOrCheck() throws SQLException {
+    void createOrCheckSchema() throws SQLException {
         if (listTables().isEmpty()) {
             migrate();
         } else {
@@ -101,24 +101,24 @@ final class SchemaMigrator {
     }
 
     /// Refuses a database that this version cannot migrate, and an empty one.
-    void requireKnown() throws SQLException {
-        if (!listTables().contains(HISTORY)) {
-            throw new StoreException(store + " is not a store of Quorate");
+    void requireMigratable() throws SQLException {
+        if (!listTables().contains(HISTORY_TABLE)) {
+            throw new StoreException(storeName + " is not a store of Quorate");
         }
         requireNotNewer(flyway.info());
     }
 
     private void requireOurTables() throws SQLException {
         var names = listTables();
-        if (!names.isEmpty() && !names.contains(HISTORY)) {
-            throw new StoreException("the store " + store + " is a database of another program");
+        if (!names.isEmpty() && !names.contains(HISTORY_TABLE)) {
+            throw new StoreException("the store " + storeName + " is a database of another program");
         }
     }
 
     private List<String> listTables() throws SQLException {
         try (var connection = source.getConnection();
                 var statement = connection.createStatement();
-                var answer = statement.executeQuery(tables)) {
+                var answer = statement.executeQuery(listTablesSql)) {
             var names = new ArrayList<String>();
             while (answer.next()) {
                 names.add(answer.getString(1));

@@ -58,7 +58,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
         this.signatures = signatures;
         this.outboxTables = new OutboxTables(database, signatures);
         this.deliveries = new DeliveryTable(database, signatures);
-        this.runs = new RunTables(database, outboxTables, signatures, deliveries::latestStarted);
+        this.runs = new RunTables(database, outboxTables, signatures, deliveries::lastStartedNumber);
         this.seals = new SealTable(database, signatures);
     }
 
@@ -85,7 +85,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
 
     /// Call this once before any other write; see [SigningTable]. `beforePage` runs often, because signing can take a
     /// while.
-    void sign(String store, SignedMarker marker, Runnable beforePage) {
+    void signIfUnsigned(String store, SignedMarker marker, Runnable beforePage) {
         new SigningTable(store, database, signatures).signIfUnsigned(marker, page -> {
             beforePage.run();
             return write(page);
@@ -148,7 +148,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
     }
 
     /// Returns when an older copy was last accepted.
-    public Optional<Instant> acceptedAt() {
+    public Optional<Instant> olderCopyAcceptedAt() {
         return query(() -> database.withHandle(StoreLabel.ACCEPTED::read));
     }
 
@@ -190,7 +190,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
         return new Outbox() {
             @Override
             public void put(Instant at, List<Outgoing> outgoing) {
-                writeToQueue(returningTrue(() -> outboxTables.put(at, outgoing)));
+                writeToQueue(returningTrue(() -> outboxTables.enqueue(at, outgoing)));
             }
 
             @Override
@@ -205,7 +205,7 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
 
             @Override
             public void keepNewest(String chat, int atMost) {
-                write(returningTrue(() -> outboxTables.keepNewest(chat, atMost)));
+                write(returningTrue(() -> outboxTables.deleteAllButNewest(chat, atMost)));
             }
 
             @Override
@@ -233,8 +233,8 @@ public abstract sealed class SqlAuditRecord implements AuditRecord, AutoCloseabl
 
             @Override
             public boolean claim(IncomingMessage incoming) {
-                var begun = write(() -> deliveries.markBegun(incoming));
-                begun.ifPresent(deliveries::rememberBegun);
+                var begun = write(() -> deliveries.markStarted(incoming));
+                begun.ifPresent(deliveries::rememberStarted);
                 return begun.isPresent();
             }
 

@@ -69,7 +69,7 @@ public final class SqliteAuditRecord extends SqlAuditRecord {
         var pool = SqliteFile.openPool(source, false);
         try {
             var record = new SqliteAuditRecord(file, pool, RowSigner.withKey(key.secret()), Optional.of(writerLock));
-            record.sign(file.toString(), key, () -> {});
+            record.signIfUnsigned(file.toString(), key, () -> {});
             return record;
         } catch (RuntimeException e) {
             pool.close();

@@ -16,7 +16,7 @@ import org.sqlite.SQLiteException;
 /// message stays in the cause, for the log.
 public final class SqliteErrors {
     /// The lower byte of a result code is its family.
-    private static final int FAMILY = 0xff;
+    private static final int PRIMARY_CODE_MASK = 0xff;
 
     private SqliteErrors() {}
 
@@ -75,7 +75,7 @@ public final class SqliteErrors {
     }
 
     private static SQLiteErrorCode primaryCode(SQLiteErrorCode code) {
-        return SQLiteErrorCode.getErrorCode(code.code & FAMILY);
+        return SQLiteErrorCode.getErrorCode(code.code & PRIMARY_CODE_MASK);
     }
 
     /// Returns SQLite's own exception if there is one, otherwise the innermost cause.

@@ -16,16 +16,16 @@ import org.sqlite.SQLiteDataSource;
 /// Opens the file. A writer uses WAL and syncs each commit, so that acknowledged writes survive a power cut. A
 /// transaction takes the write lock at its start, so that it never fails halfway for lack of it.
 public final class SqliteFile {
-    private static final int BUSY_MILLIS = 5_000;
-    private static final int WAIT_MILLIS = 10_000;
+    private static final int BUSY_TIMEOUT_MILLIS = 5_000;
+    private static final int POOL_WAIT_MILLIS = 10_000;
 
     private SqliteFile() {}
 
     public static DataSource openForWriting(Path file) throws IOException {
-        var code = nativeLibraryFolder(file);
-        PrivateFiles.makeDirectory(code);
-        deleteOldLibraries(code);
-        setLibraryFolder(code);
+        var libraryFolder = nativeLibraryFolder(file);
+        PrivateFiles.makeDirectory(libraryFolder);
+        deleteOldLibraries(libraryFolder);
+        setLibraryFolder(libraryFolder);
         var config = new SQLiteConfig();
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
@@ -71,7 +71,7 @@ public final class SqliteFile {
         config.setPoolName("journal");
         config.setDataSource(source);
         config.setMaximumPoolSize(1);
-        config.setConnectionTimeout(WAIT_MILLIS);
+        config.setConnectionTimeout(POOL_WAIT_MILLIS);
         config.setMaxLifetime(0);
         config.setReadOnly(readOnly);
         return new HikariDataSource(config);
@@ -94,7 +94,7 @@ public final class SqliteFile {
     }
 
     private static DataSource createDataSource(Path file, SQLiteConfig config) {
-        config.setBusyTimeout(BUSY_MILLIS);
+        config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
         var source = new SQLiteDataSource(config);
         source.setUrl("jdbc:sqlite:" + file.toAbsolutePath());
         return source;
@@ -107,15 +107,15 @@ public final class SqliteFile {
     /// The driver must unpack its native library where it may be executed, which /tmp often forbids. It reads the
     /// property once, on loading. Only the bot creates the directory: a reader may be root, and the bot could not
     /// use root's directory.
-    private static void setLibraryFolder(Path code) {
-        if (System.getProperty("org.sqlite.tmpdir") == null && Files.isWritable(code)) {
-            System.setProperty("org.sqlite.tmpdir", code.toString());
+    private static void setLibraryFolder(Path libraryFolder) {
+        if (System.getProperty("org.sqlite.tmpdir") == null && Files.isWritable(libraryFolder)) {
+            System.setProperty("org.sqlite.tmpdir", libraryFolder.toString());
         }
     }
 
     /// A killed process leaves its copy of the library behind, a megabyte each time. Deleting a copy in use is safe.
-    private static void deleteOldLibraries(Path code) throws IOException {
-        try (var copies = Files.newDirectoryStream(code, "sqlite-*")) {
+    private static void deleteOldLibraries(Path libraryFolder) throws IOException {
+        try (var copies = Files.newDirectoryStream(libraryFolder, "sqlite-*")) {
             for (var copy : copies) {
                 Files.deleteIfExists(copy);
             }

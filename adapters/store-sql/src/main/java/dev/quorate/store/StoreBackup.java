@@ -24,7 +24,7 @@ import org.jdbi.v3.core.JdbiException;
 /// A whole copy of a store at one moment, whichever database holds it: a file of SQLite, with the signing key in
 /// `FILE.key`. Every refusal is a StoreException with sentences for a person.
 public record StoreBackup(Path file) {
-    private static final byte[] HEADER = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] SQLITE_HEADER = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
 
     public Path keyFile() {
         return StagedStoreCopy.keyFileOf(file);
@@ -33,7 +33,7 @@ public record StoreBackup(Path file) {
     /// Whether the file begins as a backup does.
     public boolean hasSqliteHeader() {
         try (var in = Files.newInputStream(file)) {
-            return Arrays.equals(in.readNBytes(HEADER.length), HEADER);
+            return Arrays.equals(in.readNBytes(SQLITE_HEADER.length), SQLITE_HEADER);
         } catch (IOException _) {
             return false;
         }
@@ -76,7 +76,7 @@ public record StoreBackup(Path file) {
         var source = SqliteFile.openForReading(file);
         var copy = new StagedStoreCopy(beside);
         try {
-            SchemaMigrator.ofSqlite(file, source).requireKnown();
+            SchemaMigrator.ofSqlite(file, source).requireMigratable();
             SqliteFile.copy(source, copy.file());
             SchemaMigrator.ofSqlite(file, SqliteFile.openCopy(copy.file())).migrate();
             var secret = readKey(file);

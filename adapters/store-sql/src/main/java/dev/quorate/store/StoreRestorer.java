@@ -18,7 +18,7 @@ import org.jdbi.v3.core.JdbiException;
 /// Puts a backup in the place of a store that no bot uses. It verifies the backup first, and deletes nothing.
 public record StoreRestorer(StoreBackup backup) {
     /// A WAL that stayed behind would be applied to the restored file, and damage it.
-    private static final List<String> ENDINGS = List.of("", "-wal", "-shm", "-journal", ".key");
+    private static final List<String> FILE_SUFFIXES = List.of("", "-wal", "-shm", "-journal", ".key");
 
     /// Returns the folder that the former store was moved to, if there was one.
     public Optional<Path> restoreTo(Path storeFile) {
@@ -28,25 +28,25 @@ public record StoreRestorer(StoreBackup backup) {
             var owner = Files.getOwner(Files.exists(file) ? file : PrivateFiles.parentOf(file));
             try (var _ = WriterLock.acquire(file)) {
                 setOwner(withSuffix(file, ".lock"), owner);
-                return replace(file, owner);
+                return replaceWithBackup(file, owner);
             }
         } catch (IOException | SQLException | JdbiException e) {
             throw restoreException(storeFile.toString(), e);
         }
     }
 
-    private Optional<Path> replace(Path file, UserPrincipal owner) throws IOException, SQLException {
+    private Optional<Path> replaceWithBackup(Path file, UserPrincipal owner) throws IOException, SQLException {
         try (var copy = backup.stageCopy(PrivateFiles.parentOf(file))) {
             setOwner(copy.file(), owner);
             setOwner(StagedStoreCopy.keyFileOf(copy.file()), owner);
-            var aside = setAside(file, owner);
+            var aside = moveOldFilesAside(file, owner);
             copy.publish(file);
             return aside;
         }
     }
 
-    private static Optional<Path> setAside(Path file, UserPrincipal owner) throws IOException {
-        var former = ENDINGS.stream()
+    private static Optional<Path> moveOldFilesAside(Path file, UserPrincipal owner) throws IOException {
+        var former = FILE_SUFFIXES.stream()
                 .map(ending -> withSuffix(file, ending))
                 .filter(Files::exists)
                 .toList();

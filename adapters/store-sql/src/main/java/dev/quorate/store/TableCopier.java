@@ -11,7 +11,7 @@ import java.util.List;
 /// Copies rows between SQLite and PostgreSQL, whose tables are the same. Hashes and signatures cover only the values,
 /// so they still fit afterwards.
 final class TableCopier {
-    private static final int PAGE = 100;
+    private static final int BATCH_ROWS = 100;
 
     private TableCopier() {}
 
@@ -53,7 +53,7 @@ final class TableCopier {
         try (var clear = to.createStatement();
                 var select = from.createStatement()) {
             clear.execute("delete from " + table);
-            select.setFetchSize(PAGE);
+            select.setFetchSize(BATCH_ROWS);
             try (var rows = select.executeQuery("select * from " + table)) {
                 insertRows(table, rows, to);
             }
@@ -73,7 +73,7 @@ final class TableCopier {
                     insert.setObject(column, value instanceof String text ? NulReplacer.replaceNul(text) : value);
                 }
                 insert.addBatch();
-                if (count % PAGE == 0) {
+                if (count % BATCH_ROWS == 0) {
                     insert.executeBatch();
                 }
             }

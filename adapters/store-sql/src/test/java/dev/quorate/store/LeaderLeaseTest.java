@@ -56,45 +56,45 @@ final class LeaderLeaseTest {
 
     @Test
     void the_other_leads_only_after_the_lease_and_the_longest_call() {
-        assertThat(ada.tryLead()).isPresent();
-        assertThat(bob.tryLead()).isEmpty();
-        assertThat(bob.leader()).contains("ada");
+        assertThat(ada.tryAcquireLease()).isPresent();
+        assertThat(bob.tryAcquireLease()).isEmpty();
+        assertThat(bob.leadingBot()).contains("ada");
         bobsTime.advance(TAKEOVER);
-        assertThat(bob.tryLead()).isEmpty();
+        assertThat(bob.tryAcquireLease()).isEmpty();
         bobsTime.advance(Duration.ofMillis(1));
-        assertThat(bob.tryLead()).isPresent();
+        assertThat(bob.tryAcquireLease()).isPresent();
     }
 
     /// A user who types at a standby bot must not wait for a former leader.
     @Test
     void nobody_leads_once_a_beat_has_stood_still_for_the_lease_and_until_the_next_one_does() {
-        assertThat(ada.tryLead()).isPresent();
-        assertThat(bob.tryLead()).isEmpty();
+        assertThat(ada.tryAcquireLease()).isPresent();
+        assertThat(bob.tryAcquireLease()).isEmpty();
         bobsTime.advance(TIMING.lease());
-        assertThat(bob.leader()).contains("ada");
+        assertThat(bob.leadingBot()).contains("ada");
         bobsTime.advance(Duration.ofMillis(1));
-        assertThat(bob.leader()).isEmpty();
-        assertThat(bob.tryLead()).isEmpty();
-        assertThat(bob.leader()).isEmpty();
+        assertThat(bob.leadingBot()).isEmpty();
+        assertThat(bob.tryAcquireLease()).isEmpty();
+        assertThat(bob.leadingBot()).isEmpty();
     }
 
     @Test
     void a_beat_says_that_its_owner_leads_still() {
-        var lease = ada.tryLead().orElseThrow().lease();
-        assertThat(bob.tryLead()).isEmpty();
+        var lease = ada.tryAcquireLease().orElseThrow().lease();
+        assertThat(bob.tryAcquireLease()).isEmpty();
         bobsTime.advance(TIMING.lease());
         lease.renew();
-        assertThat(bob.tryLead()).isEmpty();
+        assertThat(bob.tryAcquireLease()).isEmpty();
         bobsTime.advance(TIMING.lease());
-        assertThat(bob.leader()).contains("ada");
+        assertThat(bob.leadingBot()).contains("ada");
     }
 
     @Test
     void a_leader_whose_beats_go_through_leads_on() {
-        var lease = ada.tryLead().orElseThrow().lease();
+        var lease = ada.tryAcquireLease().orElseThrow().lease();
         for (int beat = 0; beat < 20; beat++) {
             lease.renew();
-            assertThat(bob.tryLead()).isEmpty();
+            assertThat(bob.tryAcquireLease()).isEmpty();
             adasTime.advance(TIMING.lease().dividedBy(2));
             bobsTime.advance(TIMING.lease().dividedBy(2));
         }
@@ -105,9 +105,9 @@ final class LeaderLeaseTest {
     void a_leader_that_was_held_up_and_does_not_know_is_refused_by_the_epoch() {
         var old = begun();
         bobsTime.advance(Duration.ofSeconds(1));
-        assertThat(bob.tryLead()).isEmpty();
+        assertThat(bob.tryAcquireLease()).isEmpty();
         bobsTime.advance(TAKEOVER.plusMillis(1));
-        var young = bob.tryLead().orElseThrow();
+        var young = bob.tryAcquireLease().orElseThrow();
         assertThat(young.lease().epoch()).isGreaterThan(old.lease().epoch());
         assertThat(old.lease().isHeld()).isTrue();
         assertThatThrownBy(() -> old.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada")))
@@ -137,7 +137,7 @@ final class LeaderLeaseTest {
     @Test
     void a_leader_that_stalls_in_the_middle_of_a_write_keeps_nobody_from_leading() throws InterruptedException {
         var old = begun();
-        assertThat(bob.tryLead()).isEmpty();
+        assertThat(bob.tryAcquireLease()).isEmpty();
         var inside = new CountDownLatch(1);
         var wakes = new CountDownLatch(1);
         var refusal = new AtomicReference<Throwable>();
@@ -166,7 +166,7 @@ final class LeaderLeaseTest {
     private static PostgresqlAuditRecord led(LeaseCandidate leaseCandidate) {
         return Await.value("a new leader while the old one stands still in a write", () -> {
             try {
-                return Optional.of(leaseCandidate.tryLead().orElseThrow());
+                return Optional.of(leaseCandidate.tryAcquireLease().orElseThrow());
             } catch (StoreException e) {
                 assertThat(e).hasMessageContaining("was busy");
                 return Optional.empty();
@@ -177,7 +177,7 @@ final class LeaderLeaseTest {
     /// The server that took over never received the first lease, so it issues the same epoch again.
     @Test
     void of_two_leaders_with_one_epoch_after_a_failover_the_first_leads_no_more() {
-        var old = ada.tryLead().orElseThrow();
+        var old = ada.tryAcquireLease().orElseThrow();
         postgres.sql(address.database(), "update lease set owner = '', epoch = 0, beat = 0, millis = 0");
         var young = begun(bob);
         assertThat(young.lease().epoch()).isEqualTo(old.lease().epoch());
@@ -190,9 +190,9 @@ final class LeaderLeaseTest {
 
     @Test
     void a_beat_after_a_failover_tells_the_first_of_two_leaders_with_one_epoch() {
-        var old = ada.tryLead().orElseThrow();
+        var old = ada.tryAcquireLease().orElseThrow();
         postgres.sql(address.database(), "update lease set owner = '', epoch = 0, beat = 0, millis = 0");
-        assertThat(bob.tryLead()).isPresent();
+        assertThat(bob.tryAcquireLease()).isPresent();
         old.lease().renew();
         assertThat(old.lease().isHeld()).isFalse();
     }
@@ -200,7 +200,7 @@ final class LeaderLeaseTest {
     @Test
     void a_lease_that_is_given_back_is_free_at_once() {
         begun().releaseLease();
-        var journal = bob.tryLead().orElseThrow();
+        var journal = bob.tryAcquireLease().orElseThrow();
         assertThat(journal.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("bob"))
                         .sequence())
                 .isEqualTo(2);
@@ -215,12 +215,12 @@ final class LeaderLeaseTest {
                 "patient",
                 LeaseTiming.of(Duration.ofMinutes(1)),
                 adasTime)) {
-            assertThat(patient.tryLead()).isPresent();
-            assertThat(bob.tryLead()).isEmpty();
+            assertThat(patient.tryAcquireLease()).isPresent();
+            assertThat(bob.tryAcquireLease()).isEmpty();
             bobsTime.advance(TAKEOVER.plusSeconds(30));
-            assertThat(bob.tryLead()).isEmpty();
+            assertThat(bob.tryAcquireLease()).isEmpty();
             bobsTime.advance(Duration.ofSeconds(30));
-            assertThat(bob.tryLead()).isPresent();
+            assertThat(bob.tryAcquireLease()).isPresent();
         }
     }
 
@@ -229,7 +229,7 @@ final class LeaderLeaseTest {
         var leading = new AtomicInteger();
         var threads = IntStream.range(0, 16)
                 .mapToObj(number -> Thread.startVirtualThread(() -> {
-                    if ((number % 2 == 0 ? ada : bob).tryLead().isPresent()) {
+                    if ((number % 2 == 0 ? ada : bob).tryAcquireLease().isPresent()) {
                         leading.incrementAndGet();
                     }
                 }))
@@ -251,7 +251,7 @@ final class LeaderLeaseTest {
                 .hasMessageContaining("cannot be reached");
         assertThat(journal.lease().isHeld()).isFalse();
         journal.releaseLease();
-        var next = ada.tryLead().orElseThrow();
+        var next = ada.tryAcquireLease().orElseThrow();
         assertThat(next.lease().epoch()).isGreaterThan(journal.lease().epoch());
         assertThat(next.openRuns()).containsExactly(RUN);
         assertThat(next.append(RUN, 1, Instant.EPOCH, new RunEvent.Recovered("here"))
@@ -316,17 +316,17 @@ final class LeaderLeaseTest {
                 address.database(),
                 "insert into schema_history select 99, '99', 'later', type, 'V99__later.sql', 1, installed_by,"
                         + " installed_on, 0, true from schema_history where version = '1'");
-        assertThatThrownBy(ada::tryLead).hasMessageContaining("was written by a newer Quorate");
+        assertThatThrownBy(ada::tryAcquireLease).hasMessageContaining("was written by a newer Quorate");
         postgres.sql(address.database(), "delete from schema_history where version = '99'");
-        assertThat(bob.tryLead()).isPresent();
+        assertThat(bob.tryAcquireLease()).isPresent();
     }
 
     @Test
     void a_bot_that_cannot_bring_the_tables_up_to_date_gives_the_lease_back() {
         postgres.sql(address.database(), "update schema_history set checksum = checksum + 1 where version = '1'");
-        assertThatThrownBy(ada::tryLead).hasMessageContaining("are not as Quorate made them");
+        assertThatThrownBy(ada::tryAcquireLease).hasMessageContaining("are not as Quorate made them");
         postgres.sql(address.database(), "update schema_history set checksum = checksum - 1 where version = '1'");
-        assertThat(bob.tryLead()).isPresent();
+        assertThat(bob.tryAcquireLease()).isPresent();
     }
 
     @Test
@@ -356,7 +356,7 @@ final class LeaderLeaseTest {
     }
 
     private static PostgresqlAuditRecord begun(LeaseCandidate leaseCandidate) {
-        var journal = leaseCandidate.tryLead().orElseThrow();
+        var journal = leaseCandidate.tryAcquireLease().orElseThrow();
         journal.append(RUN, 0, Instant.EPOCH, new EventSamples(1).proposed());
         return journal;
     }

@@ -25,10 +25,10 @@ final class LoneBot implements AutoCloseable {
                 Postgres.PASSWORD,
                 Optional.empty(),
                 "lone bot",
-                LeaseTiming.of(LeaseTiming.LEASE),
+                LeaseTiming.of(LeaseTiming.DEFAULT_LEASE),
                 new SettableMonotonicClock());
         opened.push(leaseCandidate);
-        journal = leaseCandidate.tryLead().orElseThrow();
+        journal = leaseCandidate.tryAcquireLease().orElseThrow();
         return journal;
     }
 

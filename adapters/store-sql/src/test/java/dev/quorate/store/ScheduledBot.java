@@ -13,7 +13,7 @@ import java.util.Optional;
 /// A bot in a schedule. It stands by, leads, looks, intends, acts and records, one at a time. It may sleep between any
 /// two of these, but not between checking its own clock and sending the call.
 final class ScheduledBot implements AutoCloseable {
-    private static final LeaseTiming TIMING = LeaseTiming.of(LeaseTiming.LEASE);
+    private static final LeaseTiming TIMING = LeaseTiming.of(LeaseTiming.DEFAULT_LEASE);
 
     private final LeaseCandidate leaseCandidate;
     private final RunEvent proposed = new EventSamples(1).proposed();
@@ -43,7 +43,7 @@ final class ScheduledBot implements AutoCloseable {
     Duration act(Schedule schedule) {
         try {
             if (leading.isEmpty()) {
-                leading = leaseCandidate.tryLead();
+                leading = leaseCandidate.tryAcquireLease();
                 return Duration.ZERO;
             }
             var journal = leading.get();

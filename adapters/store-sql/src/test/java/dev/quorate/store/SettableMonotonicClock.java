@@ -15,12 +15,12 @@ public final class SettableMonotonicClock implements MonotonicClock {
     }
 
     @Override
-    public Duration lowerBound() {
+    public Duration elapsedAtLeast() {
         return passed;
     }
 
     @Override
-    public Duration upperBound() {
+    public Duration elapsedAtMost() {
         return passed;
     }
 }

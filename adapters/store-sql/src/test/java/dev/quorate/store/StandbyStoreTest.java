@@ -48,7 +48,7 @@ final class StandbyStoreTest {
                 address, Postgres.PASSWORD, Optional.empty(), "ada", leaseTiming, new SettableMonotonicClock());
         bob = LeaseCandidate.connect(
                 address, Postgres.PASSWORD, Optional.empty(), "bob", leaseTiming, new SettableMonotonicClock());
-        leading = ada.tryLead().orElseThrow();
+        leading = ada.tryAcquireLease().orElseThrow();
         leading.append(RUN, 0, Instant.EPOCH, new EventSamples(1).proposed());
     }
 
@@ -84,7 +84,7 @@ final class StandbyStoreTest {
     void what_arrives_while_nobody_leads_waits_for_the_next() {
         leading.releaseLease();
         assertThat(bob.store().inbox().add(delivery("Ev1"), Instant.EPOCH)).isTrue();
-        assertThat(bob.tryLead().orElseThrow().inbox().unclaimed()).containsExactly(delivery("Ev1"));
+        assertThat(bob.tryAcquireLease().orElseThrow().inbox().unclaimed()).containsExactly(delivery("Ev1"));
     }
 
     /// Both bots assign numbers in order of arrival; neither fails on the other's numbers.

@@ -33,18 +33,18 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
     public List<Report.Row> rows() {
         var rows = new ArrayList<Report.Row>();
         first.ifPresent(finding -> {
-            describeWhere(finding).map(Report.Row::text).ifPresent(rows::add);
+            describeFirstHost(finding).map(Report.Row::text).ifPresent(rows::add);
             rows.addAll(FindingText.cures(finding));
         });
         return rows;
     }
 
     /// Names the host to begin with, where several things are wrong.
-    Optional<String> describeWhere() {
-        return first.flatMap(this::describeWhere);
+    Optional<String> describeFirstHost() {
+        return first.flatMap(this::describeFirstHost);
     }
 
-    private Optional<String> describeWhere(Finding finding) {
+    private Optional<String> describeFirstHost(Finding finding) {
         var others = findings.stream()
                 .filter(other -> other.matters()
                         && !Findings.isAboutSnapshots(other)

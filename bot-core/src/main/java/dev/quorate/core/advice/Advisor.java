@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class Advisor {
     private final Planner planner;
     private final ClusterState seen;
-    private final Map<BotCommand, Optional<Planned>> answers = new HashMap<>();
+    private final Map<BotCommand, Optional<Planned>> plannedCommands = new HashMap<>();
 
     public Advisor(Planner planner, ClusterState seen) {
         this.planner = planner;
@@ -40,19 +40,19 @@ public final class Advisor {
 
     /// `found` are findings of this observation, in the order in which to act on them.
     public Advice adviseOn(List<Finding> found) {
-        var forNotes = new Advisor(planner.withoutReading(), seen);
+        var forNotes = new Advisor(planner.withoutClusterReads(), seen);
         var checked = found.stream()
-                .map(finding -> finding.matters() ? checkCures(finding) : forNotes.checkCures(finding))
+                .map(finding -> finding.matters() ? withWorkingCures(finding) : forNotes.withWorkingCures(finding))
                 .toList();
-        var next = AdviceOrder.findNext(
+        var next = AdviceOrder.findFirstToCure(
                 found,
-                finding -> !checkCures(finding).cures().isEmpty(),
+                finding -> !withWorkingCures(finding).cures().isEmpty(),
                 finding -> !isRefused(finding.cures().getFirst()));
-        return new Advice(checked, next.map(this::checkCures));
+        return new Advice(checked, next.map(this::withWorkingCures));
     }
 
     /// Returns the refusal without the commands that would be refused too, and with the next step at its end.
-    public Refusal completeRefusal(Refusal refusal, Advice advice) {
+    public Refusal addNextStep(Refusal refusal, Advice advice) {
         // The diagnosis knows better when an alternative applies, so it is left to tell those that it has too.
         var advised = Remedy.of(advice.nextStep()).commands();
         var cures = dropUnwanted(
@@ -64,13 +64,13 @@ public final class Advisor {
                 ? Remedy.diagnose().withCaution(refusal.remedy().caution())
                 : refusal.remedy().withCures(cures);
         if (advice.first().isEmpty()
-                || cures.stream().anyMatch(cure -> repeats(advice.nextStep().getFirst(), cure))) {
+                || cures.stream().anyMatch(cure -> isSameCure(advice.nextStep().getFirst(), cure))) {
             return new Refusal(refusal.what(), refusal.why(), own);
         }
         var cause = advice.first()
                 .map(Finding::summary)
                 .filter(summary -> !refusal.why().contains(summary));
-        var opening = Stream.concat(cause.stream(), advice.describeWhere().stream())
+        var opening = Stream.concat(cause.stream(), advice.describeFirstHost().stream())
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
         return new Refusal(refusal.what(), refusal.why(), own.followedBy(prependText(opening, advice.nextStep())));
@@ -78,30 +78,31 @@ public final class Advisor {
 
     /// Returns why this command would be refused now.
     public Optional<Refusal> findRefusal(BotCommand command) {
-        return answers.computeIfAbsent(command, _ -> planner.plan(command, seen))
+        return plannedCommands
+                .computeIfAbsent(command, _ -> planner.plan(command, seen))
                 .filter(Refusal.class::isInstance)
                 .map(Refusal.class::cast);
     }
 
-    private Finding checkCures(Finding finding) {
+    private Finding withWorkingCures(Finding finding) {
         return finding.withCures(keepWorkingCures(finding.cures(), Set.of()));
     }
 
     /// Returns the accepted cures. If there are none, it returns what the refusal of the first asks for.
     ///
-    /// `followed` are the commands whose refusals have led here. Two refusals may point at each other.
-    private List<Cure> keepWorkingCures(List<Cure> cures, Set<BotCommand> followed) {
-        var accepted = dropUnwanted(this::isRefused, cures, followed);
+    /// `visited` are the commands whose refusals have led here. Two refusals may point at each other.
+    private List<Cure> keepWorkingCures(List<Cure> cures, Set<BotCommand> visited) {
+        var accepted = dropUnwanted(this::isRefused, cures, visited);
         if (!accepted.isEmpty() || cures.isEmpty() || !(cures.getFirst() instanceof Cure.Command first)) {
             return accepted;
         }
-        var refusal = followed.contains(first.request()) ? Optional.<Refusal>empty() : findRefusal(first.request());
-        return refusal.map(found -> replaceRefused(first, found, followed)).orElse(accepted);
+        var refusal = visited.contains(first.request()) ? Optional.<Refusal>empty() : findRefusal(first.request());
+        return refusal.map(found -> replaceRefused(first, found, visited)).orElse(accepted);
     }
 
     /// Leaves out each unwanted command, and what was to follow it. A command that follows work by hand stays,
     /// because no observation from before that work can judge it.
-    private List<Cure> dropUnwanted(Predicate<Cure.Command> isUnwanted, List<Cure> cures, Set<BotCommand> followed) {
+    private List<Cure> dropUnwanted(Predicate<Cure.Command> isUnwanted, List<Cure> cures, Set<BotCommand> visited) {
         var kept = new ArrayList<Cure>();
         var followsWork = false;
         var isLeftOut = false;
@@ -113,25 +114,25 @@ public final class Advisor {
             }
             followsWork |= cure instanceof Cure.ByHand;
             if (!isLeftOut) {
-                kept.addAll(cure instanceof Cure.Choice choice ? narrowChoice(choice, followed) : List.of(cure));
+                kept.addAll(cure instanceof Cure.Choice choice ? keepWorkingBranches(choice, visited) : List.of(cure));
             }
         }
         return kept;
     }
 
     /// The answer "no" stands for the harsher cure, which is never shown without the question.
-    private List<Cure> narrowChoice(Cure.Choice choice, Set<BotCommand> followed) {
-        var yes = keepWorkingCures(choice.yes(), followed);
-        var no = keepWorkingCures(choice.no(), followed);
+    private List<Cure> keepWorkingBranches(Cure.Choice choice, Set<BotCommand> visited) {
+        var yes = keepWorkingCures(choice.yes(), visited);
+        var no = keepWorkingCures(choice.no(), visited);
         return yes.isEmpty() || no.isEmpty() ? yes : List.of(new Cure.Choice(choice.words(), yes, no));
     }
 
-    private List<Cure> replaceRefused(Cure.Command refused, Refusal refusal, Set<BotCommand> followed) {
+    private List<Cure> replaceRefused(Cure.Command refused, Refusal refusal, Set<BotCommand> visited) {
         var remedy = refusal.remedy();
         if (remedy.use() == Remedy.Use.UNLESS_DIAGNOSED) {
             return List.of();
         }
-        var further = new HashSet<>(followed);
+        var further = new HashSet<>(visited);
         further.add(refused.request());
         var cures = new ArrayList<>(keepWorkingCures(remedy.cures(), further));
         if (cures.isEmpty()) {
@@ -147,10 +148,10 @@ public final class Advisor {
     }
 
     /// Work by hand may not apply, as when a host does not come back. So a remedy keeps one way that does without it.
-    private List<Cure> findAlternative(Remedy remedy, Set<BotCommand> followed) {
+    private List<Cure> findAlternative(Remedy remedy, Set<BotCommand> visited) {
         for (var cure : remedy.cures()) {
             if (cure instanceof Cure.Command command && command.turn() == Cure.Turn.INSTEAD) {
-                var way = keepWorkingCures(List.of(command), followed);
+                var way = keepWorkingCures(List.of(command), visited);
                 if (!way.isEmpty()) {
                     return prependText(command.words() + " That does not work yet. ", way);
                 }
@@ -165,7 +166,7 @@ public final class Advisor {
     }
 
     /// Whether `next` is this cure again, at most with an introduction.
-    private static boolean repeats(Cure next, Cure cure) {
+    private static boolean isSameCure(Cure next, Cure cure) {
         return next instanceof Cure.Command command
                 ? cure.isCommand(command.request())
                 : next.lines().equals(cure.lines())

@@ -10,7 +10,8 @@ import java.util.Optional;
 /// - `unread`: why the account cannot read the whole plan, as the end of a sentence
 public record AccountStatus(Optional<Person> person, Optional<Refusal> doubt, Optional<String> unread) {
     /// The status of an account that was not looked up.
-    public static final AccountStatus NOBODY = new AccountStatus(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final AccountStatus NOT_LOOKED_UP =
+            new AccountStatus(Optional.empty(), Optional.empty(), Optional.empty());
 
     /// Returns the status of a person against whom there is no objection.
     public static AccountStatus of(Person person) {

@@ -67,38 +67,38 @@ public final class ApprovalEligibility {
 
     /// Returns why this vote does not count, worded for the voter.
     static Optional<Refusal> checkVote(
-            Request request, List<Vote> counted, Vote offered, ConsentFacts facts, Instant now) {
-        var voter = facts.voter(offered.account());
-        var flaw = findDisqualification(request, offered.person(), offered.account(), voter);
-        if (!offered.digest().equals(request.plan().digest()) || flaw.equals(Optional.of(Disqualification.NOT_KNOWN))) {
-            return VoteRefusals.anotherPlanOrPerson(request);
+            Request request, List<Vote> countedVotes, Vote newVote, ConsentFacts facts, Instant now) {
+        var voter = facts.voterStatus(newVote.account());
+        var flaw = findDisqualification(request, newVote.person(), newVote.account(), voter);
+        if (!newVote.digest().equals(request.plan().digest()) || flaw.equals(Optional.of(Disqualification.NOT_KNOWN))) {
+            return VoteRefusals.wrongPlanOrPerson(request);
         }
         if (!request.isOpen(now)) {
             return VoteRefusals.planExpired(request, now);
         }
-        return switch (offered) {
+        return switch (newVote) {
             case Vote.No no -> checkDenial(request, no, voter, flaw);
             case Vote.Yes yes ->
                 flaw.flatMap(why -> refuseDisqualified(request, yes, voter, why))
                         .or(() -> SudoLogins.findSharedLogin(
-                                        request, voterAccounts(counted), yes.person(), yes.account())
+                                        request, voterAccounts(countedVotes), yes.person(), yes.account())
                                 .map(why -> VoteRefusals.sharedLogin(request, NOT_COUNTED, why)))
-                        .or(() -> checkApprovalWording(request, counted, yes))
+                        .or(() -> checkApprovalWording(request, countedVotes, yes))
                         .or(() -> checkAsker(request, facts.asker()));
         };
     }
 
     private static Optional<Refusal> checkAsker(Request request, AccountStatus asker) {
         var isUnknown = explainUnknownAsker(request, asker.person()).isPresent();
-        return explainAbsentAsker(request, asker)
+        return explainIneligibleAsker(request, asker)
                 .flatMap(why -> VoteRefusals.askerDoesNotCount(request, why, isUnknown));
     }
 
     private static Optional<Refusal> refuseDisqualified(
             Request request, Vote.Yes yes, AccountStatus now, Disqualification disqualification) {
         return switch (disqualification) {
-            case NOT_KNOWN -> VoteRefusals.anotherPlanOrPerson(request);
-            case ASKER -> VoteRefusals.ownPlan(request, yes.person());
+            case NOT_KNOWN -> VoteRefusals.wrongPlanOrPerson(request);
+            case ASKER -> VoteRefusals.selfApproval(request, yes.person());
             case OUTSIDER -> VoteRefusals.notInGroup(request, yes.person());
             case IN_DOUBT -> now.doubt().flatMap(VoteRefusals::refusedByChat);
             case UNREAD -> VoteRefusals.planUnreadable(request, now.unread().orElse("nobody knows why"));
@@ -117,20 +117,21 @@ public final class ApprovalEligibility {
     }
 
     /// Returns what the approver must add to the command or change in it.
-    private static Optional<Refusal> checkApprovalWording(Request request, List<Vote> counted, Vote.Yes yes) {
-        if (counted.stream().anyMatch(vote -> vote.person().equals(yes.person()))) {
+    private static Optional<Refusal> checkApprovalWording(Request request, List<Vote> countedVotes, Vote.Yes yes) {
+        if (countedVotes.stream().anyMatch(vote -> vote.person().equals(yes.person()))) {
             return VoteRefusals.votedAlready(yes.person());
         }
         var cluster = request.plan().ask().cluster();
         var another = yes.named().filter(named -> !named.means(cluster));
         if (another.isPresent()) {
-            return VoteRefusals.anotherCluster(request, counted, another.get());
+            return VoteRefusals.wrongClusterNamed(request, countedVotes, another.get());
         }
-        if (ApprovalDecision.lacksReason(request, counted) && ApprovalDecision.lacksReason(request, List.of(yes))) {
-            return VoteRefusals.approvalWithoutReason(request, counted);
+        if (ApprovalDecision.lacksReason(request, countedVotes)
+                && ApprovalDecision.lacksReason(request, List.of(yes))) {
+            return VoteRefusals.approvalWithoutReason(request, countedVotes);
         }
         return request.rule().typeClusterName() && yes.named().isEmpty()
-                ? VoteRefusals.clusterNameMissing(request, counted)
+                ? VoteRefusals.clusterNameMissing(request, countedVotes)
                 : Optional.empty();
     }
 
@@ -160,7 +161,7 @@ public final class ApprovalEligibility {
     }
 
     /// Returns one sentence on why the asker does not currently count as one of the required people.
-    public static Optional<String> explainAbsentAsker(Request request, AccountStatus asker) {
+    public static Optional<String> explainIneligibleAsker(Request request, AccountStatus asker) {
         return explainUnknownAsker(request, asker.person())
                 .or(() -> asker.doubt()
                         .map(Refusal::why)
@@ -170,49 +171,52 @@ public final class ApprovalEligibility {
     }
 
     /// Returns one sentence on why an approval that once counted has lapsed.
-    public static Optional<String> explainLapse(Request request, String person, String account, AccountStatus now) {
+    public static Optional<String> explainLapsedVote(
+            Request request, String person, String account, AccountStatus now) {
         return findDisqualification(request, person, account, now).map(disqualification -> switch (disqualification) {
             case NOT_KNOWN ->
                 account + ", from which " + person + " approved, is not known as " + person + " any more.";
             case ASKER -> account + ", from which " + person + " approved, belongs to the person who asked.";
             case OUTSIDER ->
                 person + ", who approved, is not in " + request.rule().groupNames() + " any more.";
-            case IN_DOUBT -> describeLapse(person, now.doubt().map(Refusal::why).orElse(""));
+            case IN_DOUBT ->
+                describeLapsedVote(person, now.doubt().map(Refusal::why).orElse(""));
             case UNREAD ->
-                describeLapse(
+                describeLapsedVote(
                         person,
                         "not all of the plan can be read there: " + now.unread().orElse(""));
         });
     }
 
-    private static String describeLapse(String person, String why) {
+    private static String describeLapsedVote(String person, String why) {
         return "The approval of " + person + " does not count any more: " + VoteRefusals.withFullStop(why);
     }
 
     /// Returns one sentence on why the run cannot continue; the first reason if there are several.
     ///
-    /// - `touched`: whether something was already changed. Until then, a plan whose asker is gone is void, no
+    /// - `hasChanged`: whether something was already changed. Until then, a plan whose asker is gone is void, no
     ///   matter who else supports it
-    public static Optional<String> checkSupport(
-            Request request, PlanSupporters support, boolean touched, ConsentFacts facts) {
+    public static Optional<String> checkRemainingConsent(
+            Request request, PlanSupporters support, boolean hasChanged, ConsentFacts facts) {
         var orphaned = explainUnknownAsker(request, facts.asker().person());
-        if (orphaned.isPresent() && !touched) {
+        if (orphaned.isPresent() && !hasChanged) {
             return orphaned;
         }
         var why = new ArrayList<String>();
         var people = new HashSet<String>();
         support.people()
-                .forEach((person, account) -> explainLapse(request, facts, person, account)
+                .forEach((person, account) -> explainLapsedVote(request, facts, person, account)
                         .ifPresentOrElse(why::add, () -> people.add(person)));
         return hasEnoughPeople(request, people)
                 ? Optional.empty()
-                : Optional.of(why.isEmpty() ? VoteRefusals.describeTooFew(request, support) : why.getFirst());
+                : Optional.of(why.isEmpty() ? VoteRefusals.describeMissingConsent(request, support) : why.getFirst());
     }
 
-    private static Optional<String> explainLapse(Request request, ConsentFacts facts, String person, String account) {
+    private static Optional<String> explainLapsedVote(
+            Request request, ConsentFacts facts, String person, String account) {
         return person.equals(request.asker())
-                ? explainAbsentAsker(request, facts.asker())
-                : explainLapse(request, person, account, facts.voter(account));
+                ? explainIneligibleAsker(request, facts.asker())
+                : explainLapsedVote(request, person, account, facts.voterStatus(account));
     }
 
     /// Returns why a `resume` or `retry` from this account is not another person's consent.
@@ -232,7 +236,7 @@ public final class ApprovalEligibility {
 
     /// Describes who must still consent to a run that is paused before its first change.
     public static String describeMissingConsent(Request request, PlanSupporters support) {
-        return VoteRefusals.describeTooFew(request, support);
+        return VoteRefusals.describeMissingConsent(request, support);
     }
 
     /// Returns the lapsed votes, each with its reason. Checks only the voters that are in `facts`.
@@ -240,7 +244,7 @@ public final class ApprovalEligibility {
         var lapsed = new LinkedHashMap<Vote, String>();
         for (var vote : votes) {
             if (vote instanceof Vote.Yes && facts.voters().containsKey(vote.account())) {
-                explainLapse(request, vote.person(), vote.account(), facts.voter(vote.account()))
+                explainLapsedVote(request, vote.person(), vote.account(), facts.voterStatus(vote.account()))
                         .ifPresent(why -> lapsed.put(vote, why));
             }
         }
@@ -249,16 +253,16 @@ public final class ApprovalEligibility {
 
     /// Returns why the asker's `resume` or `retry` is not enough to continue a run.
     ///
-    /// - `over`: whether the plan has expired
+    /// - `hasExpired`: whether the plan has expired
     public static Optional<Refusal> refuseAskerAlone(
-            Request request, PlanSupporters support, boolean touched, boolean over, String word) {
-        if (touched && !over) {
+            Request request, PlanSupporters support, boolean hasChanged, boolean hasExpired, String word) {
+        if (hasChanged && !hasExpired) {
             return Optional.empty();
         }
         // An asker who said `stop` first renews their own support. Then another person must consent.
-        if (!touched && !support.people().containsKey(request.asker())) {
+        if (!hasChanged && !support.people().containsKey(request.asker())) {
             return Optional.empty();
         }
-        return VoteRefusals.askerAlone(request, touched, word);
+        return VoteRefusals.secondPersonNeeded(request, hasChanged, word);
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// - `clusters`: the clusters whose rules differ from these
 public record ApprovalPolicy(Map<Risk, Rule> rules, Map<ClusterName, ApprovalPolicy> clusters) {
     /// The risks that have a rule, mildest first.
-    public static final List<Risk> RISKS = List.of(Risk.CHANGING, Risk.DESTRUCTIVE, Risk.DISASTER);
+    public static final List<Risk> RISKS_WITH_RULE = List.of(Risk.CHANGING, Risk.DESTRUCTIVE, Risk.DISASTER);
 
     /// The same rules for all clusters.
     public ApprovalPolicy(Map<Risk, Rule> rules) {

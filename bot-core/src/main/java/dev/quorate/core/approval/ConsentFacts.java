@@ -11,7 +11,7 @@ public record ConsentFacts(AccountStatus asker, Map<String, AccountStatus> voter
         voters = Map.copyOf(voters);
     }
 
-    public AccountStatus voter(String account) {
-        return voters.getOrDefault(account, AccountStatus.NOBODY);
+    public AccountStatus voterStatus(String account) {
+        return voters.getOrDefault(account, AccountStatus.NOT_LOOKED_UP);
     }
 }

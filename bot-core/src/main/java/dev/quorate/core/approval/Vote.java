@@ -27,7 +27,7 @@ public sealed interface Vote {
 
     static String voterLabel(String person, String account) {
         var mask = account.lastIndexOf(SAID_BY);
-        var from = mask < 0 ? account.indexOf(SudoLogins.BEHIND) : mask;
+        var from = mask < 0 ? account.indexOf(SudoLogins.LOGIN_SEPARATOR) : mask;
         return from < 0 ? person : person + " (" + account.substring(from + 1).strip() + ")";
     }
 

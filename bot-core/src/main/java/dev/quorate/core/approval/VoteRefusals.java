@@ -21,7 +21,7 @@ final class VoteRefusals {
         return request.plan().digest().brief();
     }
 
-    static Optional<Refusal> anotherPlanOrPerson(Request request) {
+    static Optional<Refusal> wrongPlanOrPerson(Request request) {
         return refuse("The vote names another plan or person.", "Vote on " + shortDigest(request) + " yourself.");
     }
 
@@ -37,7 +37,7 @@ final class VoteRefusals {
                         "Ask for a new plan.");
     }
 
-    static Optional<Refusal> ownPlan(Request request, String person) {
+    static Optional<Refusal> selfApproval(Request request, String person) {
         var asker = request.asker();
         return refuse(
                 person.equals(asker)
@@ -70,9 +70,10 @@ final class VoteRefusals {
     }
 
     /// Refuses a vote because the asker, who is one of the two required people, does not count.
-    static Optional<Refusal> askerDoesNotCount(Request request, String why, boolean forGood) {
+    static Optional<Refusal> askerDoesNotCount(Request request, String why, boolean isPermanent) {
         return refuse(
-                why, forGood ? "Ask for a new plan." : "Say `approve " + shortDigest(request) + "` again in a minute.");
+                why,
+                isPermanent ? "Ask for a new plan." : "Say `approve " + shortDigest(request) + "` again in a minute.");
     }
 
     static Optional<Refusal> denialWithoutReason(Request request) {
@@ -83,40 +84,41 @@ final class VoteRefusals {
         return refuse(person + " has voted already.", "Another person is needed.");
     }
 
-    static Optional<Refusal> anotherCluster(Request request, List<Vote> counted, ClusterName named) {
+    static Optional<Refusal> wrongClusterNamed(Request request, List<Vote> countedVotes, ClusterName named) {
         var cluster = request.plan().ask().cluster();
         return refuse(
                 "Plan " + shortDigest(request) + " is for " + cluster + ", not for " + named + ".",
                 "Say `approve " + shortDigest(request) + " on " + cluster
-                        + (ApprovalDecision.lacksReason(request, counted) ? " because ..." : "") + "`, if " + cluster
+                        + (ApprovalDecision.lacksReason(request, countedVotes) ? " because ..." : "") + "`, if "
+                        + cluster
                         + " is what you mean.");
     }
 
-    static Optional<Refusal> approvalWithoutReason(Request request, List<Vote> counted) {
+    static Optional<Refusal> approvalWithoutReason(Request request, List<Vote> countedVotes) {
         return refuse(
                 "A " + request.plan().risk().word() + " plan needs a reason on record, and the request gave none.",
-                "Say `" + ApprovalDecision.approveCommand(request, counted) + "`.");
+                "Say `" + ApprovalDecision.approveCommand(request, countedVotes) + "`.");
     }
 
-    static Optional<Refusal> clusterNameMissing(Request request, List<Vote> counted) {
+    static Optional<Refusal> clusterNameMissing(Request request, List<Vote> countedVotes) {
         return refuse(
                 "A " + request.plan().risk().word() + " plan is approved by typing the cluster's name.",
-                "Say `" + ApprovalDecision.approveCommand(request, counted) + "`, if "
+                "Say `" + ApprovalDecision.approveCommand(request, countedVotes) + "`, if "
                         + request.plan().ask().cluster() + " is what you mean.");
     }
 
-    static Optional<Refusal> askerAlone(Request request, boolean touched, String word) {
+    static Optional<Refusal> secondPersonNeeded(Request request, boolean hasChanged, String word) {
         var asker = request.asker();
         return Optional.of(new Refusal(
                 "I did nothing.",
-                (touched
+                (hasChanged
                                 ? "The plan was approved until " + Utc.day(request.expires()) + ", which has passed"
                                 : "Nothing has been changed yet")
                         + ", and " + asker + " asked for it. A second person must agree to continue.",
                 "Get somebody else in " + request.rule().groupNames() + " to say `" + word + "`."));
     }
 
-    static String describeTooFew(Request request, PlanSupporters support) {
+    static String describeMissingConsent(Request request, PlanSupporters support) {
         var people = support.people().keySet();
         return "Nothing has been changed yet, and right now "
                 + (people.isEmpty()

@@ -3,7 +3,7 @@ package dev.quorate.core.cluster;
 /// The IP address or DNS name of a host. It contains only `[A-Za-z0-9._:-]` and never starts with `-`, so in an
 /// argument list it cannot become an option or a second argument.
 public record Address(String value) implements Comparable<Address> {
-    private static final int LONGEST = 253;
+    private static final int MAX_LENGTH = 253;
 
     public Address {
         if (!isValid(value)) {
@@ -12,7 +12,7 @@ public record Address(String value) implements Comparable<Address> {
     }
 
     public static boolean isValid(String text) {
-        if (text.isEmpty() || text.length() > LONGEST || text.charAt(0) == '-') {
+        if (text.isEmpty() || text.length() > MAX_LENGTH || text.charAt(0) == '-') {
             return false;
         }
         for (var at = 0; at < text.length(); at++) {

@@ -44,16 +44,16 @@ public record BotCommand(Verb verb, String object, String clause) {
         /// A command that was given as text and has none of these verbs. The object holds all of it.
         OTHER("");
 
-        private final String head;
-        private final String link;
+        private final String leadingWords;
+        private final String clauseWord;
 
-        Verb(String head) {
-            this(head, "");
+        Verb(String leadingWords) {
+            this(leadingWords, "");
         }
 
-        Verb(String head, String link) {
-            this.head = head;
-            this.link = link;
+        Verb(String leadingWords, String clauseWord) {
+            this.leadingWords = leadingWords;
+            this.clauseWord = clauseWord;
         }
     }
 
@@ -184,23 +184,24 @@ public record BotCommand(Verb verb, String object, String clause) {
     public String typed() {
         return verb == Verb.OTHER
                 ? object
-                : verb.head
+                : verb.leadingWords
                         + (object.isEmpty() ? "" : " " + object)
-                        + (clause.isEmpty() ? "" : " " + verb.link + " " + clause);
+                        + (clause.isEmpty() ? "" : " " + verb.clauseWord + " " + clause);
     }
 
     /// The words with which the phrase of its runbook begins. `replace members` also plans for one with a new host.
     public String phraseStart() {
-        return (verb == Verb.REPLACE_MEMBER && !clause.isEmpty() ? Verb.REPLACE_MEMBERS : verb).head;
+        return (verb == Verb.REPLACE_MEMBER && !clause.isEmpty() ? Verb.REPLACE_MEMBERS : verb).leadingWords;
     }
 
     /// Reads what [#typed()] has printed, as the store has it.
     public static BotCommand parse(String typed) {
         return Stream.of(Verb.values())
-                .filter(verb -> verb != Verb.OTHER && (typed + " ").startsWith(verb.head + " "))
+                .filter(verb -> verb != Verb.OTHER && (typed + " ").startsWith(verb.leadingWords + " "))
                 .findFirst()
                 .map(verb -> {
-                    var rest = typed.substring(verb.head.length()).strip().split(" " + verb.link + " ", 2);
+                    var rest =
+                            typed.substring(verb.leadingWords.length()).strip().split(" " + verb.clauseWord + " ", 2);
                     return new BotCommand(verb, rest[0], rest.length == 2 ? rest[1] : "");
                 })
                 .orElseGet(() -> of(Verb.OTHER, typed));

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 public record CertificateChain(List<X509Certificate> all) {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
-    private static final String FOR_ANYTHING = "2.5.29.37.0";
-    private static final String FOR_SERVERS = "1.3.6.1.5.5.7.3.1";
-    private static final String FOR_CLIENTS = "1.3.6.1.5.5.7.3.2";
-    private static final int LONGEST_NAME = 80;
+    private static final String ANY_USAGE_OID = "2.5.29.37.0";
+    private static final String SERVER_AUTH_OID = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
+    private static final int MAX_NAME_LENGTH = 80;
     private static final Pattern COMMON_NAME = Pattern.compile("(?:^|,)CN=([^,]+)");
-    private static final Pattern BLOCK =
+    private static final Pattern PEM_BLOCK =
             Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]++-----END CERTIFICATE-----");
 
     public CertificateChain {
@@ -46,7 +46,7 @@ public record CertificateChain(List<X509Certificate> all) {
         try {
             var factory = CertificateFactory.getInstance("X.509");
             var found = new ArrayList<X509Certificate>();
-            for (var block = BLOCK.matcher(pem); block.find(); ) {
+            for (var block = PEM_BLOCK.matcher(pem); block.find(); ) {
                 found.add((X509Certificate) factory.generateCertificate(
                         new ByteArrayInputStream(block.group().getBytes(StandardCharsets.US_ASCII))));
             }
@@ -79,7 +79,7 @@ public record CertificateChain(List<X509Certificate> all) {
     /// Makes a name that others have chosen fit to stand in a sentence.
     public static String sanitizeName(String name) {
         var plain = name.replaceAll("[^\\w ./:=,*-]", "?");
-        return plain.length() > LONGEST_NAME ? plain.substring(0, LONGEST_NAME) + "..." : plain;
+        return plain.length() > MAX_NAME_LENGTH ? plain.substring(0, MAX_NAME_LENGTH) + "..." : plain;
     }
 
     /// Tells these certificates from all others.
@@ -190,18 +190,18 @@ public record CertificateChain(List<X509Certificate> all) {
     }
 
     public boolean servesClient() {
-        return allowsUsage(FOR_CLIENTS);
+        return allowsUsage(CLIENT_AUTH_OID);
     }
 
     public boolean servesServer() {
-        return allowsUsage(FOR_SERVERS);
+        return allowsUsage(SERVER_AUTH_OID);
     }
 
     /// A certificate that lists no usage allows all.
     private boolean allowsUsage(String usage) {
         try {
             var listed = leaf().getExtendedKeyUsage();
-            return listed == null || listed.contains(usage) || listed.contains(FOR_ANYTHING);
+            return listed == null || listed.contains(usage) || listed.contains(ANY_USAGE_OID);
         } catch (CertificateParsingException _) {
             return true;
         }

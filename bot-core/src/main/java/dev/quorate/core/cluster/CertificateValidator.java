@@ -25,7 +25,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     }
 
     /// Judges the new files, also against those that they are to replace.
-    public Optional<Fault> checkStaged() {
+    public Optional<Fault> checkStagedFiles() {
         return findFirstFault(pair -> pair.staged()
                         .map(staged -> checkContent(pair, staged).or(() -> compareWithCurrent(pair, staged)))
                         .orElseGet(() -> checkUnrenewedPair(pair)))
@@ -33,13 +33,13 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     }
 
     /// Judges the files that are in place.
-    public Optional<Fault> checkCurrent() {
+    public Optional<Fault> checkCurrentFiles() {
         return findFirstFault(pair -> checkContent(pair, pair.current()));
     }
 
-    /// Like `checkCurrent`, for files whose predecessors are gone. They must name the member as it is dialed.
-    public Optional<Fault> checkReplaced() {
-        return checkCurrent()
+    /// Like `checkCurrentFiles`, for files whose predecessors are gone. They must name the member as it is dialed.
+    public Optional<Fault> checkAfterRenewal() {
+        return checkCurrentFiles()
                 .or(() -> findFirstFault(pair -> pair.current()
                         .chain()
                         .flatMap(chain -> checkNames(pair.current(), chain, dialedNames(pair, chain)))));
@@ -49,7 +49,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     public Optional<Fault> checkSigner(Credentials.Pem signer) {
         var path = signer.path();
         if (signer.content().isEmpty()) {
-            return reportFault(path, "holds no certificate");
+            return faultOf(path, "holds no certificate");
         }
         var ca = signer.content().get().each().getFirst();
         return checkDates(path, ca)
@@ -58,7 +58,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                     return current.chain()
                                     .filter(chain -> !chain.isSignedBy(ca))
                                     .isPresent()
-                            ? reportFault(Fault.Kind.AUTHORITY, path, "has not signed " + current.path())
+                            ? faultOf(Fault.Kind.AUTHORITY, path, "has not signed " + current.path())
                             : checkTrust(pair.use(), path, ca);
                 }));
     }
@@ -72,15 +72,15 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     private Optional<Fault> checkContent(KeyPair pair, CertificateFile file) {
         var path = file.path();
         if (file.chain().isEmpty()) {
-            return reportFault(path, "holds no certificate");
+            return faultOf(path, "holds no certificate");
         }
         var chain = file.chain().get();
         return file.keyFault()
                 .map(why -> new Fault(Fault.Kind.OTHER, "on " + host + ", " + why))
                 .or(() -> checkTrust(pair.use(), path, chain))
                 .or(() -> checkDates(path, chain))
-                .or(() -> chain.findFlaw().flatMap(flaw -> reportFault(path, flaw)))
-                .or(() -> checkUsages(path, chain, isShownAsServer(pair.use()), isShownAsClient(pair.use())));
+                .or(() -> chain.findFlaw().flatMap(flaw -> faultOf(path, flaw)))
+                .or(() -> checkUsages(path, chain, needsServerAuth(pair.use()), needsClientAuth(pair.use())));
     }
 
     private Optional<Fault> compareWithCurrent(KeyPair pair, CertificateFile staged) {
@@ -96,25 +96,24 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                 .or(() -> checkCommonName(path, old, next))
                 .or(() -> next.until().isAfter(old.until())
                         ? Optional.empty()
-                        : reportFault(
-                                path, "ends on " + Utc.day(next.until()) + ", no later than the old certificate"));
+                        : faultOf(path, "ends on " + Utc.day(next.until()) + ", no later than the old certificate"));
     }
 
     private Optional<Fault> checkUnrenewedPair(KeyPair pair) {
         var file = pair.current();
         return file.chain()
                 .map(CertificateChain::until)
-                .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.DUE)))
-                .flatMap(end ->
-                        reportFault(file.path(), "has no new certificate beside it, and its end is " + Utc.day(end)))
+                .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.RENEWAL_WINDOW)))
+                .flatMap(
+                        end -> faultOf(file.path(), "has no new certificate beside it, and its end is " + Utc.day(end)))
                 .or(() -> checkContent(pair, file));
     }
 
-    private static boolean isShownAsServer(Use use) {
+    private static boolean needsServerAuth(Use use) {
         return use == Use.SERVER || use == Use.PEER;
     }
 
-    private boolean isShownAsClient(Use use) {
+    private boolean needsClientAuth(Use use) {
         return switch (use) {
             case SERVER -> false;
             case PEER ->
@@ -126,9 +125,9 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
 
     private Optional<Fault> checkUsages(String path, CertificateChain chain, boolean asServer, boolean asClient) {
         if (asServer && !chain.servesServer()) {
-            return reportFault(path, "lacks the usage serverAuth");
+            return faultOf(path, "lacks the usage serverAuth");
         }
-        return asClient && !chain.servesClient() ? reportFault(path, "lacks the usage clientAuth") : Optional.empty();
+        return asClient && !chain.servesClient() ? faultOf(path, "lacks the usage clientAuth") : Optional.empty();
     }
 
     /// A peer certificate without names is taken from any address, and DNS discovery checks the domain instead.
@@ -150,7 +149,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         return needed.stream()
                 .filter(name -> !chain.isFor(name))
                 .findFirst()
-                .flatMap(name -> reportFault(file.path(), "lacks the name " + CertificateChain.sanitizeName(name)));
+                .flatMap(name -> faultOf(file.path(), "lacks the name " + CertificateChain.sanitizeName(name)));
     }
 
     /// etcd takes the common name for the user, and `--peer-cert-allowed-cn` goes by it.
@@ -160,7 +159,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         }
         var oldName = CertificateChain.sanitizeName(old.commonName().orElse("-"));
         var newName = CertificateChain.sanitizeName(next.commonName().orElse("-"));
-        return reportFault(path, "has the common name " + newName + " in place of " + oldName);
+        return faultOf(path, "has the common name " + newName + " in place of " + oldName);
     }
 
     /// It has to be valid by the clock of everybody who checks it.
@@ -170,35 +169,35 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         for (var link : chain.each()) {
             var what = link.leaf().equals(chain.leaf()) ? "" : "has an intermediate authority that ";
             if (link.until().isBefore(clocks.getLast())) {
-                return reportFault(path, what + "expired on " + Utc.day(link.until()));
+                return faultOf(path, what + "expired on " + Utc.day(link.until()));
             }
             if (link.from().isAfter(clocks.getFirst())) {
-                return reportFault(Fault.Kind.PASSING, path, what + "is not valid before " + Utc.day(link.from()));
+                return faultOf(Fault.Kind.PASSING, path, what + "is not valid before " + Utc.day(link.from()));
             }
         }
         return Optional.empty();
     }
 
     private Optional<Fault> checkTrust(Use use, String path, CertificateChain chain) {
-        for (var trusted : findTrustFiles(use).entrySet()) {
+        for (var trusted : findCaFiles(use).entrySet()) {
             var bundle = trusted.getValue().content();
             var file = trusted.getValue().path() + " on " + trusted.getKey();
             if (bundle.isEmpty()) {
-                return reportFault(path, "cannot be checked, because I cannot read " + file);
+                return faultOf(path, "cannot be checked, because I cannot read " + file);
             }
             if (!chain.isSignedBy(bundle.get())) {
-                return reportFault(Fault.Kind.AUTHORITY, path, "is from an authority that " + file + " does not trust");
+                return faultOf(Fault.Kind.AUTHORITY, path, "is from an authority that " + file + " does not trust");
             }
             var end = bundle.get().reliedOnBy(List.of(chain)).until();
             if (end.isBefore(seen.at())) {
-                return reportFault(Fault.Kind.AUTHORITY, path, "needs " + file + ", which expired on " + Utc.day(end));
+                return faultOf(Fault.Kind.AUTHORITY, path, "needs " + file + ", which expired on " + Utc.day(end));
             }
         }
         return Optional.empty();
     }
 
     /// Returns the CA files that have to trust a certificate of this use, by where they are.
-    private Map<String, Credentials.Pem> findTrustFiles(Use use) {
+    private Map<String, Credentials.Pem> findCaFiles(Use use) {
         var files = new LinkedHashMap<String, Credentials.Pem>();
         if (use == Use.SERVER) {
             clusterCertificates().own().authority().ifPresent(file -> files.put("my machine", file));
@@ -214,7 +213,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     /// A CA file may hold two authorities. Clients, and hosts that are away, may still know only the old one.
     private Optional<Fault> checkSameAuthority(String path, CertificateChain old, CertificateChain next) {
         var signers = Stream.of(Use.values())
-                .flatMap(use -> findTrustFiles(use).values().stream())
+                .flatMap(use -> findCaFiles(use).values().stream())
                 .flatMap(file -> file.content().stream())
                 .distinct()
                 .flatMap(bundle -> bundle.each().stream())
@@ -222,7 +221,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                 .toList();
         return signers.isEmpty() || signers.stream().anyMatch(next::isSignedBy)
                 ? Optional.empty()
-                : reportFault(Fault.Kind.AUTHORITY, path, "is from another authority than the old certificate");
+                : faultOf(Fault.Kind.AUTHORITY, path, "is from another authority than the old certificate");
     }
 
     private Optional<Fault> checkPeerRefusals() {
@@ -233,11 +232,11 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         });
     }
 
-    private Optional<Fault> reportFault(String path, String predicate) {
-        return reportFault(Fault.Kind.OTHER, path, predicate);
+    private Optional<Fault> faultOf(String path, String predicate) {
+        return faultOf(Fault.Kind.OTHER, path, predicate);
     }
 
-    private Optional<Fault> reportFault(Fault.Kind kind, String path, String predicate) {
+    private Optional<Fault> faultOf(Fault.Kind kind, String path, String predicate) {
         return Optional.of(new Fault(kind, path + " on " + host + " " + predicate));
     }
 

@@ -16,7 +16,7 @@ public record ClusterCertificates(Optional<String> command, Credentials own, Map
             new ClusterCertificates(Optional.empty(), Credentials.NONE, Map.of());
 
     /// A certificate that ends within this time is due for renewal.
-    public static final Duration DUE = Duration.ofDays(30);
+    public static final Duration RENEWAL_WINDOW = Duration.ofDays(30);
 
     public ClusterCertificates {
         hosts = Collections.unmodifiableSortedMap(new TreeMap<>(hosts));

@@ -240,7 +240,8 @@ public sealed interface ClusterHealth permits Picture {
         }
         if (reasons.isEmpty()) {
             current.stream()
-                    .filter(view -> current.stream().anyMatch(other -> SplitBrain.areDuplicates(view, other, state)))
+                    .filter(view ->
+                            current.stream().anyMatch(other -> SplitBrain.areDuplicateMembers(view, other, state)))
                     .forEach(view -> reasons.add(view.endpoint() + " is one of several servers with the member id "
                             + view.status().memberId() + "."));
         }

@@ -30,11 +30,11 @@ record ClusterIdComparison(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     /// Whether the cluster has less than it had at this observation, under whichever id that was.
-    boolean hasLostDataSince(Sighting then) {
+    boolean hasLostDataSince(Sighting earlier) {
         var lineage = seen.lineage();
-        return then.cluster().equals(cluster.id())
-                ? Copy.of(then, lineage).isAheadOf(Copy.of(cluster, seen))
-                : lineage.had().contains(cluster.id()) && lineage.supersedes(then.cluster(), cluster.id());
+        return earlier.cluster().equals(cluster.id())
+                ? Copy.of(earlier, lineage).isAheadOf(Copy.of(cluster, seen))
+                : lineage.had().contains(cluster.id()) && lineage.supersedes(earlier.cluster(), cluster.id());
     }
 
     private String explainOtherId(ClusterId id) {

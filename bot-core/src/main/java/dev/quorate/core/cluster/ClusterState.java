@@ -190,7 +190,7 @@ public record ClusterState(
     }
 
     /// Whether an endpoint on this host neither answers nor refuses the connection.
-    public boolean mayListenAt(Address host) {
+    public boolean isUnresponsiveAt(Address host) {
         return endpoints.stream()
                 .anyMatch(view -> view.endpoint().address().equals(host)
                         && view instanceof EndpointView.Silent silent

@@ -42,7 +42,7 @@ public record Container(
     /// Ends the pod, which outlives its kubelet. Spares an application's etcd, which has its own network namespace.
     public static final String END_POD = "pkill -x etcd --ns 1 --nslist net";
 
-    private static final Pattern TAG = Pattern.compile(":v?(\\d+\\.\\d+\\.\\d+)[^/]*$");
+    private static final Pattern VERSION_TAG = Pattern.compile(":v?(\\d+\\.\\d+\\.\\d+)[^/]*$");
 
     public Container {
         command = List.copyOf(command);
@@ -94,7 +94,7 @@ public record Container(
 
     /// Returns the version in the image's tag.
     public Optional<Version> version() {
-        return TAG.matcher(image).results().findFirst().flatMap(tag -> Version.parse(tag.group(1)));
+        return VERSION_TAG.matcher(image).results().findFirst().flatMap(tag -> Version.parse(tag.group(1)));
     }
 
     /// Translates the path by the innermost mount. Empty for a path that only the container has.

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// A `docker run` or `podman run` command line: options, the image at `imageAt`, and the command after it.
 public record ContainerRun(List<String> words, List<Map.Entry<String, String>> options, int imageAt) {
     /// The options without a value. All others take one.
-    private static final Pattern SWITCH = Pattern.compile(
+    private static final Pattern VALUELESS_OPTION = Pattern.compile(
             "-[ditPq]+|--(rm|rmi|replace|detach|interactive|tty|init|privileged|quiet|read-only(-tmpfs)?|no-[a-z]+"
                     + "|publish-all|sig-proxy|oom-kill-disable|env-host|http-proxy|tls-verify|passwd|unsetenv-all)");
 
@@ -36,7 +36,7 @@ public record ContainerRun(List<String> words, List<Map.Entry<String, String>> o
                 options.add(Map.entry(word.substring(0, 2), word.substring(2)));
             } else if (word.contains("=")) {
                 options.add(Map.entry(word.split("=", 2)[0], word.split("=", 2)[1]));
-            } else if (SWITCH.matcher(word).matches() || at + 1 == words.size()) {
+            } else if (VALUELESS_OPTION.matcher(word).matches() || at + 1 == words.size()) {
                 options.add(Map.entry(word, "true"));
             } else {
                 options.add(Map.entry(word, words.get(++at)));

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /// That holds only if the cluster was read after the copy. A copy that is ahead of an earlier reading proves nothing.
 public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
+    private static final DateTimeFormatter DATE_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
     /// A copy and its newest revision, wherever it is.
     public record Held(Address host, long revision) {
@@ -61,13 +61,13 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     public Standing standing(Address host) {
         var standing = compareIgnoringTime(host);
-        return isUnique(standing) && hasSameId(host) && !hasForked(host) && !isClusterReadAfter(host)
+        return isUnique(standing) && hasSameClusterId(host) && !hasConflictingWrite(host) && !isClusterReadAfter(host)
                 ? new Unread()
                 : standing;
     }
 
     /// Another change at the same revision stays another one, whenever either was read.
-    private boolean hasForked(Address host) {
+    private boolean hasConflictingWrite(Address host) {
         return seen.database(host)
                 .filter(stored -> stored.shared() == Shared.NO)
                 .isPresent();
@@ -79,7 +79,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     /// A cluster never catches up with data under another id, so the order of the readings does not matter there.
-    private boolean hasSameId(Address host) {
+    private boolean hasSameClusterId(Address host) {
         return seen.clusterIdOn(host).equals(Optional.of(cluster.id()));
     }
 
@@ -118,16 +118,16 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// disks have founded while this one kept its data. Its log has the id of a founder that this cluster has
     /// since removed, and is younger than a healthy member's.
     public boolean hasFoundedSecondCluster(Address host) {
-        if (!(standing(host) instanceof Apart) || !hasSameId(host) || lost().isPresent()) {
+        if (!(standing(host) instanceof Apart) || !hasSameClusterId(host) || lost().isPresent()) {
             return false;
         }
         var member = seen.wal(host).orElseThrow().member();
         var times = seen.data(host).flatMap(DataDirectory::times);
-        var born = times.filter(known -> !known.isOfACopy()).flatMap(DataTimes::born);
+        var created = times.filter(known -> !known.isOfACopy()).flatMap(DataTimes::born);
         return Lineage.isFounder(member, seen)
                 && cluster.member(member).isEmpty()
-                && born.isPresent()
-                && creationTimes().stream().flatMap(Optional::stream).anyMatch(born.get()::isAfter);
+                && created.isPresent()
+                && creationTimes().stream().flatMap(Optional::stream).anyMatch(created.get()::isAfter);
     }
 
     /// Returns the command to advise for a host with data that the cluster lacks.
@@ -186,7 +186,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         }
         return findDivergence(data)
                 .<Standing>map(Apart::new)
-                .orElseGet(() -> isUnsure(data) ? new Unsure() : new Covered());
+                .orElseGet(() -> mayPredateCluster(data) ? new Unsure() : new Covered());
     }
 
     private boolean isAheadOfCluster(DataDirectory data) {
@@ -210,32 +210,34 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         if (data.end().filter(end -> end.term() > cluster.term()).isPresent()) {
             return Optional.of("its log has a later Raft term than the cluster");
         }
-        return shared == Shared.UNKNOWN && holdsChanges(data) && isOlderThanAllOthers(data)
+        return shared == Shared.UNKNOWN && hasAnyWrites(data) && isOlderThanAllOthers(data)
                 ? Optional.of("the healthy members' data was created after that")
                 : Optional.empty();
     }
 
     /// Checks whether the cluster has compacted the change that it was asked for, and no healthy member's data is
     /// known to be older than this copy's last write. Not every file system records creation times.
-    private boolean isUnsure(DataDirectory data) {
+    private boolean mayPredateCluster(DataDirectory data) {
         var stored = data.database().filter(end -> end.shared() == Shared.UNKNOWN && end.revision() > 1);
         return stored.flatMap(DatabaseEnd::newest).isPresent()
-                && creationTimes().stream().flatMap(Optional::stream).allMatch(born -> wasWrittenBefore(data, born));
+                && creationTimes().stream()
+                        .flatMap(Optional::stream)
+                        .allMatch(created -> wasWrittenBefore(data, created));
     }
 
-    private static boolean wasWrittenBefore(DataDirectory data, Instant born) {
-        return data.times().filter(times -> times.written().isBefore(born)).isPresent();
+    private static boolean wasWrittenBefore(DataDirectory data, Instant created) {
+        return data.times().filter(times -> times.written().isBefore(created)).isPresent();
     }
 
     /// Without a database, as in etcd 2, the log is taken to hold changes.
-    private static boolean holdsChanges(DataDirectory data) {
+    private static boolean hasAnyWrites(DataDirectory data) {
         return data.database().map(stored -> stored.revision() > 1).orElse(true);
     }
 
     private boolean isOlderThanAllOthers(DataDirectory data) {
         var births = creationTimes();
         return !births.isEmpty()
-                && births.stream().allMatch(born -> born.isPresent() && wasWrittenBefore(data, born.get()));
+                && births.stream().allMatch(created -> created.isPresent() && wasWrittenBefore(data, created.get()));
     }
 
     /// Returns when the data of each healthy voter was created.
@@ -291,6 +293,6 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     static String formatTime(Instant at, ClusterState seen) {
         var utc = at.atOffset(ZoneOffset.UTC);
         var today = utc.toLocalDate().equals(seen.at().atOffset(ZoneOffset.UTC).toLocalDate());
-        return (today ? TIME : DAY).format(utc) + " UTC";
+        return (today ? TIME : DATE_TIME).format(utc) + " UTC";
     }
 }

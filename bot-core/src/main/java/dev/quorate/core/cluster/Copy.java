@@ -114,7 +114,7 @@ public record Copy(
 
     /// Whether the other copy has another cluster id that this one gives way to: a later one, or one with data.
     public boolean isOutdatedBy(Copy other) {
-        return hasOtherIdThan(other)
+        return hasOtherClusterId(other)
                 && !other.isEmpty()
                 && (isEmpty() || lineage.supersedes(other.cluster.orElseThrow(), cluster.orElseThrow()));
     }
@@ -184,7 +184,7 @@ public record Copy(
         return extent.revision() > other.extent.atMost();
     }
 
-    private boolean hasOtherIdThan(Copy other) {
+    private boolean hasOtherClusterId(Copy other) {
         return cluster.isPresent() && other.cluster.isPresent() && !cluster.equals(other.cluster);
     }
 

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 /// the last one before a loss is held for good. Its revision and its keys are not enough: new data may overtake them.
 final class DataLossFinder {
     /// A cluster that drains this often is a queue, and a hold for each time would fill the disk.
-    private static final int MOST_GRADUAL = 5;
+    private static final int MAX_GRADUAL_LOSSES = 5;
 
-    private final Map<String, Snapshot> held = new HashMap<>();
-    private final List<KeyCountTrend> ended = new ArrayList<>();
+    private final Map<String, Snapshot> heldByName = new HashMap<>();
+    private final List<KeyCountTrend> endedTrends = new ArrayList<>();
     private final Set<Provenance.KeysLost> lossesSinceBreak = new HashSet<>();
-    private Optional<KeyCountTrend> decline = Optional.empty();
+    private Optional<KeyCountTrend> currentTrend = Optional.empty();
     private Optional<Snapshot> lastCounted = Optional.empty();
 
     DataLossFinder(List<Snapshot> oldestFirst) {
@@ -32,8 +32,8 @@ final class DataLossFinder {
             }
             one.keyCount().ifPresent(count -> recordKeyCount(one, count));
             if (one.provenance().held().isPresent()) {
-                one.provenance().keysLost().ifPresent(lost -> extendHold(one, lost));
-                endDecline();
+                one.provenance().keysLost().ifPresent(lost -> holdEarlierPeaks(one, lost));
+                endTrend();
                 one.provenance().keysLost().ifPresentOrElse(lossesSinceBreak::add, lossesSinceBreak::clear);
             }
         }
@@ -41,17 +41,17 @@ final class DataLossFinder {
 
     /// Returns the snapshot with the hold that was found for it, if any.
     Snapshot withHold(Snapshot one) {
-        return held.getOrDefault(one.fileName(), one);
+        return heldByName.getOrDefault(one.fileName(), one);
     }
 
     /// The file names of those that stay until the number of keys has recovered. A peak stays for good if some
     /// keys had already gone before the snapshot that is held.
     Set<String> namesToKeep() {
-        var unmatched = ended.stream()
+        var unmatched = endedTrends.stream()
                 .filter(one ->
                         one.hasShrunk() || !KeyCountTrend.hasPercentOfKeys(lastCounted.orElseThrow(), 100, one.peak()))
                 .map(KeyCountTrend::peak);
-        return Stream.concat(unmatched, decline.stream().flatMap(KeyCountTrend::snapshotsToKeep))
+        return Stream.concat(unmatched, currentTrend.stream().flatMap(KeyCountTrend::snapshotsToKeep))
                 .map(Snapshot::fileName)
                 .collect(Collectors.toSet());
     }
@@ -61,7 +61,7 @@ final class DataLossFinder {
             if (before.provenance().purpose() != Provenance.Purpose.BEFORE_RESTORE) {
                 holdSnapshot(before, why, Optional.empty());
             }
-            endDecline();
+            endTrend();
             lossesSinceBreak.clear();
         });
     }
@@ -88,7 +88,8 @@ final class DataLossFinder {
         if (lossesSinceBreak.stream().anyMatch(lost -> one.revision() < lost.revision())) {
             return;
         }
-        var toHold = decline.filter(_ -> isInBulk || lossesSinceBreak.size() < MOST_GRADUAL)
+        var toHold = currentTrend
+                .filter(_ -> isInBulk || lossesSinceBreak.size() < MAX_GRADUAL_LOSSES)
                 .map(known -> known.findSnapshotsToHold(count))
                 .orElse(List.of());
         var lost = new Provenance.KeysLost(one.revision(), one.at());
@@ -96,14 +97,15 @@ final class DataLossFinder {
             var had = good.keyCount().orElseThrow().keys();
             holdSnapshot(good, "the number of keys fell from " + had + " to " + count.keys(), Optional.of(lost));
             lossesSinceBreak.add(lost);
-            endDecline();
+            endTrend();
         }
-        decline.ifPresentOrElse(known -> known.addSnapshot(one), () -> decline = Optional.of(new KeyCountTrend(one)));
+        currentTrend.ifPresentOrElse(
+                known -> known.addSnapshot(one), () -> currentTrend = Optional.of(new KeyCountTrend(one)));
     }
 
     /// A new bot that could not see the off-site storage may have held only the end of a loss.
-    private void extendHold(Snapshot one, Provenance.KeysLost lost) {
-        var peaks = decline.map(known -> known.findEarlierPeak(one, lost.revision()));
+    private void holdEarlierPeaks(Snapshot one, Provenance.KeysLost lost) {
+        var peaks = currentTrend.map(known -> known.findEarlierPeak(one, lost.revision()));
         for (var good : peaks.orElse(List.of())) {
             var had = good.keyCount().orElseThrow().describe();
             holdSnapshot(good, "most of its " + had + " were deleted", Optional.of(lost));
@@ -112,12 +114,12 @@ final class DataLossFinder {
 
     private void holdSnapshot(Snapshot one, String why, Optional<Provenance.KeysLost> lost) {
         if (one.provenance().held().isEmpty()) {
-            held.put(one.fileName(), one.with(one.provenance().heldBecause(why, lost)));
+            heldByName.put(one.fileName(), one.with(one.provenance().heldBecause(why, lost)));
         }
     }
 
-    private void endDecline() {
-        decline.ifPresent(ended::add);
-        decline = Optional.empty();
+    private void endTrend() {
+        currentTrend.ifPresent(endedTrends::add);
+        currentTrend = Optional.empty();
     }
 }

@@ -41,7 +41,7 @@ public record DependentUnits(List<Unit> units, boolean complete) {
         }
 
         /// Whether it is up, may go down while etcd is stopped, and would not have ended by itself.
-        public boolean needsRestoring() {
+        public boolean needsRestartAfterEtcd() {
             return switch (kind) {
                 case DAEMON -> isUp();
                 case ONESHOT, PASSIVE -> bound && state == State.RUNNING;

@@ -12,7 +12,11 @@ public enum Distribution {
             "`kubectl delete node NAME`",
             resetCommand("k3s", ""),
             resetCommand("k3s", " --cluster-reset-restore-path=SNAPSHOT")),
-    RKE2("rke2", K3S.removal, resetCommand("rke2", ""), resetCommand("rke2", " --cluster-reset-restore-path=SNAPSHOT")),
+    RKE2(
+            "rke2",
+            K3S.removeCommand,
+            resetCommand("rke2", ""),
+            resetCommand("rke2", " --cluster-reset-restore-path=SNAPSHOT")),
     K0S("k0s", "`k0s etcd leave --peer-address ADDRESS`", "`k0s restore ARCHIVE` with an archive of `k0s backup`"),
     TALOS(
             "Talos",
@@ -20,7 +24,11 @@ public enum Distribution {
             "`talosctl -n NODE bootstrap --recover-from=DB --recover-skip-hash-check` with a copy of that node's"
                     + " /var/lib/etcd/member/snap/db",
             "`talosctl -n NODE bootstrap --recover-from=SNAPSHOT`"),
-    RANCHER("k3s or rke2", K3S.removal, K3S.recovery + " or " + RKE2.recovery, K3S.restore + " or " + RKE2.restore),
+    RANCHER(
+            "k3s or rke2",
+            K3S.removeCommand,
+            K3S.recoverCommand + " or " + RKE2.recoverCommand,
+            K3S.restoreCommand + " or " + RKE2.restoreCommand),
     OPENSHIFT(
             "OpenShift",
             "the procedure \"Replacing an unhealthy etcd member\"",
@@ -28,19 +36,19 @@ public enum Distribution {
             "`/usr/local/bin/cluster-restore.sh FOLDER` with a backup of `cluster-backup.sh`");
 
     private final String word;
-    private final String removal;
-    private final String recovery;
-    private final String restore;
+    private final String removeCommand;
+    private final String recoverCommand;
+    private final String restoreCommand;
 
-    Distribution(String word, String removal, String restore) {
-        this(word, removal, restore, restore);
+    Distribution(String word, String removeCommand, String restoreCommand) {
+        this(word, removeCommand, restoreCommand, restoreCommand);
     }
 
-    Distribution(String word, String removal, String recovery, String restore) {
+    Distribution(String word, String removeCommand, String recoverCommand, String restoreCommand) {
         this.word = word;
-        this.removal = removal;
-        this.recovery = recovery;
-        this.restore = restore;
+        this.removeCommand = removeCommand;
+        this.recoverCommand = recoverCommand;
+        this.restoreCommand = restoreCommand;
     }
 
     private static String resetCommand(String program, String more) {
@@ -78,12 +86,12 @@ public enum Distribution {
     }
 
     public String changingMembers() {
-        return "A node that joins its control plane becomes a member; one leaves by " + removal
+        return "A node that joins its control plane becomes a member; one leaves by " + removeCommand
                 + ". Keep a copy of that node's data first: I have not checked that the other members have all of it.";
     }
 
     public String recovering() {
-        return describeProcedure(recovery);
+        return describeManualRecovery(recoverCommand);
     }
 
     /// Its own way to do what this runbook was asked for.
@@ -96,7 +104,7 @@ public enum Distribution {
         }
         if (!quorum) {
             return "If most members are gone for good: "
-                    + describeProcedure(runbook.equals("restore-cluster") ? restore : recovery);
+                    + describeManualRecovery(runbook.equals("restore-cluster") ? restoreCommand : recoverCommand);
         }
         return switch (runbook) {
             case "restart-member" -> "It restarts etcd with its node: reboot that one, while all others are healthy.";
@@ -106,12 +114,12 @@ public enum Distribution {
             case "recover-cluster" -> "The cluster has its quorum, so there is nothing to recover.";
             case "restore-cluster" ->
                 "The cluster has its quorum, and a restore loses all that was written since the snapshot. "
-                        + describeProcedure(restore);
+                        + describeManualRecovery(restoreCommand);
             default -> changingMembers();
         };
     }
 
-    private static String describeProcedure(String command) {
+    private static String describeManualRecovery(String command) {
         return "First copy etcd's data on every node to a safe place, and find the newest. Then use " + command
                 + " as its manual says. The manual has you delete etcd's data on the other nodes, and may want the data"
                 + " directory of that node empty too.";

@@ -2,7 +2,7 @@ package dev.quorate.core.cluster;
 
 import static dev.quorate.core.cluster.StartSafety.adviseRecovery;
 import static dev.quorate.core.cluster.StartSafety.refuseStart;
-import static dev.quorate.core.cluster.StartSafety.reportUnreadData;
+import static dev.quorate.core.cluster.StartSafety.unreadDataVerdict;
 
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import java.util.List;
@@ -32,34 +32,34 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .findFirst()
                 .orElseThrow();
         var voting = all.stream().filter(Voter::votes).toList();
-        return checkOutvoted(own, all, voting)
-                .or(() -> checkOverruled(own, all.getFirst(), voting))
+        return checkStaleMajority(own, all, voting)
+                .or(() -> checkOwnDataOverwritten(own, all.getFirst(), voting))
                 .or(() -> checkRestoredElsewhere(own))
                 .or(() -> checkUnreadVoters(all))
-                .or(() -> checkNewerVoters(own, voting))
-                .or(() -> checkSecondHistory(own, all.getFirst()))
+                .or(() -> checkRecreatedVoters(own, voting))
+                .or(() -> checkForkedHistory(own, all.getFirst()))
                 .or(() -> checkLastSeenRevision(voting))
                 .or(() -> checkUnobservedVoters(own, all, voting));
     }
 
     /// Returns why the member must not drop all others: one of them runs, or has more.
-    Optional<StartVerdict> checkLoneStart() {
-        var awake = seen.addresses().stream()
-                .filter(host -> !host.equals(start.host()) && (isAnswering(host) || (hasLog(host) && isStarted(host))))
+    Optional<StartVerdict> checkForceNewCluster() {
+        var runningHost = seen.addresses().stream()
+                .filter(host -> !host.equals(start.host()) && (isAnswering(host) || (hasWal(host) && isStarted(host))))
                 .findFirst();
-        if (awake.isPresent()) {
+        if (runningHost.isPresent()) {
             return refuseStart(
-                    "etcd runs on " + awake.get() + " again, and would disturb a cluster of one.",
+                    "etcd runs on " + runningHost.get() + " again, and would disturb a cluster of one.",
                     Remedy.unlessDiagnosed(
                             "Ask `diagnose`, because that member's data may make the recovery needless."));
         }
-        var withLog = relevantHosts().filter(host -> !host.equals(start.host()) && hasLog(host));
+        var withLog = relevantHosts().filter(host -> !host.equals(start.host()) && hasWal(host));
         var others = Copy.furthestFirst(withLog.toList(), host -> Copy.on(host, seen));
         var own = Copy.on(start.host(), seen);
         for (var other : others) {
             var theirs = Copy.on(other, seen);
             if (own.isEmpty() || theirs.isEmpty()) {
-                return reportUnreadData(own.isEmpty() ? start.host() : other);
+                return unreadDataVerdict(own.isEmpty() ? start.host() : other);
             }
             if (theirs.get().isAheadOf(own.get())) {
                 var both = theirs.get().words() + ", against " + own.get().words();
@@ -67,11 +67,11 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                         other, start.host(), other + " holds more than " + start.host() + ": " + both + ".");
             }
         }
-        return own.flatMap(this::checkBehindOwnCopy);
+        return own.flatMap(this::checkDiskRollback);
     }
 
     /// The disk may have been emptied or rolled back since the plan copied it.
-    private Optional<StartVerdict> checkBehindOwnCopy(Copy own) {
+    private Optional<StartVerdict> checkDiskRollback(Copy own) {
         return seen.aside().stream()
                 .filter(copy ->
                         copy.host().equals(start.host()) && start.backup().equals(Optional.of(copy.path())))
@@ -84,11 +84,11 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     /// Returns another host on which etcd is started as the same member.
-    Optional<Address> findDuplicateMember(HostView.WalIdentity log) {
+    Optional<Address> findDuplicateMember(HostView.WalIdentity wal) {
         return relevantHosts()
                 .filter(host -> !host.equals(start.host())
                         && isStarted(host)
-                        && seen.wal(host).equals(Optional.of(log)))
+                        && seen.wal(host).equals(Optional.of(wal)))
                 .findFirst();
     }
 
@@ -97,7 +97,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         if (data.end().filter(end -> end.term() <= 1).isPresent() && !isNewlyRestored(data)) {
             return true;
         }
-        var answer = data.wal().flatMap(log -> seen.answeringAs(log.member()));
+        var answer = data.wal().flatMap(wal -> seen.answeringAs(wal.member()));
         var isEmpty = data.database().isPresent()
                 ? data.database().get().revision() <= 1
                 : answer.filter(view -> view.status().revision() == 1).isPresent();
@@ -112,7 +112,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                         .anyMatch(member -> !member.started() && id.equals(Optional.of(member.id())));
     }
 
-    private Optional<StartVerdict> checkOverruled(Voter own, Voter furthest, List<Voter> voting) {
+    private Optional<StartVerdict> checkOwnDataOverwritten(Voter own, Voter furthest, List<Voter> voting) {
         return voting.stream()
                 .filter(other -> other.copy().mayOverrule(own.copy()))
                 .findFirst()
@@ -123,7 +123,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     /// While data grows there is a quorum that the bot cannot reach, and readings of different moments prove no lack.
-    private Optional<StartVerdict> checkOutvoted(Voter own, List<Voter> all, List<Voter> voting) {
+    private Optional<StartVerdict> checkStaleMajority(Voter own, List<Voter> all, List<Voter> voting) {
         for (var further : all) {
             var lacking = voting.stream()
                     .filter(voter -> voter.copy().lacksCommittedOf(further.copy()))
@@ -158,7 +158,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     private Optional<StartVerdict> checkUnreadVoters(List<Voter> read) {
         var unread = relevantHosts()
                 .filter(other -> read.stream().noneMatch(voter -> voter.host().equals(other)))
-                .filter(other -> isUnobserved(other) || hasOurLog(other))
+                .filter(other -> isUnobserved(other) || hasWalOfCluster(other))
                 .toList();
         var started = unread.stream().filter(this::isStarted).findFirst();
         if (started.isPresent()) {
@@ -187,10 +187,10 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     /// Members that began empty may have written more since than this host ever had.
-    private Optional<StartVerdict> checkNewerVoters(Voter own, List<Voter> voting) {
+    private Optional<StartVerdict> checkRecreatedVoters(Voter own, List<Voter> voting) {
 
         var others = voting.stream()
-                .filter(voter -> !voter.equals(own) && hasOurLog(voter.host()))
+                .filter(voter -> !voter.equals(own) && hasWalOfCluster(voter.host()))
                 .toList();
         Predicate<Voter> hasOwnWrites = other ->
                 !other.copy().isEmpty() && (!other.forgot() || other.copy().isAheadOf(own.copy()));
@@ -210,7 +210,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
 
     /// A member that joined after the other's last write would not be behind it. So this one began empty, and the
     /// other would overwrite the writes that it took since. A recovery keeps them, and says so.
-    private Optional<StartVerdict> checkSecondHistory(Voter own, Voter furthest) {
+    private Optional<StartVerdict> checkForkedHistory(Voter own, Voter furthest) {
         if (!isRejoin()
                 || !wasCreatedAfterLastWrite(own, furthest)
                 || !own.copy().lacksCommittedOf(furthest.copy())) {
@@ -232,12 +232,12 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     /// Applies only to a rejoin, because the card of a recovery already shows the revision that the bot has seen.
     private Optional<StartVerdict> checkLastSeenRevision(List<Voter> voting) {
         return seen.before()
-                .filter(then -> isRejoin() && then.cluster().equals(cluster))
-                .filter(then -> isMajority(voting.stream()
-                        .filter(voter -> Copy.of(then, seen.lineage()).isAheadOf(voter.copy()))
+                .filter(earlier -> isRejoin() && earlier.cluster().equals(cluster))
+                .filter(earlier -> isMajority(voting.stream()
+                        .filter(voter -> Copy.of(earlier, seen.lineage()).isAheadOf(voter.copy()))
                         .count()))
-                .flatMap(then -> refuseStart(
-                        "The cluster had revision " + then.revision()
+                .flatMap(earlier -> refuseStart(
+                        "The cluster had revision " + earlier.revision()
                                 + ". A start would give a majority to members that have less.",
                         Remedy.byHand(
                                 "Bring back the member with the newest data first. `diagnose` shows what each has.")));
@@ -245,16 +245,16 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
 
     /// An unobserved host may run an empty member. That matters while no visible voter has the furthest data.
     private Optional<StartVerdict> checkUnobservedVoters(Voter own, List<Voter> all, List<Voter> voting) {
-        var hidden = relevantHosts()
-                .filter(host -> seen.facts(host).isEmpty() && seen.mayListenAt(host))
+        var unobserved = relevantHosts()
+                .filter(host -> seen.facts(host).isEmpty() && seen.isUnresponsiveAt(host))
                 .toList();
-        if (!isRejoin() || hidden.isEmpty() || !isMajority(voting.size() + hidden.size())) {
+        if (!isRejoin() || unobserved.isEmpty() || !isMajority(voting.size() + unobserved.size())) {
             return Optional.empty();
         }
         Predicate<Copy> isMissed =
                 copy -> voting.stream().allMatch(voter -> voter.copy().lacksCommittedOf(copy));
-        var doubt = ". I cannot see " + hidden.getFirst() + ", which may run without its data and elect " + own.host()
-                + ".";
+        var doubt = ". I cannot see " + unobserved.getFirst() + ", which may run without its data and elect "
+                + own.host() + ".";
         return all.stream()
                 .filter(further -> isMissed.test(further.copy()))
                 .findFirst()
@@ -263,11 +263,11 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                         Remedy.ofCommand("Start " + further.host() + " first.", BotCommand.start(further.host()))
                                 .thenCommand("Then start " + own.host() + ".", BotCommand.start(own.host()))))
                 .or(() -> seen.before()
-                        .filter(then -> isMissed.test(Copy.of(then, seen.lineage())))
-                        .flatMap(then -> refuseStart(
-                                "The cluster had revision " + then.revision() + ", but " + own.describe() + doubt,
+                        .filter(earlier -> isMissed.test(Copy.of(earlier, seen.lineage())))
+                        .flatMap(earlier -> refuseStart(
+                                "The cluster had revision " + earlier.revision() + ", but " + own.describe() + doubt,
                                 Remedy.byHand(
-                                        "Bring back " + hidden.getFirst() + " first, and then ask `diagnose`."))));
+                                        "Bring back " + unobserved.getFirst() + " first, and then ask `diagnose`."))));
     }
 
     private Optional<Voter> readVoter(Address host) {
@@ -309,7 +309,9 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     private boolean isClusterNonEmpty() {
-        return seen.before().filter(then -> then.revision() > 1 && isRejoin()).isPresent()
+        return seen.before()
+                        .filter(earlier -> earlier.revision() > 1 && isRejoin())
+                        .isPresent()
                 || relevantHosts()
                         .flatMap(host -> Copy.on(host, seen).stream())
                         .anyMatch(copy -> isOfThisCluster(copy) && copy.extent().revision() > 1);
@@ -326,15 +328,15 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     }
 
     /// etcd does not start from a damaged log, so only its database counts.
-    private boolean hasLog(Address host) {
+    private boolean hasWal(Address host) {
         return seen.data(host)
                 .filter(data -> !data.damaged() || data.database().isPresent())
                 .flatMap(DataDirectory::wal)
                 .isPresent();
     }
 
-    private boolean hasOurLog(Address host) {
-        return hasLog(host) && seen.clusterIdOn(host).equals(Optional.of(cluster));
+    private boolean hasWalOfCluster(Address host) {
+        return hasWal(host) && seen.clusterIdOn(host).equals(Optional.of(cluster));
     }
 
     private boolean isAnswering(Address host) {

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /// - `variables`: those that stand for a flag, by its name; none if a configuration file overrules them
 public record EtcdCommand(String program, List<String> words, NavigableMap<String, String> variables) {
 
-    private static final Pattern PROGRAM = Pattern.compile("(?:[\\w./-]*/)?etcd2?");
-    private static final Pattern SYNTAX = Pattern.compile("[$`;|&<>\\\\]");
+    private static final Pattern ETCD_BINARY = Pattern.compile("(?:[\\w./-]*/)?etcd2?");
+    private static final Pattern SHELL_SYNTAX = Pattern.compile("[$`;|&<>\\\\]");
 
     public EtcdCommand {
         words = List.copyOf(words);
@@ -34,8 +34,8 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
                         .toList()
                 : all;
         if (own.isEmpty()
-                || !PROGRAM.matcher(own.getFirst()).matches()
-                || (isShell && own.stream().anyMatch(SYNTAX.asPredicate()))) {
+                || !ETCD_BINARY.matcher(own.getFirst()).matches()
+                || (isShell && own.stream().anyMatch(SHELL_SYNTAX.asPredicate()))) {
             return Optional.empty();
         }
         var variables = new TreeMap<String, String>();

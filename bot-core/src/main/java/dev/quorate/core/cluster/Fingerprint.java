@@ -30,7 +30,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
     /// Begins the `cluster` fact when the endpoints contradict each other. The reasons follow.
     public static final String BLIND = "blind: ";
 
-    private static final String RIVAL = "a second manifest of etcd; move it out of that folder";
+    private static final String SECOND_MANIFEST = "a second manifest of etcd; move it out of that folder";
 
     /// One fact that differs between two observations. An empty text means that the fact was absent.
     public record Difference(String key, String was, String is) {
@@ -153,7 +153,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
                         // A container counts as starting during its first seconds, although its member may be serving.
                         var serves = unit.container().isPresent() && state.isServingAt(host.address());
                         facts.put("run/" + at, describeRunState(unit, serves));
-                        unit.rivals().forEach(rival -> facts.put("manifest/" + at + rival.path(), RIVAL));
+                        unit.rivals().forEach(rival -> facts.put("manifest/" + at + rival.path(), SECOND_MANIFEST));
                     }
                     case HostView.Foreign(var name) -> facts.put("unit/" + at, "run by " + name);
                     case HostView.Nobody _ -> facts.put("unit/" + at, "nobody");

@@ -77,9 +77,9 @@ public final class Guard {
         }
     }
 
-    /// Returns empty if the change may happen. `ours` is the peer URL of the learner that this plan adds or has added.
-    /// No other learner may exist.
-    public static Optional<Objection> objection(Change change, ClusterHealth.Clear now, Url ours) {
+    /// Returns empty if the change may happen. `ownLearnerUrl` is the peer URL of the learner that this plan adds or
+    /// has added. No other learner may exist.
+    public static Optional<Objection> objection(Change change, ClusterHealth.Clear now, Url ownLearnerUrl) {
         return switch (change) {
             case Change.Free _ -> Optional.empty();
             case Change.Guarded guarded ->
@@ -87,10 +87,10 @@ public final class Guard {
                         .or(() -> checkQuorum(guarded, now))
                         .or(() -> checkLeader(guarded, now))
                         .or(() -> checkAlarms(guarded, now))
-                        .or(() -> checkPendingChanges(guarded, now, ours))
+                        .or(() -> checkPendingChanges(guarded, now, ownLearnerUrl))
                         .or(() -> checkPromotion(guarded, now))
                         .or(() -> duringUpgrade(guarded, now))
-                        .or(() -> checkServerVerdict(guarded, now));
+                        .or(() -> checkEtcdWouldAccept(guarded, now));
         };
     }
 
@@ -122,7 +122,7 @@ public final class Guard {
                     : Optional.of(
                             objectToMissingVotes(Reason.LOSES_QUORUM, "The cluster would lose quorum: " + left, now));
         }
-        if (change instanceof Change.RemoveMember(var id) && spendsHealthyVote(id, arithmetic)) {
+        if (change instanceof Change.RemoveMember(var id) && removesHealthyWhileDegraded(id, arithmetic)) {
             return Optional.of(objectToMissingVotes(
                     Reason.SPENDS_VOTE,
                     "That would remove a healthy voter while another one is down: " + before.tally() + ".",
@@ -141,7 +141,7 @@ public final class Guard {
         return new Objection(reason, why, instead);
     }
 
-    private static boolean spendsHealthyVote(MemberId id, Arithmetic arithmetic) {
+    private static boolean removesHealthyWhileDegraded(MemberId id, Arithmetic arithmetic) {
         var quorum = arithmetic.quorum();
         return quorum.healthy() < quorum.voters()
                 && arithmetic.seats().stream().anyMatch(seat -> seat.id().equals(id) && seat.voter() && seat.healthy());
@@ -153,8 +153,8 @@ public final class Guard {
         }
         return switch (change) {
             case Change.Stop(var id) ->
-                (id.equals(now.leader()) && canTransferLeadership(now)) ? objectToLeader(id) : Optional.empty();
-            case Change.RemoveMember(var id) -> id.equals(now.leader()) ? objectToLeader(id) : Optional.empty();
+                (id.equals(now.leader()) && canTransferLeadership(now)) ? requireLeaderMove(id) : Optional.empty();
+            case Change.RemoveMember(var id) -> id.equals(now.leader()) ? requireLeaderMove(id) : Optional.empty();
             case Change.MoveLeader(_, var to) ->
                 now.member(to).filter(Member::voter).filter(now::healthy).isPresent()
                         ? Optional.empty()
@@ -169,7 +169,7 @@ public final class Guard {
         return !now.isAll(Generation.V2);
     }
 
-    private static Optional<Objection> objectToLeader(MemberId id) {
+    private static Optional<Objection> requireLeaderMove(MemberId id) {
         return refuseChange(Reason.LEADER, "Member " + id + " is the leader. Leadership has to move first.");
     }
 
@@ -228,10 +228,11 @@ public final class Guard {
 
     /// Allows one membership change at a time: the member added last must have started before the next change. A
     /// learner has no part in a move of the lead.
-    private static Optional<Objection> checkPendingChanges(Change.Guarded change, ClusterHealth.Clear now, Url ours) {
+    private static Optional<Objection> checkPendingChanges(
+            Change.Guarded change, ClusterHealth.Clear now, Url ownLearnerUrl) {
         return undoesPendingChange(change, now)
                 ? Optional.empty()
-                : checkForeignLearner(now, ours)
+                : checkForeignLearner(now, ownLearnerUrl)
                         .filter(_ -> !(change instanceof Change.MoveLeader))
                         .or(() -> checkUnstartedVoter(now))
                         .or(() -> checkSecondAdd(change, now));
@@ -246,9 +247,9 @@ public final class Guard {
                         .isPresent();
     }
 
-    private static Optional<Objection> checkForeignLearner(ClusterHealth.Clear now, Url ours) {
+    private static Optional<Objection> checkForeignLearner(ClusterHealth.Clear now, Url ownLearnerUrl) {
         return now.learners().stream()
-                .filter(member -> !member.hasPeerUrl(ours))
+                .filter(member -> !member.hasPeerUrl(ownLearnerUrl))
                 .findFirst()
                 .map(member -> objectToUnfinished(
                         member,
@@ -315,7 +316,7 @@ public final class Guard {
                 && now.healthyVoters().stream().noneMatch(member -> member.id().equals(id));
     }
 
-    private static Optional<Objection> checkServerVerdict(Change.Guarded change, ClusterHealth.Clear now) {
+    private static Optional<Objection> checkEtcdWouldAccept(Change.Guarded change, ClusterHealth.Clear now) {
         return ServerVerdict.predicted(change, now).map(why -> new Objection(Reason.ETCD_REFUSES, why));
     }
 

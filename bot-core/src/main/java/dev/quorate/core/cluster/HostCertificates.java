@@ -82,7 +82,7 @@ public record HostCertificates(
         return pairs.stream().filter(pair -> pair.use() == use).findFirst();
     }
 
-    public boolean hasStaged() {
+    public boolean hasStagedFiles() {
         return pairs.stream().anyMatch(pair -> pair.staged().isPresent());
     }
 
@@ -94,7 +94,7 @@ public record HostCertificates(
     }
 
     /// Returns the ports that show another certificate than the one in their file.
-    public List<Use> stalePorts() {
+    public List<Use> portsWithOldCertificate() {
         return Stream.of(Use.SERVER, Use.PEER)
                 .filter(use -> connections.shown().containsKey(use) && !servesCurrentFile(use))
                 .toList();
@@ -115,7 +115,7 @@ public record HostCertificates(
     }
 
     /// Whether a certificate that a port shows, or that is in its file, has expired.
-    public boolean hasExpiredPort(Instant now) {
+    public boolean hasExpiredCertificate(Instant now) {
         var inFiles = pairs.stream()
                 .filter(pair -> pair.use() != Use.CLIENT)
                 .flatMap(pair -> pair.current().chain().stream());

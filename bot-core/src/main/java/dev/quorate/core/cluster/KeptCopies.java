@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The copies of a cluster's data that no member uses: snapshots, data that was set aside, and what the bot saw last.
 public record KeptCopies(ClusterState seen) {
-    private static final int MOST_SNAPSHOTS = 2;
+    private static final int MAX_SNAPSHOTS = 2;
 
     /// Ends the name under which the data of a lone start is set aside when that start is undone.
     public static final String LONE = "-forced";
@@ -35,17 +35,17 @@ public record KeptCopies(ClusterState seen) {
     public List<Snapshot> snapshotsAheadOf(Copy kept) {
         var catalog = seen.catalog();
         var ahead = catalog.undamaged()
-                .filter(snapshot ->
-                        Copy.of(snapshot, seen.lineage()).isAheadOf(kept) && !catalog.isEmptiedSince(snapshot, kept))
+                .filter(snapshot -> Copy.of(snapshot, seen.lineage()).isAheadOf(kept)
+                        && !catalog.isOfEmptiedCluster(snapshot, kept))
                 .toList();
         return Copy.furthestFirst(ahead, snapshot -> Optional.of(Copy.of(snapshot, seen.lineage()))).stream()
-                .limit(MOST_SNAPSHOTS)
+                .limit(MAX_SNAPSHOTS)
                 .toList();
     }
 
     /// Whether the snapshot holds the data that a restore has replaced.
     public boolean wasReplaced(Snapshot one) {
-        return seen.catalog().wasReplaced(one);
+        return seen.catalog().wasReplacedByRestore(one);
     }
 
     private Copy atRevision(long revision) {

@@ -11,7 +11,7 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
     private static final long FEW_KEYS = 20;
 
     /// A client that deletes its keys one by one, or a few in each transaction, stays below this many per revision.
-    private static final long IN_BULK = 10;
+    private static final long BULK_KEYS_PER_REVISION = 10;
 
     public KeyCount(long revision, long keys) {
         this(revision, keys, OptionalLong.empty(), OptionalLong.empty());
@@ -20,7 +20,7 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
     /// Whether keys were lost until then: most of them in bulk, or nine of ten in any way. Where the permanent keys
     /// were counted, most of those must be gone too.
     public boolean isLostAt(KeyCount later) {
-        return isDeletedAt(later) && isMostlyGoneAt(later);
+        return isMassDeletedAt(later) && isMostlyGoneAt(later);
     }
 
     /// Whether most keys are gone, and most of the permanent ones, however slowly.
@@ -29,7 +29,7 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
     }
 
     /// Like `isLostAt`, and also true if the keys went with their namespace, which may have been a mistake.
-    public boolean isDeletedAt(KeyCount later) {
+    public boolean isMassDeletedAt(KeyCount later) {
         return isHalvedAt(later)
                 && (fellInBulkTo(later) || later.keys <= keys / 10)
                 && 2 * later.unleased.orElse(later.keys) < unleased.orElse(keys);
@@ -41,7 +41,7 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
     }
 
     public boolean fellInBulkTo(KeyCount later) {
-        return later.revision > revision && keys - later.keys >= IN_BULK * (later.revision - revision);
+        return later.revision > revision && keys - later.keys >= BULK_KEYS_PER_REVISION * (later.revision - revision);
     }
 
     /// Returns `1 key` or `300 keys`.

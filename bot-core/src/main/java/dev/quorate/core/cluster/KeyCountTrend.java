@@ -10,75 +10,80 @@ import java.util.stream.Stream;
 /// answers stay the same when the others are deleted, so a loss cannot escape by being slow.
 final class KeyCountTrend {
     /// Percent of the peak. For each, the last snapshot that had as many keys is remembered.
-    private static final List<Integer> LEVELS = List.of(100, 97, 90, 75, 50);
-    private static final int NEARLY_ALL = LEVELS.get(1);
-    private static final int MOST = 75;
+    private static final List<Integer> LEVEL_PERCENTS = List.of(100, 97, 90, 75, 50);
+    private static final int NEARLY_ALL_PERCENT = LEVEL_PERCENTS.get(1);
+    private static final int MOST_KEYS_PERCENT = 75;
     /// In lengths of the last fall.
-    private static final int LONGEST_LEAD = 10;
+    private static final int MAX_GAP_FACTOR = 10;
     /// A cluster that has lived so long with fewer keys does not seem to miss them.
-    private static final Duration STALE = Duration.ofDays(7);
+    private static final Duration MAX_PEAK_AGE = Duration.ofDays(7);
 
-    private final List<Snapshot> levels;
-    private Snapshot last;
+    private final List<Snapshot> lastAtLevel;
+    private Snapshot newest;
     /// Since this one, each snapshot has had fewer keys than the one before.
-    private Snapshot start;
+    private Snapshot fallStart;
     /// Shows that the fall began no earlier.
-    private Snapshot beforeStart;
+    private Snapshot beforeFallStart;
 
     /// All snapshots must have a count.
     KeyCountTrend(Snapshot first) {
-        levels = new ArrayList<>(Collections.nCopies(LEVELS.size(), first));
-        last = first;
-        start = first;
-        beforeStart = first;
+        lastAtLevel = new ArrayList<>(Collections.nCopies(LEVEL_PERCENTS.size(), first));
+        newest = first;
+        fallStart = first;
+        beforeFallStart = first;
     }
 
     void addSnapshot(Snapshot next) {
         var peak = peak();
-        for (var at = 0; at < LEVELS.size(); at++) {
-            if (hasPercentOfKeys(next, LEVELS.get(at), peak)) {
-                levels.set(at, next);
+        for (var at = 0; at < LEVEL_PERCENTS.size(); at++) {
+            if (hasPercentOfKeys(next, LEVEL_PERCENTS.get(at), peak)) {
+                lastAtLevel.set(at, next);
             }
         }
-        if (hasPercentOfKeys(next, 100, last)) {
-            beforeStart = last;
-            start = next;
+        if (hasPercentOfKeys(next, 100, newest)) {
+            beforeFallStart = newest;
+            fallStart = next;
         }
-        last = next;
+        newest = next;
     }
 
     Snapshot peak() {
-        return levels.getFirst();
+        return lastAtLevel.getFirst();
     }
 
     Stream<Snapshot> snapshotsToKeep() {
         return Stream.of(
-                        levels,
-                        List.of(start, last),
-                        (start.equals(last) || start.equals(peak())) ? List.<Snapshot>of() : List.of(beforeStart))
+                        lastAtLevel,
+                        List.of(fallStart, newest),
+                        (fallStart.equals(newest) || fallStart.equals(peak()))
+                                ? List.<Snapshot>of()
+                                : List.of(beforeFallStart))
                 .flatMap(List::stream);
     }
 
     /// Returns the snapshots to hold if the next one has this count, the fullest first. None unless that is a loss.
     List<Snapshot> findSnapshotsToHold(KeyCount next) {
-        var fromLast = keyCountOf(last).isDeletedAt(next);
-        if (fromLast || keyCountOf(start).isDeletedAt(next)) {
-            var top = (fromLast && hasPercentOfKeys(last, NEARLY_ALL, start)) ? last : start;
+        var fromLast = keyCountOf(newest).isMassDeletedAt(next);
+        if (fromLast || keyCountOf(fallStart).isMassDeletedAt(next)) {
+            var top = (fromLast && hasPercentOfKeys(newest, NEARLY_ALL_PERCENT, fallStart)) ? newest : fallStart;
 
-            return Stream.concat(findEarlierPeak(top, next.revision()).stream(), Stream.of(top, fromLast ? last : top))
+            return Stream.concat(
+                            findEarlierPeak(top, next.revision()).stream(), Stream.of(top, fromLast ? newest : top))
                     .distinct()
                     .toList();
         }
-        return keyCountOf(peak()).isDeletedAt(next) ? fullestSnapshots() : List.of();
+        return keyCountOf(peak()).isMassDeletedAt(next) ? fullestSnapshots() : List.of();
     }
 
     /// Returns the fullest snapshots, if the fall from `top` to this revision only continues an earlier one. Revisions
     /// tell that too, in case the clock has jumped.
     List<Snapshot> findEarlierPeak(Snapshot top, long end) {
-        var began = levels.get(1);
-        var isClose = isWithin(began, STALE, top)
-                || top.revision() - began.revision() <= LONGEST_LEAD * (end - top.revision());
-        return (isClose && !hasPercentOfKeys(last, MOST, peak()) && !hasPercentOfKeys(top, NEARLY_ALL, peak()))
+        var began = lastAtLevel.get(1);
+        var isClose = isWithin(began, MAX_PEAK_AGE, top)
+                || top.revision() - began.revision() <= MAX_GAP_FACTOR * (end - top.revision());
+        return (isClose
+                        && !hasPercentOfKeys(newest, MOST_KEYS_PERCENT, peak())
+                        && !hasPercentOfKeys(top, NEARLY_ALL_PERCENT, peak()))
                 ? fullestSnapshots()
                 : List.of();
     }
@@ -86,18 +91,20 @@ final class KeyCountTrend {
     /// The peak may be from a busy day long ago, so a stale one comes with the last snapshot that had nearly as many
     /// keys.
     private List<Snapshot> fullestSnapshots() {
-        return isWithin(peak(), STALE, levels.get(1)) ? List.of(peak()) : List.of(peak(), levels.get(1));
+        return isWithin(peak(), MAX_PEAK_AGE, lastAtLevel.get(1))
+                ? List.of(peak())
+                : List.of(peak(), lastAtLevel.get(1));
     }
 
     /// Whether more than a few keys have gone since the peak.
     boolean hasShrunk() {
-        return !hasPercentOfKeys(last, NEARLY_ALL, peak());
+        return !hasPercentOfKeys(newest, NEARLY_ALL_PERCENT, peak());
     }
 
     /// Of the snapshots that are held for one loss, returns the newest that has nearly as many keys as any.
     static Snapshot pickNewestFull(List<Snapshot> newestFirst) {
         return newestFirst.stream()
-                .filter(one -> newestFirst.stream().allMatch(other -> hasPercentOfKeys(one, NEARLY_ALL, other)))
+                .filter(one -> newestFirst.stream().allMatch(other -> hasPercentOfKeys(one, NEARLY_ALL_PERCENT, other)))
                 .findFirst()
                 .orElseThrow();
     }

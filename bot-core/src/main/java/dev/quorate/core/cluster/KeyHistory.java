@@ -20,7 +20,7 @@ public record KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall, b
         return of(sample)
                 .filter(known -> known.now.keys()
                                 + Math.min(sample.of(Metric.DELETES).orElse(0L), known.now.revision() - known.compacted)
-                        > MassDeletionSearch.LARGEST_INDEX)
+                        > MassDeletionSearch.MAX_INDEX_KEYS)
                 .isPresent();
     }
 

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /// - `isAbrupt`: the keys went in bulk, or were permanent and had been there for long. A queue is neither
 public record KeyLoss(
         ClusterState seen, ClusterHealth.Clear health, KeyHistory history, KeyFall fall, boolean isAbrupt) {
-    private static final Duration NEWS = Duration.ofDays(1);
-    private static final Duration FORGOTTEN = Duration.ofDays(7);
+    private static final Duration MAX_NEWS_AGE = Duration.ofDays(1);
+    private static final Duration MAX_AGE = Duration.ofDays(7);
 
     /// A cluster whose revision went back, or that lacks a stopped member's data, has lost its keys in another way.
     public static Optional<KeyLoss> in(ClusterState seen) {
@@ -28,7 +28,7 @@ public record KeyLoss(
                         .max(Comparator.comparing(KeyFall::isInBulk))
                         .map(fall -> new KeyLoss(seen, health, history, fall, fall.isInBulk()))
                         .or(() -> findInSnapshots(seen, health, history)))
-                .filter(loss -> !loss.isOlderThan(FORGOTTEN))
+                .filter(loss -> !loss.isOlderThan(MAX_AGE))
                 .filter(_ -> copies.lost().isEmpty() && copies.unique().isEmpty());
     }
 
@@ -117,7 +117,7 @@ public record KeyLoss(
     }
 
     /// Whether this snapshot is from the last revision with the keys, or its restore test has counted as many.
-    public boolean isLikelyIn(Snapshot snapshot) {
+    public boolean likelyHasLostKeys(Snapshot snapshot) {
         return snapshot.revision() == before().revision()
                 || snapshot.keyCount()
                         .filter(count -> !before().isHalvedAt(count))
@@ -128,7 +128,7 @@ public record KeyLoss(
     /// as it is, and that snapshot keeps the history that there was.
     public boolean isNews() {
         return isAbrupt
-                && !isOlderThan(NEWS)
+                && !isOlderThan(MAX_NEWS_AGE)
                 && listOwnSnapshots(seen, health).noneMatch(one -> isBefore(one) && wasRequested(one.provenance()));
     }
 

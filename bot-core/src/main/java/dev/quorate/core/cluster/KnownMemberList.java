@@ -74,7 +74,7 @@ record KnownMemberList(List<Member> members, Optional<Copy> source) {
                 .flatMap(HostView.DataDirectory::end)
                 .filter(end -> end.term() > 1)
                 .isPresent();
-        return hasRun || entries.stream().anyMatch(entry -> holdsLogOf(host, entry, seen))
+        return hasRun || entries.stream().anyMatch(entry -> holdsWalOf(host, entry, seen))
                 ? assignToHosts(entries, seen)
                 : List.of();
     }
@@ -89,7 +89,7 @@ record KnownMemberList(List<Member> members, Optional<Copy> source) {
         var left = new ArrayList<>(entries);
         var placed = new LinkedHashMap<Address, Member>();
         List<BiPredicate<Address, StoredMembers.One>> rules = List.of(
-                (host, entry) -> holdsLogOf(host, entry, seen),
+                (host, entry) -> holdsWalOf(host, entry, seen),
                 (host, entry) -> advertisesPeerUrl(host, entry, seen),
                 (host, entry) -> seen.facts(host).isEmpty()
                         && hosts.stream().noneMatch(other -> advertisesPeerUrl(other, entry, seen)));
@@ -107,7 +107,7 @@ record KnownMemberList(List<Member> members, Optional<Copy> source) {
         return placed.values().stream().sorted().toList();
     }
 
-    private static boolean holdsLogOf(Address host, StoredMembers.One entry, ClusterState seen) {
+    private static boolean holdsWalOf(Address host, StoredMembers.One entry, ClusterState seen) {
         return seen.wal(host).filter(log -> log.member().equals(entry.id())).isPresent();
     }
 

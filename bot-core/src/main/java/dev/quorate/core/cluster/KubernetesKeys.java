@@ -9,23 +9,23 @@ import java.util.regex.Pattern;
 /// What the name of a key tells of a Kubernetes object.
 public final class KubernetesKeys {
     /// Kubernetes refuses to delete this namespace. The second prefix is OpenShift's.
-    public static final List<String> DEFAULT_NAMESPACE =
+    public static final List<String> DEFAULT_NAMESPACE_KEYS =
             List.of("/registry/namespaces/default", "/kubernetes.io/namespaces/default");
 
-    private static final Set<String> BUILT_IN = Set.of("default", "kube-system", "kube-public");
+    private static final Set<String> BUILT_IN_NAMESPACES = Set.of("default", "kube-system", "kube-public");
 
     /// An API group, which has a dot, or `services` may stand before the resource.
-    private static final Pattern NAMESPACED = Pattern.compile(
+    private static final Pattern NAMESPACED_KEY = Pattern.compile(
             "(/registry|/kubernetes\\.io)/(?:namespaces/([^/]+)|(?:[^/.]+\\.[^/]+/|services/)?+[^/]+/([^/]+)/[^/]+)");
 
     private KubernetesKeys() {}
 
     /// Returns the key of the namespace whose deletion takes this key with it.
     public static Optional<String> findNamespaceKey(String key) {
-        var parts = NAMESPACED.matcher(key);
+        var parts = NAMESPACED_KEY.matcher(key);
         return parts.matches()
                 ? Optional.of(Objects.requireNonNullElse(parts.group(2), parts.group(3)))
-                        .filter(name -> !BUILT_IN.contains(name))
+                        .filter(name -> !BUILT_IN_NAMESPACES.contains(name))
                         .map(name -> parts.group(1) + "/namespaces/" + name)
                 : Optional.empty();
     }

@@ -31,7 +31,7 @@ public record Lineage(
     /// What etcd takes if no `initial-cluster-token` is set.
     private static final String DEFAULT_TOKEN = "etcd-cluster";
 
-    private static final String AFTER = "-after-";
+    private static final String PREDECESSOR_INFIX = "-after-";
 
     public Lineage {
         had = List.copyOf(had);
@@ -103,13 +103,13 @@ public record Lineage(
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise
     /// lack if only the configuration has it.
     public String token(String unique) {
-        return unique + current().map(id -> AFTER + id.hex()).orElse("");
+        return unique + current().map(id -> PREDECESSOR_INFIX + id.hex()).orElse("");
     }
 
     /// The id that the restore with this token replaced, if the token names it.
     public static Optional<ClusterId> replacedWith(String token) {
-        var at = token.lastIndexOf(AFTER);
-        return at < 0 ? Optional.empty() : ClusterId.parse(token.substring(at + AFTER.length()));
+        var at = token.lastIndexOf(PREDECESSOR_INFIX);
+        return at < 0 ? Optional.empty() : ClusterId.parse(token.substring(at + PREDECESSOR_INFIX.length()));
     }
 
     /// The ids that it is known by, the current one first: `7de2 or 6c85`.

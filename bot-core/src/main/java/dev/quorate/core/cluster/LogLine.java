@@ -8,27 +8,29 @@ import java.util.stream.Stream;
 /// A line of etcd's log, or of what others say about etcd, without secrets. `at` is by the host's clock.
 
 public record LogLine(Instant at, Source source, String text) {
-    private static final int LONGEST_GIST = 200;
+    private static final int MAX_SUMMARY_LENGTH = 200;
 
     /// A value may lack its closing quote, because long lines are cut.
-    private static final String VALUE = "\":\"((?:[^\"\\\\]++|\\\\.)*+)";
+    private static final String JSON_VALUE = "\":\"((?:[^\"\\\\]++|\\\\.)*+)";
 
-    private static final Pattern LEVEL = Pattern.compile("^\\{\"level" + VALUE);
-    private static final Pattern MESSAGE = Pattern.compile("\"msg" + VALUE);
-    private static final Pattern ERROR = Pattern.compile("\"(?:error|reason|err)" + VALUE);
-    private static final Pattern TOOK = Pattern.compile("\"(?:took|exceeded-duration)" + VALUE);
+    private static final Pattern LEVEL_FIELD = Pattern.compile("^\\{\"level" + JSON_VALUE);
+    private static final Pattern MESSAGE_FIELD = Pattern.compile("\"msg" + JSON_VALUE);
+    private static final Pattern ERROR_FIELD = Pattern.compile("\"(?:error|reason|err)" + JSON_VALUE);
+    private static final Pattern DURATION_FIELD = Pattern.compile("\"(?:took|exceeded-duration)" + JSON_VALUE);
 
     /// etcd up to 3.4: `2026-01-02 03:04:05.678901 C | etcdmain: `.
-    private static final Pattern PLAIN = Pattern.compile("^\\d{4}-\\d\\d-\\d\\d [\\d:.]+ ([A-Z]) \\| (?:[\\w/]+: )?");
+    private static final Pattern PLAIN_PREFIX =
+            Pattern.compile("^\\d{4}-\\d\\d-\\d\\d [\\d:.]+ ([A-Z]) \\| (?:[\\w/]+: )?");
 
     /// Its raft library: `raft2026/01/02 03:04:05 INFO: `.
-    private static final Pattern RAFT = Pattern.compile("^raft\\d{4}/\\d\\d/\\d\\d [\\d:.]+ (?:([A-Z])[A-Z]+: )?");
+    private static final Pattern RAFT_PREFIX =
+            Pattern.compile("^raft\\d{4}/\\d\\d/\\d\\d [\\d:.]+ (?:([A-Z])[A-Z]+: )?");
 
     /// Kubernetes: `E0102 03:04:05.678901  812 file.go:187] `.
-    private static final Pattern KLOG = Pattern.compile("^([IWEF])\\d{4} [\\d:.]+ +\\d+ \\S+\\] ");
+    private static final Pattern KLOG_PREFIX = Pattern.compile("^([IWEF])\\d{4} [\\d:.]+ +\\d+ \\S+\\] ");
 
     /// The journal gets etcd's plain lines without their level, so the words must tell.
-    private static final Pattern ALARMING = Pattern.compile(
+    private static final Pattern ALARMING_WORDS = Pattern.compile(
             "(?i)\\b(panic|fatal|error|fail(ed|ure)?|cannot|could not|unable|denied|refused|rejected|mismatch|timed"
                 + " out|timeout|killed|out of memory|too (long|high|quickly)|not defined|no space|corrupt\\w*)\\b(?!"
                 + " =)");
@@ -48,7 +50,7 @@ public record LogLine(Instant at, Source source, String text) {
 
     /// Returns what the line says, without its time and level. Of JSON that is the message and the error.
     public String message() {
-        var message = findField(LEVEL).flatMap(_ -> findField(MESSAGE));
+        var message = findField(LEVEL_FIELD).flatMap(_ -> findField(MESSAGE_FIELD));
         if (message.isEmpty()) {
             return findPrefix()
                     .map(found -> text.substring(found.end()))
@@ -56,8 +58,8 @@ public record LogLine(Instant at, Source source, String text) {
                     .strip();
         }
         var whole = message.get()
-                + findField(TOOK).map(took -> " (" + took + ")").orElse("")
-                + findField(ERROR).map(error -> ": " + error).orElse("");
+                + findField(DURATION_FIELD).map(took -> " (" + took + ")").orElse("")
+                + findField(ERROR_FIELD).map(error -> ": " + error).orElse("");
         return whole.replace("\\\"", "\"").replace("\\n", " ").strip();
     }
 
@@ -65,19 +67,19 @@ public record LogLine(Instant at, Source source, String text) {
     public String gist() {
         var message = message();
         var length = message.codePointCount(0, message.length());
-        return length <= LONGEST_GIST
+        return length <= MAX_SUMMARY_LENGTH
                 ? message
-                : message.substring(0, message.offsetByCodePoints(0, LONGEST_GIST / 2)) + " ... "
-                        + message.substring(message.offsetByCodePoints(0, length - LONGEST_GIST / 2 + 5));
+                : message.substring(0, message.offsetByCodePoints(0, MAX_SUMMARY_LENGTH / 2)) + " ... "
+                        + message.substring(message.offsetByCodePoints(0, length - MAX_SUMMARY_LENGTH / 2 + 5));
     }
 
     /// Whether it was logged as a warning or worse. Where a line has no level, whether it reads like one.
     public boolean isTrouble() {
         return source == Source.KERNEL
-                || findField(LEVEL)
+                || findField(LEVEL_FIELD)
                         .map(level -> !level.equals("info") && !level.equals("debug"))
                         .or(() -> findPrefix().map(found -> found.group(1)).map("WECFP"::contains))
-                        .orElseGet(() -> ALARMING.matcher(text).find());
+                        .orElseGet(() -> ALARMING_WORDS.matcher(text).find());
     }
 
     /// Whether the line has these words, as logged or in its message.
@@ -90,7 +92,7 @@ public record LogLine(Instant at, Source source, String text) {
     }
 
     private Optional<MatchResult> findPrefix() {
-        return Stream.of(PLAIN, RAFT, KLOG)
+        return Stream.of(PLAIN_PREFIX, RAFT_PREFIX, KLOG_PREFIX)
                 .flatMap(form -> form.matcher(text).results().limit(1))
                 .findFirst();
     }

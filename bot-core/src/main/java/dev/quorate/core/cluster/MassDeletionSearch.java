@@ -12,54 +12,54 @@ import java.util.TreeMap;
 /// only where it has found many more keys than there are now.
 final class MassDeletionSearch {
     /// A busy machine walks this many keys in about 40 ms.
-    static final long LARGEST_INDEX = 50_000;
+    static final long MAX_INDEX_KEYS = 50_000;
 
     private static final int STRIDE = 4;
     private static final int LONG_STRIDE = 64;
 
     /// In revisions. This takes ten counts.
-    private static final long FURTHEST = 1 << 18;
+    private static final long MAX_REVISIONS_BACK = 1 << 18;
 
     /// All counts of one search walk about this many keys at most, and so do all its pages.
-    private static final long MOST_WALKED = 1_000_000;
+    private static final long MAX_KEYS_WALKED = 1_000_000;
 
     /// A request is charged at least this many keys, which limits the number of round trips.
-    private static final long LEAST_CHARGE = 15_000;
+    private static final long MIN_REQUEST_COST = 15_000;
 
-    private static final int PAGES_OF_A_FALL = 20;
+    private static final int MAX_PAGES_PER_FALL = 20;
 
     /// A deletion may consist of several requests, such as one for each prefix.
-    private static final int MOST_REQUESTS = 16;
+    private static final int MAX_DELETE_REQUESTS = 16;
 
     private final KeyCount now;
     private final KeyReader keys;
     private final TreeMap<Long, KeyCount> counts = new TreeMap<>();
-    private long compacted;
-    private long charge;
-    private int pages;
-    private boolean sawOrdinary;
+    private long compactRevision;
+    private long requestCost;
+    private int pagesRead;
+    private boolean sawRoutineDeletes;
 
-    MassDeletionSearch(KeyCount now, long compacted, KeyReader keys) {
+    MassDeletionSearch(KeyCount now, long compactRevision, KeyReader keys) {
         this.now = now;
-        this.compacted = Math.max(0, compacted);
+        this.compactRevision = Math.max(0, compactRevision);
         this.keys = keys;
-        charge = Math.max(LEAST_CHARGE, now.keys());
+        requestCost = Math.max(MIN_REQUEST_COST, now.keys());
         counts.put(now.revision(), now);
     }
 
     KeyHistory searchHistory() {
-        if (now.keys() > LARGEST_INDEX) {
-            return new KeyHistory(now, compacted, Optional.empty());
+        if (now.keys() > MAX_INDEX_KEYS) {
+            return new KeyHistory(now, compactRevision, Optional.empty());
         }
-        var oldest = Math.max(Math.max(1, compacted), now.revision() - FURTHEST);
+        var oldest = Math.max(Math.max(1, compactRevision), now.revision() - MAX_REVISIONS_BACK);
         // This one comes first, because after a deletion it shows how large the index is.
         var _ = countKeysAt(oldest);
-        var stride = charge > LEAST_CHARGE ? LONG_STRIDE : STRIDE;
+        var stride = requestCost > MIN_REQUEST_COST ? LONG_STRIDE : STRIDE;
         for (var back = 1L; now.revision() - back > oldest; back *= stride) {
             var _ = countKeysAt(now.revision() - back);
         }
-        var fall = findLastBulkDeletion().or(() -> findGradualLoss().filter(_ -> !sawOrdinary));
-        return new KeyHistory(now, compacted, fall, hasNamespaces());
+        var fall = findLastBulkDeletion().or(() -> findGradualLoss().filter(_ -> !sawRoutineDeletes));
+        return new KeyHistory(now, compactRevision, fall, hasNamespaces());
     }
 
     private Optional<KeyFall> findLastBulkDeletion() {
@@ -82,7 +82,7 @@ final class MassDeletionSearch {
             return Optional.empty();
         }
         var step = bisect(high, low);
-        return isDeletion(step)
+        return isMassDeletion(step)
                 ? Optional.of(new KeyFall(findDeletionStart(step), step.after(), true))
                         .filter(fall -> fall.before().isHalvedAt(now))
                 : findBulkDeletion(step.after(), low).or(() -> findBulkDeletion(high, step.before()));
@@ -90,14 +90,14 @@ final class MassDeletionSearch {
 
     private KeyCount findDeletionStart(KeyFall step) {
         var before = step.before();
-        for (var requests = 1; requests < MOST_REQUESTS; requests++) {
+        for (var requests = 1; requests < MAX_DELETE_REQUESTS; requests++) {
             var later = before;
             var earlier = counts.headMap(later.revision(), false).descendingMap().values().stream()
                     .filter(count -> count.fellInBulkTo(later))
                     .findFirst()
                     .or(() -> countKeysAt(later.revision() - 1).filter(count -> count.fellInBulkTo(later)))
                     .map(count -> bisect(count, later))
-                    .filter(this::isDeletion);
+                    .filter(this::isMassDeletion);
             if (earlier.isEmpty()) {
                 break;
             }
@@ -107,7 +107,7 @@ final class MassDeletionSearch {
     }
 
     /// In ordinary use a revision takes one key, or the keys of one lease, or keys of a namespace that is deleted.
-    private boolean isDeletion(KeyFall step) {
+    private boolean isMassDeletion(KeyFall step) {
         if (!step.isInBulk()) {
             return false;
         }
@@ -116,11 +116,11 @@ final class MassDeletionSearch {
         var gone = new HashMap<String, Long>();
         var next = Optional.of("\0");
         for (var read = 0; next.isPresent() && gone.size() < lost && mayReadPage(read); read++) {
-            pages++;
+            pagesRead++;
             var page = keys.readDeletedKeys(
                     next.get(), step.before().revision(), step.after().revision());
             if (page.isEmpty()) {
-                compacted = Math.max(compacted, step.before().revision() + 1);
+                compactRevision = Math.max(compactRevision, step.before().revision() + 1);
                 return false;
             }
             gone.putAll(page.get().leases());
@@ -135,13 +135,13 @@ final class MassDeletionSearch {
             }
             next = page.get().next();
         }
-        sawOrdinary |= !gone.isEmpty();
+        sawRoutineDeletes |= !gone.isEmpty();
         // Where the pages do not reach the keys that went, only a step that takes most keys by itself counts.
         return gone.isEmpty() && (next.isEmpty() || step.before().isHalvedAt(step.after()));
     }
 
     private boolean mayReadPage(int read) {
-        return read == 0 || (read < PAGES_OF_A_FALL && pages * charge < MOST_WALKED);
+        return read == 0 || (read < MAX_PAGES_PER_FALL && pagesRead * requestCost < MAX_KEYS_WALKED);
     }
 
     private boolean areOfDeletedNamespaces(Set<String> gone) {
@@ -153,7 +153,7 @@ final class MassDeletionSearch {
     }
 
     private boolean hasNamespaces() {
-        return KubernetesKeys.DEFAULT_NAMESPACE.stream().anyMatch(keys::exists);
+        return KubernetesKeys.DEFAULT_NAMESPACE_KEYS.stream().anyMatch(keys::exists);
     }
 
     private Optional<KeyFall> findGradualLoss() {
@@ -184,14 +184,15 @@ final class MassDeletionSearch {
     }
 
     private Optional<KeyCount> countKeysAt(long revision) {
-        if (revision >= Math.max(1, compacted)
+        if (revision >= Math.max(1, compactRevision)
                 && revision < now.revision()
                 && !counts.containsKey(revision)
-                && counts.size() * charge < MOST_WALKED) {
+                && counts.size() * requestCost < MAX_KEYS_WALKED) {
             var counted = keys.countKeys(revision);
             counted.ifPresentOrElse(
-                    number -> counts.put(revision, new KeyCount(revision, number)), () -> compacted = revision + 1);
-            charge = Math.max(charge, counted.orElse(0));
+                    number -> counts.put(revision, new KeyCount(revision, number)),
+                    () -> compactRevision = revision + 1);
+            requestCost = Math.max(requestCost, counted.orElse(0));
         }
         return Optional.ofNullable(counts.get(revision));
     }

@@ -7,20 +7,20 @@ import java.util.Optional;
 /// The database of a member that answers, and what a defragmentation of it takes.
 public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answered view) {
     /// The pace of a defragmentation on an ordinary SSD; see docs/measurements.md.
-    private static final long BYTES_A_SECOND = 150L << 20;
+    private static final long BYTES_PER_SECOND = 150L << 20;
 
-    private static final long REVISIONS_A_SECOND = 400_000;
-    private static final Duration AT_LEAST = Duration.ofMillis(100);
+    private static final long REVISIONS_PER_SECOND = 400_000;
+    private static final Duration BASE_PAUSE = Duration.ofMillis(100);
 
     /// An earlier defragmentation may have had far more to copy, so it counts only up to this factor.
-    private static final int SLOWEST = 8;
+    private static final int MAX_SLOWDOWN = 8;
 
     /// The log may need a new segment meanwhile, and the new file grows in steps of 16 MiB.
     private static final long SPARE_BYTES = 80L << 20;
 
-    private static final long LARGE_WRITE = 2L << 20;
-    private static final long WORTH_BYTES = 16L << 20;
-    private static final long ALWAYS_WORTH_BYTES = 1L << 30;
+    private static final long LARGE_WRITE_BYTES = 2L << 20;
+    private static final long MIN_GAIN_BYTES = 16L << 20;
+    private static final long LARGE_GAIN_BYTES = 1L << 30;
 
     /// kubeadm's liveness probe kills etcd after 8 failures of 15 s.
     ///
@@ -84,14 +84,14 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
 
     /// Whether its file is known to be well below its quota, as after the quota was raised.
     public boolean hasRoom() {
-        return quota().isPresent() && !fills(fileBytes() + LARGE_WRITE, 80);
+        return quota().isPresent() && !fills(fileBytes() + LARGE_WRITE_BYTES, 80);
     }
 
     /// etcd uses free pages again, so a pause pays only for many of them, or near the quota.
     public boolean isWorthShrinkingTo(long bytes) {
         var freed = fileBytes() - bytes;
-        return freed >= ALWAYS_WORTH_BYTES
-                || (freed >= WORTH_BYTES && 4 * freed >= fileBytes())
+        return freed >= LARGE_GAIN_BYTES
+                || (freed >= MIN_GAIN_BYTES && 4 * freed >= fileBytes())
                 || (fills(fileBytes(), 80) && 10 * freed >= fileBytes());
     }
 
@@ -136,11 +136,11 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         var share = Math.min(1, bytes / (double) Math.max(1, usedBytes()));
         // A restore may let revisions jump, so their number alone proves no entries.
         var revisions = Math.min(bytes / 64, Math.max(keys, Math.round((keys + history) * share)));
-        var usual = AT_LEAST.toMillis() + 1000 * bytes / BYTES_A_SECOND + 1000 * revisions / REVISIONS_A_SECOND;
+        var usual = BASE_PAUSE.toMillis() + 1000 * bytes / BYTES_PER_SECOND + 1000 * revisions / REVISIONS_PER_SECOND;
         var own = vitals().latest().flatMap(MemberDatabase::meanDefragMillis);
         var others = seen.exam().latestSamples().flatMap(other -> meanDefragMillis(other).stream());
         var earlier = own.or(() -> others.max(Long::compare)).orElse(0L);
-        return Duration.ofMillis(Math.clamp(earlier, usual, SLOWEST * usual));
+        return Duration.ofMillis(Math.clamp(earlier, usual, MAX_SLOWDOWN * usual));
     }
 
     private static Optional<Long> meanDefragMillis(Metrics sample) {

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /// The fact `member/ID` of a [Fingerprint]. Its text is stored and hashed, so only this class reads and writes it.
 public record MemberFact(List<String> peerUrls, boolean learner) {
-    private static final Pattern TEXT = Pattern.compile("\\[(.*)] (learner|voter)");
+    private static final Pattern STORED_FORMAT = Pattern.compile("\\[(.*)] (learner|voter)");
 
     public MemberFact {
         peerUrls = List.copyOf(peerUrls);
@@ -18,7 +18,7 @@ public record MemberFact(List<String> peerUrls, boolean learner) {
 
     /// Returns empty for an absent fact.
     public static Optional<MemberFact> parse(String text) {
-        var parts = TEXT.matcher(text);
+        var parts = STORED_FORMAT.matcher(text);
         return parts.matches()
                 ? Optional.of(new MemberFact(
                         List.of(parts.group(1).split(", ", -1)), parts.group(2).equals("learner")))

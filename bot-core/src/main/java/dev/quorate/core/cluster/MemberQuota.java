@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 
 /// The quota that the next start of etcd on a host will have, and how that is known.
 public record MemberQuota(long bytes, Source source) {
-    public static final String VARIABLE = "ETCD_QUOTA_BACKEND_BYTES";
+    public static final String QUOTA_VARIABLE = "ETCD_QUOTA_BACKEND_BYTES";
 
     /// etcd's default for max-request-bytes.
-    static final long LARGEST_REQUEST = 3 << 19;
+    static final long MAX_REQUEST_BYTES = 3 << 19;
 
     public enum Source {
         SETTINGS,
@@ -52,18 +52,18 @@ public record MemberQuota(long bytes, Source source) {
 
     /// Whether a write can raise NOSPACE on a file of this size: etcd adds the request's size before it compares.
     public static boolean isNearlyFull(long fileBytes, long quota) {
-        return fileBytes >= quota - Math.min(LARGEST_REQUEST, quota / 10);
+        return fileBytes >= quota - Math.min(MAX_REQUEST_BYTES, quota / 10);
     }
 
     /// A wrapper script or an image may set a quota that the unit does not show.
     private static Optional<Long> readFromSettings(Address host, ClusterState seen) {
         var isInScript = seen.facts(host).stream()
                 .flatMap(facts -> facts.symptoms().scriptFlags().stream())
-                .anyMatch(word -> word.equals(VARIABLE) || word.equals("--quota-backend-bytes"));
+                .anyMatch(word -> word.equals(QUOTA_VARIABLE) || word.equals("--quota-backend-bytes"));
         return seen.unit(host)
                 .filter(unit -> !unit.masked())
                 .filter(unit -> unit.configFile().isPresent()
-                        || (!isInScript && (unit.setting(VARIABLE).isPresent() || showsAllSettings(unit))))
+                        || (!isInScript && (unit.setting(QUOTA_VARIABLE).isPresent() || showsAllSettings(unit))))
                 .flatMap(UnitFacts::parseQuota);
     }
 

@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 
 /// One sample of a member's `/metrics`, reduced to each [Metric].
 public record Metrics(Instant at, Map<Series, Double> values) {
-    private static final int MOST_SERIES = 2000;
-    private static final int LONGEST_LINE = 300;
-    private static final Pattern LINE =
+    private static final int MAX_SERIES = 2000;
+    private static final int MAX_LINE_LENGTH = 300;
+    private static final Pattern SAMPLE_LINE =
             Pattern.compile("([a-z_]+?)(_bucket)?(\\{[^}]*+})? (-?\\d++(?:\\.\\d++)?(?:e[+-]\\d\\d?)?)(?: \\d++)?");
-    private static final Pattern PEER = Pattern.compile("(?:To|Remote)=\"([0-9a-f]{1,16})\"");
-    private static final Pattern MINOR = Pattern.compile("cluster_version=\"3\\.(\\d{1,3})[\".]");
-    private static final Pattern BOUND = Pattern.compile("le=\"(\\d++(?:\\.\\d++)?)\"");
+    private static final Pattern PEER_LABEL = Pattern.compile("(?:To|Remote)=\"([0-9a-f]{1,16})\"");
+    private static final Pattern MINOR_VERSION_LABEL = Pattern.compile("cluster_version=\"3\\.(\\d{1,3})[\".]");
+    private static final Pattern BUCKET_LABEL = Pattern.compile("le=\"(\\d++(?:\\.\\d++)?)\"");
     private static final Map<String, Metric> BY_NAME =
             Arrays.stream(Metric.values()).collect(Collectors.toUnmodifiableMap(Metric::word, metric -> metric));
 
@@ -35,10 +35,10 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     public static Optional<Metrics> parse(Instant at, String text) {
         var values = new HashMap<Series, Double>();
         text.lines()
-                .filter(line -> line.length() <= LONGEST_LINE && isWanted(line))
-                .map(LINE::matcher)
+                .filter(line -> line.length() <= MAX_LINE_LENGTH && isWanted(line))
+                .map(SAMPLE_LINE::matcher)
                 .filter(line -> line.matches() && BY_NAME.containsKey(line.group(1)))
-                .limit(MOST_SERIES)
+                .limit(MAX_SERIES)
                 .forEach(line -> values.merge(
                         parseSeries(line),
                         parseValue(line),
@@ -55,7 +55,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
 
     /// etcd has a series for each version that the cluster has had, with 1 for the present one and 0 for the others.
     private static double parseValue(MatchResult line) {
-        var minor = findLabel(MINOR, Objects.requireNonNullElse(line.group(3), ""));
+        var minor = findLabel(MINOR_VERSION_LABEL, Objects.requireNonNullElse(line.group(3), ""));
         return Double.parseDouble(line.group(4)) * minor.map(Integer::parseInt).orElse(1);
     }
 
@@ -63,8 +63,8 @@ public record Metrics(Instant at, Map<Series, Double> values) {
         var labels = Objects.requireNonNullElse(line.group(3), "");
         return new Series(
                 Objects.requireNonNull(BY_NAME.get(line.group(1))),
-                findLabel(PEER, labels).flatMap(MemberId::parse).orElse(MemberId.NOBODY),
-                findLabel(BOUND, labels).map(Double::parseDouble).orElse(Double.POSITIVE_INFINITY));
+                findLabel(PEER_LABEL, labels).flatMap(MemberId::parse).orElse(MemberId.NOBODY),
+                findLabel(BUCKET_LABEL, labels).map(Double::parseDouble).orElse(Double.POSITIVE_INFINITY));
     }
 
     private static Optional<String> findLabel(Pattern label, String labels) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// Where a member's settings serve `/metrics`, apart from its client port.
 public record MetricsUrls(List<Url> urls) {
-    private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::");
+    private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
 
     public MetricsUrls {
         urls = List.copyOf(urls);
@@ -21,7 +21,7 @@ public record MetricsUrls(List<Url> urls) {
     /// Returns the first that listens at this host's address, if any does. No other host is ever dialed.
     public List<Url> reachedAt(String host) {
         return urls.stream()
-                .filter(url -> url.host().equals(host) || EVERYWHERE.contains(url.host()))
+                .filter(url -> url.host().equals(host) || WILDCARD_HOSTS.contains(url.host()))
                 .map(url -> new Url(url.scheme(), host, url.port()))
                 .limit(1)
                 .toList();

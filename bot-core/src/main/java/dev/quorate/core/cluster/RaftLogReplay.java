@@ -16,9 +16,10 @@ public record RaftLogReplay(long databaseBytes, long logBytes, long peakBytes) {
     public static final RaftLogReplay NONE = new RaftLogReplay(0, 0, 0);
 
     /// For people who let a member join by hand.
-    private static final String WARNING = "The new member may replay the whole raft log, outgrow its quota and raise"
-            + " NOSPACE. To prevent that, start it with quota-backend-bytes=-1. Once it votes, defragment it, and"
-            + " restart it with its usual quota.";
+    private static final String REPLAY_WARNING =
+            "The new member may replay the whole raft log, outgrow its quota and raise NOSPACE. To prevent that, start"
+                    + " it with quota-backend-bytes=-1. Once it votes, defragment it, and restart it with its usual"
+                    + " quota.";
 
     /// The largest default of snapshot-count. A running member may not have read a smaller setting yet.
     private static final long SNAPSHOT_COUNT = 100_000;
@@ -60,7 +61,7 @@ public record RaftLogReplay(long databaseBytes, long logBytes, long peakBytes) {
         var writes = Math.min(
                 entries.orElse(SNAPSHOT_COUNT),
                 status.map(EndpointView.Status::revision).orElse(Long.MAX_VALUE));
-        var request = readSettingAtLeast(MemberQuota.LARGEST_REQUEST, "ETCD_MAX_REQUEST_BYTES", source, seen);
+        var request = readSettingAtLeast(MemberQuota.MAX_REQUEST_BYTES, "ETCD_MAX_REQUEST_BYTES", source, seen);
         return new RaftLogReplay(database, log.orElse(0L), FILE_BYTES_PER_LOG_BYTE * log.orElse(writes * request));
     }
 
@@ -72,7 +73,8 @@ public record RaftLogReplay(long databaseBytes, long logBytes, long peakBytes) {
     /// Returns the warning for a join by hand, if it applies.
     public static Optional<String> warningFor(Address joiner, ClusterState seen) {
         var quota = MemberQuota.forHost(joiner, seen, Set.of()).bytes();
-        return Optional.of(WARNING).filter(_ -> estimateForJoiner(joiner, seen).canExceedQuota(quota));
+        return Optional.of(REPLAY_WARNING)
+                .filter(_ -> estimateForJoiner(joiner, seen).canExceedQuota(quota));
     }
 
     private static long readSettingAtLeast(long usual, String variable, Address host, ClusterState seen) {

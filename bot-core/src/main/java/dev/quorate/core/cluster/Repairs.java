@@ -17,12 +17,12 @@ public final class Repairs {
     public static final String FORMER_SETTINGS = "/run/quorate";
 
     /// The file names that the manuals use.
-    private static final Set<String> OF_MANUALS = Set.of("99-restore.conf", "98-force-new-cluster.conf");
+    private static final Set<String> MANUAL_DROP_INS = Set.of("99-restore.conf", "98-force-new-cluster.conf");
 
     private Repairs() {}
 
     public static boolean isOne(String fileName) {
-        return OF_MANUALS.contains(fileName) || fileName.startsWith(PREFIX);
+        return MANUAL_DROP_INS.contains(fileName) || fileName.startsWith(PREFIX);
     }
 
     /// Lists the drop-ins left by a repair, whether ours or somebody else's, and the settings in them.

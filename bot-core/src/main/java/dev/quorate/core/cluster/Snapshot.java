@@ -21,7 +21,7 @@ public record Snapshot(
         SnapshotLogin login) {
 
     /// Clocks are corrected by a little all the time.
-    private static final Duration SKEW = Duration.ofMinutes(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     public Snapshot {
         alarms = List.copyOf(alarms);
@@ -46,7 +46,7 @@ public record Snapshot(
         this(at, path, bytes, sha256, revision, List.of());
     }
 
-    /// @deprecated Use [SnapshotCatalog#lastRestored()], which does not go by dates alone.
+    /// @deprecated Use [SnapshotCatalog#lastRestoreTested()], which does not go by dates alone.
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public static Optional<Snapshot> lastRestored(List<Snapshot> snapshots) {
@@ -101,7 +101,7 @@ public record Snapshot(
     }
 
     public static boolean isInFuture(Instant date, Instant now) {
-        return Duration.between(now, date).compareTo(SKEW) > 0;
+        return Duration.between(now, date).compareTo(MAX_CLOCK_SKEW) > 0;
     }
 
     /// Returns `5 min old`, or says that the date cannot be right.

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 /// It is stored nowhere. It is made from the listings of both, so a note cannot claim a file or a copy that is gone.
 public final class SnapshotCatalog {
     /// After this time on the lesser data, going back is only advised if nine tenths are still missing.
-    private static final Duration RECENT = Duration.ofDays(7);
+    private static final Duration RECENT_LOSS_AGE = Duration.ofDays(7);
 
     private final Lineage lineage;
-    private final Set<String> onDisk = new HashSet<>();
+    private final Set<String> namesOnDisk = new HashSet<>();
     private final Map<String, Integer> positions = new HashMap<>();
     private final List<Snapshot> all;
-    private final List<Snapshot> held;
-    private final Set<String> neededForTheirKeys;
+    private final List<Snapshot> heldSnapshots;
+    private final Set<String> namesToKeep;
 
     /// Why a snapshot is not `latest`, however new it is.
     public enum Flaw {
@@ -54,7 +54,7 @@ public final class SnapshotCatalog {
             Lineage lineage,
             Instant now) {
         this.lineage = lineage;
-        files.forEach(file -> onDisk.add(file.fileName()));
+        files.forEach(file -> namesOnDisk.add(file.fileName()));
         var ordered = new SnapshotOrder(lineage, now)
                 .newestFirst(offSite.map(listed -> mergeWithOffSite(files, listed)).orElse(files).stream()
                         .map(this::withPurpose)
@@ -63,10 +63,10 @@ public final class SnapshotCatalog {
                 .filter(SnapshotCatalog::isTrustworthy)
                 .toList());
         all = ordered.stream().map(losses::withHold).toList();
-        held = all.stream()
+        heldSnapshots = all.stream()
                 .filter(one -> isTrustworthy(one) && one.provenance().held().isPresent())
                 .toList();
-        neededForTheirKeys = losses.namesToKeep();
+        namesToKeep = losses.namesToKeep();
         IntStream.range(0, all.size()).forEach(at -> positions.put(all.get(at).fileName(), at));
     }
 
@@ -82,7 +82,7 @@ public final class SnapshotCatalog {
             } else if (file.is(Proof.Kind.DAMAGED) && file.provenance().maker() != Provenance.Maker.FETCH) {
                 // It was sound when it was copied, and has rotted here since.
                 byName.put(file.fileName(), copy.with(copy.provenance().fillGapsFrom(file.provenance())));
-                onDisk.remove(file.fileName());
+                namesOnDisk.remove(file.fileName());
             } else {
                 byName.put(
                         file.fileName(),
@@ -118,7 +118,7 @@ public final class SnapshotCatalog {
 
     /// False if it must first be fetched. All that is known of such a snapshot is what the note beside its copy says.
     public boolean isOnDisk(Snapshot one) {
-        return onDisk.contains(one.fileName());
+        return namesOnDisk.contains(one.fileName());
     }
 
     /// What `latest` means: the last one taken that has no flaw.
@@ -140,19 +140,20 @@ public final class SnapshotCatalog {
 
     /// The one to advise: `latest`, unless that is of a cluster that had lost its data.
     public Optional<Snapshot> bestToRestore() {
-        return latest().or(() -> undamaged().filter(one -> !wasReplaced(one)).findFirst())
+        return latest().or(() ->
+                        undamaged().filter(one -> !wasReplacedByRestore(one)).findFirst())
                 .map(one -> findBeforeLoss(one).orElse(one));
     }
 
     /// The newest that this bot has restored in a test.
-    public Optional<Snapshot> lastRestored() {
+    public Optional<Snapshot> lastRestoreTested() {
         return undamaged()
                 .filter(one -> isOnDisk(one) && one.is(Proof.Kind.RESTORED))
                 .findFirst();
     }
 
     /// The newest whose data a majority of the voters had.
-    public Optional<Snapshot> lastWithMajority() {
+    public Optional<Snapshot> lastMajorityAgreed() {
         return undamaged()
                 .filter(one -> one.provenance()
                         .agreement()
@@ -170,7 +171,7 @@ public final class SnapshotCatalog {
                 && !lineage.snapshots().restored().equals(Optional.of(one.fileName()))) {
             return Optional.of(Flaw.BEFORE_RESTORE);
         }
-        if (wasReplaced(one)) {
+        if (wasReplacedByRestore(one)) {
             return Optional.of(Flaw.REPLACED);
         }
         if (purpose == Provenance.Purpose.BEFORE_REPAIR
@@ -193,19 +194,20 @@ public final class SnapshotCatalog {
 
     /// Whether people have given up its data by restoring another snapshot. A plan names its snapshot and the data
     /// that it sets aside after the same moment.
-    public boolean wasReplaced(Snapshot one) {
+    public boolean wasReplacedByRestore(Snapshot one) {
         var restored = lineage.snapshots().restored().flatMap(this::findByName);
         if (restored.filter(source -> positionOf(one) == positionOf(source)).isPresent()) {
             return false;
         }
-        return (restored.filter(source -> positionOf(one) < positionOf(source)).isPresent() && isSuperseded(one))
+        return (restored.filter(source -> positionOf(one) < positionOf(source)).isPresent()
+                        && hasSupersededClusterId(one))
                 || (one.provenance().maker() == Provenance.Maker.PLAN
                         && lineage.setAside().keySet().stream()
                                 .anyMatch(suffix ->
                                         one.fileName().endsWith(suffix.substring(suffix.indexOf('-') + 1) + ".db")));
     }
 
-    private boolean isSuperseded(Snapshot one) {
+    private boolean hasSupersededClusterId(Snapshot one) {
         return one.provenance()
                 .cluster()
                 .flatMap(id -> lineage.current().filter(now -> lineage.supersedes(now, id)))
@@ -219,7 +221,7 @@ public final class SnapshotCatalog {
     }
 
     /// Whether it is of an emptied cluster, and so no better than a copy that may be from before the loss.
-    boolean isEmptiedSince(Snapshot one, Copy kept) {
+    boolean isOfEmptiedCluster(Snapshot one, Copy kept) {
         Predicate<Snapshot> isLostAfterKept = good -> good.provenance()
                 .keysLost()
                 .map(lost -> lost.revision() > kept.extent().revision())
@@ -248,7 +250,7 @@ public final class SnapshotCatalog {
     private boolean lacksDataOf(Snapshot one, Snapshot good, boolean ofAnyAge) {
         var lost = good.provenance().keysLost();
         var isRecent = Duration.between(lost.map(Provenance.KeysLost::at).orElse(good.at()), one.at())
-                        .compareTo(RECENT)
+                        .compareTo(RECENT_LOSS_AGE)
                 <= 0;
         var lacksKeys = good.keyCount()
                 .flatMap(had -> one.keyCount()
@@ -274,7 +276,7 @@ public final class SnapshotCatalog {
 
     /// Data that people have given up by a restore does not count as lost.
     private Stream<Snapshot> listHeldBefore(Snapshot one) {
-        return held.stream()
+        return heldSnapshots.stream()
                 .filter(good -> positionOf(good) > positionOf(one))
                 .filter(good -> good.provenance().keysLost().isPresent()
                         || !(Copy.of(good, lineage).isOutdatedBy(Copy.of(one, lineage))
@@ -300,7 +302,7 @@ public final class SnapshotCatalog {
 
     /// Returns the held snapshots that whoever restores this one must hear of: the better one, and those of the last
     /// loss.
-    public List<Snapshot> listLossesBefore(Snapshot one) {
+    public List<Snapshot> listPreLossSnapshots(Snapshot one) {
         var last = listHeldBefore(one).limit(1).flatMap(good -> listHeldForSameLoss(good, one).reversed().stream());
         return Stream.concat(findBeforeLoss(one).stream(), last).distinct().toList();
     }
@@ -316,7 +318,7 @@ public final class SnapshotCatalog {
 
     /// Whether it is held, or has keys that may be vanishing.
     public boolean guardsAgainstLoss(Snapshot one) {
-        return neededForTheirKeys.contains(one.fileName())
+        return namesToKeep.contains(one.fileName())
                 || findByName(one.fileName())
                         .flatMap(known -> known.provenance().held())
                         .isPresent();

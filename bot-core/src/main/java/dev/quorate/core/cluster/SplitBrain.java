@@ -64,7 +64,7 @@ public record SplitBrain(List<Side> sides) {
 
     public static Optional<SplitBrain> detect(ClusterState seen) {
         var groups = switch (seen.health()) {
-            case ClusterHealth.Blind _ -> isDenied(seen) ? List.<Side>of() : groupByCluster(seen);
+            case ClusterHealth.Blind _ -> isAnyAccessDenied(seen) ? List.<Side>of() : groupByCluster(seen);
             case ClusterHealth.Clear health -> groupByData(seen, health);
             case ClusterHealth.NoQuorum _ -> findSingleMemberSides(seen);
         };
@@ -87,7 +87,7 @@ public record SplitBrain(List<Side> sides) {
 
     /// Whether two endpoints serve as the same member and are not the same server. One server may well have two
     /// endpoints, but it has one member list, one term and one machine.
-    static boolean areDuplicates(Answered one, Answered other, ClusterState seen) {
+    static boolean areDuplicateMembers(Answered one, Answered other, ClusterState seen) {
         if (!one.status().memberId().equals(other.status().memberId())
                 || one.endpoint().equals(other.endpoint())) {
             return false;
@@ -102,14 +102,14 @@ public record SplitBrain(List<Side> sides) {
     private static Optional<String> identifyMachine(Answered view, ClusterState seen) {
         var host = view.endpoint().address();
         var runs = seen.unit(host).filter(HostView.UnitFacts::running).isPresent();
-        var ownLog =
-                seen.wal(host).filter(log -> log.member().equals(view.status().memberId()));
+        var ownWal =
+                seen.wal(host).filter(wal -> wal.member().equals(view.status().memberId()));
         return seen.facts(host)
-                .filter(_ -> runs && ownLog.isPresent())
+                .filter(_ -> runs && ownWal.isPresent())
                 .map(facts -> facts.machineId() + " " + facts.bootId());
     }
 
-    private static boolean isDenied(ClusterState seen) {
+    private static boolean isAnyAccessDenied(ClusterState seen) {
         return seen.endpoints().stream()
                 .anyMatch(view ->
                         view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED);
@@ -136,7 +136,7 @@ public record SplitBrain(List<Side> sides) {
             return !first.isServing()
                     || listedMemberIds(first).contains(other.status().memberId());
         }
-        return !areDuplicates(first, other, seen)
+        return !areDuplicateMembers(first, other, seen)
                 && (first.status().leader().equals(other.status().leader())
                         || listedMemberIds(first).equals(listedMemberIds(other)));
     }
@@ -157,11 +157,11 @@ public record SplitBrain(List<Side> sides) {
     private static List<Side> findSingleMemberSides(ClusterState seen) {
         var sides = new ArrayList<Side>();
         for (var host : seen.addresses()) {
-            var log = seen.wal(host);
-            if (log.isPresent() && !seen.seemsRetired(host)) {
+            var wal = seen.wal(host);
+            if (wal.isPresent() && !seen.seemsRetired(host)) {
                 var listed = seen.database(host).map(DatabaseEnd::members).orElse(List.of());
                 if (listed.size() != 1
-                        || !listed.getFirst().id().equals(log.get().member())) {
+                        || !listed.getFirst().id().equals(wal.get().member())) {
                     return List.of();
                 }
                 sides.add(buildSide(List.of(), List.of(host), seen));
@@ -174,13 +174,14 @@ public record SplitBrain(List<Side> sides) {
     private static List<Side> addStoppedHosts(List<Side> groups, ClusterState seen) {
         var all = new ArrayList<>(groups);
         for (var host : seen.addresses()) {
-            var log = seen.wal(host);
+            var wal = seen.wal(host);
             var isPlaced = groups.stream().anyMatch(group -> group.hosts().contains(host));
-            if (isPlaced || seen.seemsRetired(host) || log.isEmpty()) {
+            if (isPlaced || seen.seemsRetired(host) || wal.isEmpty()) {
                 continue;
             }
-            var missing =
-                    all.stream().filter(side -> missesMember(side, log.get())).toList();
+            var missing = all.stream()
+                    .filter(side -> listsSilentMember(side, wal.get()))
+                    .toList();
             if (missing.size() == 1) {
                 var own = missing.getFirst();
                 var hosts = Stream.concat(own.hosts().stream(), Stream.of(host)).toList();
@@ -192,11 +193,11 @@ public record SplitBrain(List<Side> sides) {
         return all;
     }
 
-    private static boolean missesMember(Side side, HostView.WalIdentity log) {
-        return side.members().stream().anyMatch(member -> member.id().equals(log.member()))
+    private static boolean listsSilentMember(Side side, HostView.WalIdentity wal) {
+        return side.members().stream().anyMatch(member -> member.id().equals(wal.member()))
                 && side.answers().stream()
-                        .allMatch(view -> view.status().clusterId().equals(log.cluster())
-                                && !view.status().memberId().equals(log.member()));
+                        .allMatch(view -> view.status().clusterId().equals(wal.cluster())
+                                && !view.status().memberId().equals(wal.member()));
     }
 
     private static Side buildSide(List<Answered> answers, List<Address> more, ClusterState seen) {

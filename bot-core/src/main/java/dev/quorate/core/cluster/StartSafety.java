@@ -57,11 +57,11 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     /// Returns nothing for a host without a log.
     public Optional<Defect> defect() {
         return seen.data(host())
-                .flatMap(data -> data.wal().flatMap(log -> {
-                    if (new ElectionSafety(seen, start, log.cluster()).hasBootstrappedAgain(data)) {
+                .flatMap(data -> data.wal().flatMap(wal -> {
+                    if (new ElectionSafety(seen, start, wal.cluster()).hasBootstrappedAgain(data)) {
                         return Optional.of(Defect.EMPTY);
                     }
-                    return isRemoved(log)
+                    return isMemberRemoved(wal)
                             ? Optional.of(Defect.REMOVED)
                             : checkNotCopied(data).map(_ -> Defect.COPIED);
                 }));
@@ -70,7 +70,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     public StartVerdict verdict() {
         return seen.data(host())
                 .map(this::checkData)
-                .orElseGet(this::reportUnreadData)
+                .orElseGet(this::unreadDataVerdict)
                 .orElseGet(StartVerdict.Safe::new);
     }
 
@@ -79,32 +79,32 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             if (data.hasProxy()) {
                 return Optional.empty();
             }
-            return start.kind() == Kind.NEW_MEMBER && !hasVoted()
+            return start.kind() == Kind.NEW_MEMBER && !hasRunAsVoter()
                     ? checkListedAsNew()
                     : refuseForLostData(data.path() + " on " + host() + " holds no data of any member.");
         }
-        var log = data.wal().get();
-        return checkIdentity(log).or(() -> switch (start.kind()) {
+        var wal = data.wal().get();
+        return checkIdentity(wal).or(() -> switch (start.kind()) {
             case NEW_MEMBER -> Optional.empty();
-            case ALONE -> new ElectionSafety(seen, start, log.cluster()).checkLoneStart();
+            case ALONE -> new ElectionSafety(seen, start, wal.cluster()).checkForceNewCluster();
             // No election has taken place on a restored log, so the member has acknowledged nothing.
             case RESTORED ->
                 data.end().filter(end -> end.term() <= 1).isPresent()
                         ? Optional.empty()
-                        : checkLogReadable(data).or(() -> checkAgainstOthers(log));
-            case RECOVER -> checkLogReadable(data).or(() -> checkAgainstOthers(log));
+                        : checkWalReadable(data).or(() -> checkAgainstOthers(wal));
+            case RECOVER -> checkWalReadable(data).or(() -> checkAgainstOthers(wal));
             case UNDO_RECOVERY ->
-                checkLogReadable(data).or(() -> checkNotEmptied(data, log)).or(() -> checkAgainstOthers(log));
+                checkWalReadable(data).or(() -> checkNotEmptied(data, wal)).or(() -> checkAgainstOthers(wal));
             case REJOIN ->
-                checkLogReadable(data)
-                        .or(() -> checkNotEmptied(data, log))
+                checkWalReadable(data)
+                        .or(() -> checkNotEmptied(data, wal))
                         .or(() -> checkNotCopied(data))
-                        .or(() -> checkAgainstOthers(log));
+                        .or(() -> checkAgainstOthers(wal));
         });
     }
 
     /// Whether the member that was added has run as a voter since, and has lost its data again.
-    private boolean hasVoted() {
+    private boolean hasRunAsVoter() {
         return seen.health() instanceof ClusterHealth.Clear health
                 && health.voters().stream()
                         .anyMatch(member -> member.isAt(host()) && member.started() && !health.healthy(member));
@@ -146,36 +146,36 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 && listed.stream().anyMatch(member -> member.isAt(host()) && (member.learner() || !member.started()));
     }
 
-    private Optional<StartVerdict> checkIdentity(HostView.WalIdentity log) {
-        if (start.cluster().filter(id -> !id.equals(log.cluster())).isPresent()) {
+    private Optional<StartVerdict> checkIdentity(HostView.WalIdentity wal) {
+        if (start.cluster().filter(id -> !id.equals(wal.cluster())).isPresent()) {
             return refuseStart(
-                    "The data on " + host() + " belongs to cluster " + log.cluster() + ", not to "
+                    "The data on " + host() + " belongs to cluster " + wal.cluster() + ", not to "
                             + start.cluster().get() + ".",
                     Remedy.diagnose(host()).withCaution("Keep etcd stopped there, and delete nothing."));
         }
-        if (start.kind() != Kind.ALONE && isRemoved(log)) {
+        if (start.kind() != Kind.ALONE && isMemberRemoved(wal)) {
             return refuseStart(
-                    "The data on " + host() + " belongs to member " + log.member()
+                    "The data on " + host() + " belongs to member " + wal.member()
                             + ", which is not in the member list.",
                     Remedy.diagnose(host()).withCaution("A removed member cannot return. Keep etcd stopped there."));
         }
-        return new ElectionSafety(seen, start, log.cluster())
-                .findDuplicateMember(log)
+        return new ElectionSafety(seen, start, wal.cluster())
+                .findDuplicateMember(wal)
                 .flatMap(other -> refuseStart(
-                        host() + " and " + other + " both hold the data of member " + log.member() + ".",
+                        host() + " and " + other + " both hold the data of member " + wal.member() + ".",
                         Remedy.byHand(
                                 "One of them has the wrong disk or a copy. Keep etcd stopped on " + host() + ".")));
     }
 
-    private Optional<StartVerdict> checkLogReadable(DataDirectory data) {
+    private Optional<StartVerdict> checkWalReadable(DataDirectory data) {
         if (data.damaged()) {
             return refuseForLostData("The write-ahead log on " + host() + " is damaged.");
         }
-        return data.end().isEmpty() ? reportUnreadData() : Optional.empty();
+        return data.end().isEmpty() ? unreadDataVerdict() : Optional.empty();
     }
 
-    private Optional<StartVerdict> checkNotEmptied(DataDirectory data, HostView.WalIdentity log) {
-        return new ElectionSafety(seen, start, log.cluster()).hasBootstrappedAgain(data)
+    private Optional<StartVerdict> checkNotEmptied(DataDirectory data, HostView.WalIdentity wal) {
+        return new ElectionSafety(seen, start, wal.cluster()).hasBootstrappedAgain(data)
                 ? refuseForLostData(
                         "The data on " + host() + " is empty: etcd has begun anew there under the member's old id.")
                 : Optional.empty();
@@ -188,10 +188,10 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 : Optional.empty();
     }
 
-    private Optional<StartVerdict> checkAgainstOthers(HostView.WalIdentity log) {
+    private Optional<StartVerdict> checkAgainstOthers(HostView.WalIdentity wal) {
         return switch (seen.health()) {
             case ClusterHealth.Clear health -> checkAgainstQuorum(new Copies(seen, health));
-            case ClusterHealth.NoQuorum _ -> new ElectionSafety(seen, start, log.cluster()).checkElection();
+            case ClusterHealth.NoQuorum _ -> new ElectionSafety(seen, start, wal.cluster()).checkElection();
             case ClusterHealth.Blind _ ->
                 Optional.of(new StartVerdict.Unknown("The members do not agree on one cluster.", Remedy.diagnose()));
         };
@@ -210,12 +210,12 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                                 + ": it has compacted that revision.",
                         Remedy.unlessDiagnosed(BotCommand.diagnose(host()) + " says how to find out.")
                                 .withCaution("Keep etcd stopped there."));
-            case Copies.Ruined _, Copies.Unread _ -> reportUnreadData();
+            case Copies.Ruined _, Copies.Unread _ -> unreadDataVerdict();
         };
     }
 
-    private boolean isRemoved(HostView.WalIdentity log) {
-        return KnownMemberList.ignoringHosts(start.givenUp(), seen).provesRemoval(log.member(), Copy.on(host(), seen));
+    private boolean isMemberRemoved(HostView.WalIdentity wal) {
+        return KnownMemberList.ignoringHosts(start.givenUp(), seen).provesRemoval(wal.member(), Copy.on(host(), seen));
     }
 
     public Address host() {
@@ -244,11 +244,11 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 remedy.withCaution("Keep etcd stopped there."));
     }
 
-    private Optional<StartVerdict> reportUnreadData() {
-        return reportUnreadData(host());
+    private Optional<StartVerdict> unreadDataVerdict() {
+        return unreadDataVerdict(host());
     }
 
-    static Optional<StartVerdict> reportUnreadData(Address host) {
+    static Optional<StartVerdict> unreadDataVerdict(Address host) {
         return Optional.of(new StartVerdict.Unknown(
                 "I cannot read how far the data on " + host + " goes.",
                 Remedy.unlessDiagnosed("Ask again. If that stays so, ask " + BotCommand.diagnose(host) + ".")));

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 /// The certificate files that the settings of a unit name, by their paths on the host. A masked unit shows none.
 public record TlsFiles(HostView.UnitFacts unit) {
     /// A new file has this ending until it is checked and put in place.
-    public static final String STAGED = ".new";
+    public static final String STAGED_SUFFIX = ".new";
 
-    private static final String KUBEADM_SERVER = "/etcd/server.crt";
-    private static final String PEER = "peer-";
+    private static final String KUBEADM_SERVER_CERT = "/etcd/server.crt";
+    private static final String PEER_PREFIX = "peer-";
 
     public enum Use {
         /// It is shown to clients.
@@ -46,8 +46,8 @@ public record TlsFiles(HostView.UnitFacts unit) {
     /// kubeadm keeps all certificates under one folder, which can be configured.
     public Optional<String> kubeadmFolder() {
         return findPath("cert-file")
-                .filter(path -> unit.isPod() && path.endsWith(KUBEADM_SERVER))
-                .map(path -> path.substring(0, path.length() - KUBEADM_SERVER.length()));
+                .filter(path -> unit.isPod() && path.endsWith(KUBEADM_SERVER_CERT))
+                .map(path -> path.substring(0, path.length() - KUBEADM_SERVER_CERT.length()));
     }
 
     /// Whether the unit has URLs in this setting, and none of them uses TLS. etcd then opens no file for them.
@@ -68,7 +68,7 @@ public record TlsFiles(HostView.UnitFacts unit) {
             findKeyPair(Use.CLIENT, "client-").ifPresent(pairs::add);
         }
         if (!isPlainHttp("ETCD_LISTEN_PEER_URLS")) {
-            findKeyPair(Use.PEER, PEER).ifPresent(pairs::add);
+            findKeyPair(Use.PEER, PEER_PREFIX).ifPresent(pairs::add);
             findKeyPair(Use.PEER_CLIENT, "peer-client-").ifPresent(pairs::add);
         }
         return pairs;
@@ -76,13 +76,13 @@ public record TlsFiles(HostView.UnitFacts unit) {
 
     /// Returns the file of the authorities with which this member judges a certificate of that use.
     public Optional<String> findCaFile(Use use) {
-        return findPath((use.isBetweenMembers() ? PEER : "") + "trusted-ca-file");
+        return findPath((use.isBetweenMembers() ? PEER_PREFIX : "") + "trusted-ca-file");
     }
 
     /// Returns the files by the names of etcd's variables for them.
     public SortedMap<String, String> pathsByVariable() {
         var variables = new TreeMap<String, String>();
-        for (var side : List.of("", PEER)) {
+        for (var side : List.of("", PEER_PREFIX)) {
             for (var name :
                     List.of("cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file")) {
                 findPath(side + name).ifPresent(path -> variables.put(SettingNames.toVariable(side + name), path));

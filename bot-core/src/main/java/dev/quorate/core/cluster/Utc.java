@@ -8,15 +8,16 @@ import java.util.Locale;
 
 /// Formats an instant for people, to the second and in UTC.
 public final class Utc {
-    private static final DateTimeFormatter CLOCK =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+    private static final DateTimeFormatter DATE_TIME_FORMAT = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
     private Utc() {}
 
     public static String clock(Instant at) {
-        return CLOCK.format(at);
+        return TIME_FORMAT.format(at);
     }
 
     public static String date(Instant at) {
@@ -24,6 +25,6 @@ public final class Utc {
     }
 
     public static String day(Instant at) {
-        return DAY.format(at);
+        return DATE_TIME_FORMAT.format(at);
     }
 }

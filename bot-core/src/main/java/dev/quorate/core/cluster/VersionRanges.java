@@ -9,8 +9,8 @@ import java.util.Optional;
 record VersionRanges(List<Range> ranges) {
     private static final String UP_TO = "up to ";
     private static final String AND_NEWER = " and newer";
-    private static final Version FIRST = new Version(0, 0, 0);
-    private static final Version LAST = new Version(Integer.MAX_VALUE, 0, 0);
+    private static final Version MIN_VERSION = new Version(0, 0, 0);
+    private static final Version MAX_VERSION = new Version(Integer.MAX_VALUE, 0, 0);
 
     /// Both ends are inclusive.
     record Range(Version from, Version to) {
@@ -43,13 +43,13 @@ record VersionRanges(List<Range> ranges) {
 
     private static Range parseRange(String words) {
         if (words.equals("all")) {
-            return new Range(FIRST, LAST);
+            return new Range(MIN_VERSION, MAX_VERSION);
         }
         if (words.startsWith(UP_TO)) {
-            return new Range(FIRST, parseVersion(words.substring(UP_TO.length())));
+            return new Range(MIN_VERSION, parseVersion(words.substring(UP_TO.length())));
         }
         if (words.endsWith(AND_NEWER)) {
-            return new Range(parseVersion(words.substring(0, words.length() - AND_NEWER.length())), LAST);
+            return new Range(parseVersion(words.substring(0, words.length() - AND_NEWER.length())), MAX_VERSION);
         }
         var ends = words.split(" to ", 2);
         return Version.parse(ends[0])

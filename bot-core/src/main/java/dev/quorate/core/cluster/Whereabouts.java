@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 /// The actual host of a listed member: the one that answers as it or holds its log, whatever the member list says.
 public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) {
 
-    private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1", "::1");
-    private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::");
+    private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "::1");
+    private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 
     /// Empty if no host is seen to have the member, or if several are.
@@ -41,7 +41,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
 
     /// Returns the voters if there is no quorum and the member list leads to none of them. One that can be reached
     /// would be enough, because it answers the others over their own connections.
-    public static List<Whereabouts> ofAllMoved(ClusterState seen) {
+    public static List<Whereabouts> ofVotersIfAllMoved(ClusterState seen) {
         var voters = seen.health() instanceof ClusterHealth.NoQuorum ? ofStoredVoters(seen) : List.<Whereabouts>of();
         return voters.size() > 1
                         && voters.stream().allMatch(one -> one.isMisaddressed() || one.hasUnresolvableName(seen))
@@ -62,7 +62,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     }
 
     /// Whether it listens at a new peer URL that it advertises, and also at the old one that the member list has.
-    public boolean isHalfMoved() {
+    public boolean listensAtOldAndNewUrl() {
         var advertised = UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS");
         return peerUrl().filter(listenPeerUrls()::contains).isPresent()
                 && member.peerUrls().stream()
@@ -73,9 +73,9 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     /// Returns the peer URL that the unit advertises, if it also listens for it and other hosts can use it.
     public Optional<Url> peerUrl() {
         return UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS").stream()
-                .filter(url -> !LOCAL.contains(url.host()) && !EVERYWHERE.contains(url.host()))
-                .filter(url ->
-                        listenPeerUrls().stream().anyMatch(own -> isSamePort(own, url) && !LOCAL.contains(own.host())))
+                .filter(url -> !LOOPBACK_HOSTS.contains(url.host()) && !WILDCARD_HOSTS.contains(url.host()))
+                .filter(url -> listenPeerUrls().stream()
+                        .anyMatch(own -> isSamePort(own, url) && !LOOPBACK_HOSTS.contains(own.host())))
                 .findFirst();
     }
 
@@ -85,7 +85,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
         return peerUrl().isPresent()
                 && member.peerUrls().stream()
                         .allMatch(listed -> !advertised.contains(listed)
-                                && (LOCAL.contains(listed.host())
+                                && (LOOPBACK_HOSTS.contains(listed.host())
                                         || isAnotherAddress(listed, advertised)
                                         || listenPeerUrls().stream().noneMatch(own -> isSamePort(own, listed))));
     }
@@ -98,7 +98,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     private boolean isAnotherAddress(Url listed, List<Url> advertised) {
         return IPV4.matcher(listed.host()).matches()
                 && IPV4.matcher(host.value()).matches()
-                && !LOCAL.contains(listed.host())
+                && !LOOPBACK_HOSTS.contains(listed.host())
                 && !listed.address().equals(host)
                 && advertised.stream()
                         .allMatch(url -> IPV4.matcher(url.host()).matches()

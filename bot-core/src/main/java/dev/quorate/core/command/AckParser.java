@@ -7,19 +7,20 @@ import java.util.regex.Pattern;
 
 /// Reads what follows `ack`: nothing, a cluster, an incident's id, or words such as `on it`.
 final class AckParser {
-    private static final Pattern ON_IT = Pattern.compile("(?i) ?(?:im |i am )?(?:on (?:it|this)|looking(?: (?:into|at)"
-            + " (?:it|this))?|checking|investigating|thanks)");
+    private static final Pattern ON_IT_PHRASE =
+            Pattern.compile("(?i) ?(?:im |i am )?(?:on (?:it|this)|looking(?: (?:into|at)"
+                    + " (?:it|this))?|checking|investigating|thanks)");
 
     private AckParser() {}
 
     static ParsedCommand parse(CommandWords rest) {
-        if (ON_IT.matcher(rest.toLine()).matches()) {
+        if (ON_IT_PHRASE.matcher(rest.toLine()).matches()) {
             return new ParsedCommand.Ack(Optional.empty(), Optional.empty(), rest.reason());
         }
         if (rest.words().size() > 1) {
             var instead = "To take the incident, say `ack`, or `ack because ...`.";
             return ParsedCommand.NotUnderstood.of("A note goes after `because`.", instead, List.of("ack"))
-                    .asCommand(false);
+                    .withCommandFlag(false);
         }
         var word = rest.words().stream().findFirst();
         return new ParsedCommand.Ack(rest.cluster().map(ClusterName::new), word, rest.reason());

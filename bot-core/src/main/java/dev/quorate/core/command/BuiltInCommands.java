@@ -53,6 +53,7 @@ final class BuiltInCommands {
     /// Whether the word, in lower case, is a vote or an order.
     static boolean isDecision(String word) {
         return ALL.stream()
-                .anyMatch(command -> command.isDecision() && command.head().equals(word));
+                .anyMatch(command ->
+                        command.isDecision() && command.leadingWords().equals(word));
     }
 }

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 /// never votes or orders: only a plan's card, which shows what is decided, has such buttons.
 public final class CommandButton {
     /// Discord's ids have 100 characters, four of which are our prefix. Slack's have 255.
-    private static final int LONGEST = 96;
+    private static final int MAX_COMMAND_LENGTH = 96;
 
     /// Slack's labels have 75 characters, Discord's 80.
-    private static final int LONGEST_LABEL = 75;
+    private static final int MAX_LABEL_LENGTH = 75;
 
-    private static final Pattern PLAIN = Pattern.compile("[a-z][\\w.:, -]*");
+    private static final Pattern PLAIN_COMMAND = Pattern.compile("[a-z][\\w.:, -]*");
 
     private final String command;
 
@@ -24,7 +24,8 @@ public final class CommandButton {
 
     /// Returns empty if the command decides something, or if a chat could not carry it.
     public static Optional<CommandButton> of(String command) {
-        if (command.length() > LONGEST || !PLAIN.matcher(command).matches()) {
+        if (command.length() > MAX_COMMAND_LENGTH
+                || !PLAIN_COMMAND.matcher(command).matches()) {
             return Optional.empty();
         }
         var words = Stream.of(CommandWords.of(command).lowerCaseText().split(" ", -1));
@@ -49,7 +50,7 @@ public final class CommandButton {
     }
 
     public String label() {
-        return command.length() <= LONGEST_LABEL ? command : command.substring(0, LONGEST_LABEL - 1) + "\u2026";
+        return command.length() <= MAX_LABEL_LENGTH ? command : command.substring(0, MAX_LABEL_LENGTH - 1) + "\u2026";
     }
 
     @Override

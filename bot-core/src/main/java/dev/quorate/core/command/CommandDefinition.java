@@ -6,9 +6,9 @@ import dev.quorate.core.plan.Runbook;
 
 /// One entry of the grammar: its syntax, its help text and its meaning.
 record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
-    static final String QUESTIONS = "Questions";
-    static final String PLANS = "Plans";
-    static final String DECISIONS = "Votes and orders";
+    static final String QUESTIONS_HEADING = "Questions";
+    static final String PLANS_HEADING = "Plans";
+    static final String DECISIONS_HEADING = "Votes and orders";
 
     /// What the words stand for, before the slots are filled.
     sealed interface Meaning {}
@@ -39,22 +39,22 @@ record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
         return new CommandDefinition(Phrase.of(phrase), summary, meaning);
     }
 
-    String head() {
+    String leadingWords() {
         return phrase.head();
     }
 
     /// Its heading in the help.
     String helpHeading() {
         return switch (meaning) {
-            case BotQuestion _, ClusterQuestion _, Recheck _ -> QUESTIONS;
-            case PlanRequest _, Preview _ -> PLANS;
-            case RunControl _, Approve _, Deny _, Withdraw _, Quiet _, Ack _ -> DECISIONS;
+            case BotQuestion _, ClusterQuestion _, Recheck _ -> QUESTIONS_HEADING;
+            case PlanRequest _, Preview _ -> PLANS_HEADING;
+            case RunControl _, Approve _, Deny _, Withdraw _, Quiet _, Ack _ -> DECISIONS_HEADING;
         };
     }
 
     /// Whether it is a vote or an order. `ack` only stands among them in the help.
     boolean isDecision() {
-        return helpHeading().equals(DECISIONS) && !(meaning instanceof Ack);
+        return helpHeading().equals(DECISIONS_HEADING) && !(meaning instanceof Ack);
     }
 
     /// Whether it is a question about no particular plan.

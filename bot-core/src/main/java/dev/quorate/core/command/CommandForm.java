@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /// A command of the grammar, for chats that offer forms: its name, its fields, and the sentence built from them. Only
 /// that sentence is parsed, so a form means the same as the typed command.
 public final class CommandForm {
-    private static final FormField CLUSTER = FormField.of("cluster", Phrase.Kind.CLUSTER, false);
-    private static final FormField REASON = FormField.of("reason", Phrase.Kind.REASON, false);
+    private static final FormField CLUSTER_FIELD = FormField.of("cluster", Phrase.Kind.CLUSTER, false);
+    private static final FormField REASON_FIELD = FormField.of("reason", Phrase.Kind.REASON, false);
 
     private final CommandDefinition command;
 
@@ -21,8 +21,8 @@ public final class CommandForm {
     }
 
     /// Returns the command's leading words: `replace member`.
-    public String head() {
-        return command.head();
+    public String leadingWords() {
+        return command.leadingWords();
     }
 
     /// Returns the command as help prints it: `replace member X`.
@@ -56,11 +56,11 @@ public final class CommandForm {
     public String toCommandText(Map<String, String> filled) {
         var words = new ArrayList<String>();
         parts().forEach(part -> words.add(formatPart(part, filled)));
-        if (trailingFields().contains(CLUSTER)) {
-            words.add(formatClause("on", CLUSTER, filled));
+        if (trailingFields().contains(CLUSTER_FIELD)) {
+            words.add(formatClause("on", CLUSTER_FIELD, filled));
         }
-        if (trailingFields().contains(REASON)) {
-            words.add(formatClause("because", REASON, filled));
+        if (trailingFields().contains(REASON_FIELD)) {
+            words.add(formatClause("because", REASON_FIELD, filled));
         }
         return String.join(" ", words.stream().filter(word -> !word.isEmpty()).toList());
     }
@@ -102,9 +102,9 @@ public final class CommandForm {
             case CommandDefinition.PlanRequest _,
                     CommandDefinition.Approve _,
                     CommandDefinition.Quiet _,
-                    CommandDefinition.Ack _ -> List.of(CLUSTER, REASON);
-            case CommandDefinition.RunControl _, CommandDefinition.ClusterQuestion _ -> List.of(CLUSTER);
-            case CommandDefinition.BotQuestion(var kind) -> isAboutClusters(kind) ? List.of(CLUSTER) : List.of();
+                    CommandDefinition.Ack _ -> List.of(CLUSTER_FIELD, REASON_FIELD);
+            case CommandDefinition.RunControl _, CommandDefinition.ClusterQuestion _ -> List.of(CLUSTER_FIELD);
+            case CommandDefinition.BotQuestion(var kind) -> isAboutClusters(kind) ? List.of(CLUSTER_FIELD) : List.of();
             case CommandDefinition.Deny _,
                     CommandDefinition.Withdraw _,
                     CommandDefinition.Recheck _,

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 /// everything else. Commas separate words as blanks do. The reason keeps its case and blanks; everything else is
 /// compared in lower case.
 record CommandWords(List<String> words, Optional<String> cluster, Optional<String> reason) {
-    static final int LONGEST = 2000;
+    static final int MAX_LINE_LENGTH = 2000;
     private static final String BECAUSE = "because";
     private static final String QUOTES = "\"'`\u201c\u201d\u201e\u2018\u2019\u201a\u00ab\u00bb";
     private static final Pattern URL = Pattern.compile("(?i)https?://([^/]+)/?");
-    private static final Pattern BRACKETS = Pattern.compile("\\[([^\\]]+)](:\\d+)?");
-    private static final Pattern PORT_OF_ETCD = Pattern.compile("([^:]+):(2379|2380|4001|7001)");
+    private static final Pattern BRACKETED_HOST = Pattern.compile("\\[([^\\]]+)](:\\d+)?");
+    private static final Pattern HOST_WITH_ETCD_PORT = Pattern.compile("([^:]+):(2379|2380|4001|7001)");
 
     /// Every repetition is possessive, so that it matches in one pass.
     private static final Pattern SEVERAL_MEMBERS = Pattern.compile(
@@ -63,7 +63,7 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
         while (start < end && (QUOTES + ".!\u2026").indexOf(word.charAt(end - 1)) >= 0) {
             end--;
         }
-        return unwrap(PORT_OF_ETCD, unwrap(BRACKETS, unwrap(URL, word.substring(start, end))));
+        return unwrap(HOST_WITH_ETCD_PORT, unwrap(BRACKETED_HOST, unwrap(URL, word.substring(start, end))));
     }
 
     /// Each pattern matches in one pass, because its group cannot contain the character that follows it.
@@ -72,7 +72,7 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
         return found.matches() ? found.group(1) : word;
     }
 
-    boolean fitsCharset() {
+    boolean hasOnlyValidWords() {
         return words.stream().allMatch(Address::isValid) && cluster.stream().allMatch(Address::isValid);
     }
 
@@ -93,7 +93,7 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
     }
 
     /// Returns the whole line with other leading words.
-    String withHead(String head) {
+    String withLeadingWords(String head) {
         var rest = dropFirst(head.split(" ", -1).length).toLine().strip();
         return (head + " " + rest).strip() + reason.map(" because "::concat).orElse("");
     }
@@ -104,7 +104,7 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
 
     /// Truncates the line without splitting a surrogate pair.
     private static String truncate(String line) {
-        var end = Math.min(line.length(), LONGEST);
+        var end = Math.min(line.length(), MAX_LINE_LENGTH);
         return line.substring(
                 0, end < line.length() && Character.isHighSurrogate(line.charAt(end - 1)) ? end - 1 : end);
     }

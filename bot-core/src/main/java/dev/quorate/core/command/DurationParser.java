@@ -11,25 +11,30 @@ import java.util.regex.Pattern;
 /// Durations as people write them in the chat, the configuration and options: `1d`, `6 hours`, `1h30m`, `1.5h`.
 public final class DurationParser {
     private static final String UNIT = "(w|weeks?|d|days?|h|hrs?|hours?|m|mins?|minutes?|s|secs?|seconds?)";
-    private static final Pattern PART = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?) *" + UNIT + "(?![a-z])");
-    private static final Pattern WHOLE = Pattern.compile("(?:" + PART + " *){1,5}");
+    private static final Pattern NUMBER_WITH_UNIT =
+            Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?) *" + UNIT + "(?![a-z])");
+    private static final Pattern FULL_DURATION = Pattern.compile("(?:" + NUMBER_WITH_UNIT + " *){1,5}");
 
     /// Letter case is otherwise ignored, and configurations with `5M`, `10M` or `30M` for minutes must still load.
-    private static final Pattern MONTHS = Pattern.compile("0*([1-46-9]|11|12) *M");
+    private static final Pattern AMBIGUOUS_MONTHS = Pattern.compile("0*([1-46-9]|11|12) *M");
 
     private DurationParser() {}
 
     /// Empty if the text is no duration. Where people could mean months, ask `findAmbiguity` first.
     public static Optional<Duration> parse(String text) {
         var lower = text.strip().toLowerCase(Locale.ROOT);
-        return WHOLE.matcher(lower).matches()
-                ? PART.matcher(lower).results().map(DurationParser::toDuration).reduce(Duration::plus)
+        return FULL_DURATION.matcher(lower).matches()
+                ? NUMBER_WITH_UNIT
+                        .matcher(lower)
+                        .results()
+                        .map(DurationParser::toDuration)
+                        .reduce(Duration::plus)
                 : Optional.empty();
     }
 
     /// Returns a clause for a text such as `1M`, which is a month to many programs.
     public static Optional<String> findAmbiguity(String text) {
-        var match = MONTHS.matcher(text.strip());
+        var match = AMBIGUOUS_MONTHS.matcher(text.strip());
         return match.matches()
                 ? Optional.of(match.group() + " is ambiguous: M could mean minutes or months; write " + match.group(1)
                         + "m for minutes, or use h or d")
@@ -38,7 +43,8 @@ public final class DurationParser {
 
     /// Returns the first duration in a sentence in lower case, in its short form.
     static Optional<String> findFirst(String text) {
-        return PART.matcher(text)
+        return NUMBER_WITH_UNIT
+                .matcher(text)
                 .results()
                 .findFirst()
                 .map(part -> part.group(1) + part.group(2).charAt(0));

@@ -15,12 +15,13 @@ import java.util.stream.Stream;
 /// - `words`: its subcommand and arguments
 /// - `flags`: by their names without dashes
 record EtcdctlCall(List<String> words, Map<String, String> flags) {
-    private static final Pattern CALL = Pattern.compile("(?i)(?<![\\w-])etcd[cu]tl(?:\\.sh|3)?(?=[\\s\\u00a0])");
-    private static final Pattern END = Pattern.compile("[\\n;|&>#)]");
+    private static final Pattern PROGRAM_NAME =
+            Pattern.compile("(?i)(?<![\\w-])etcd[cu]tl(?:\\.sh|3)?(?=[\\s\\u00a0])");
+    private static final Pattern COMMAND_END = Pattern.compile("[\\n;|&>#)]");
     private static final Pattern QUOTES = Pattern.compile("[\"'`\u201c\u201d\u201e\u2018\u2019]");
 
     /// The flags without a value. Any other takes the next word, so that no value is mistaken for an argument.
-    private static final Set<String> SWITCHES = Set.of(
+    private static final Set<String> VALUELESS_FLAGS = Set.of(
             "cluster",
             "debug",
             "hex",
@@ -43,9 +44,10 @@ record EtcdctlCall(List<String> words, Map<String, String> flags) {
     static List<EtcdctlCall> findAll(String text) {
         var joined = text.replaceAll("\\\\[ \\t]*\\r?\\n", " ")
                 .replaceAll("\\$\\((?![^()]{0,200}etcdctl)[^()]{0,200}\\)", "x");
-        return CALL.splitAsStream(joined)
+        return PROGRAM_NAME
+                .splitAsStream(joined)
                 .skip(1)
-                .map(rest -> parse(END.split(rest, 2)[0]))
+                .map(rest -> parse(COMMAND_END.split(rest, 2)[0]))
                 .toList();
     }
 
@@ -66,7 +68,9 @@ record EtcdctlCall(List<String> words, Map<String, String> flags) {
             } else {
                 flags.put(
                         flag[0],
-                        SWITCHES.contains(flag[0]) || flag[0].isEmpty() || left.isEmpty() ? "" : left.removeFirst());
+                        VALUELESS_FLAGS.contains(flag[0]) || flag[0].isEmpty() || left.isEmpty()
+                                ? ""
+                                : left.removeFirst());
             }
         }
         return new EtcdctlCall(words, flags);

@@ -28,12 +28,12 @@ record EtcdctlTranslator(FreeTextReplies replies) {
             case "snapshot" ->
                 Optional.of(
                         switch (line.wordAt(1)) {
-                            case "save" -> replies.offer(BotCommand.SAVE_SNAPSHOT);
+                            case "save" -> replies.offerCommand(BotCommand.SAVE_SNAPSHOT);
                             case "restore" -> replies.answerRestore();
                             default -> replies.answer("snapshots");
                         });
-            case "backup" -> Optional.of(replies.offer(BotCommand.SAVE_SNAPSHOT));
-            case "defrag" -> Optional.of(replies.offer(BotCommand.DEFRAGMENT));
+            case "backup" -> Optional.of(replies.offerCommand(BotCommand.SAVE_SNAPSHOT));
+            case "defrag" -> Optional.of(replies.offerCommand(BotCommand.DEFRAGMENT));
             case "move-leader" -> Optional.of(offerForMember(Verb.MOVE_LEADER, line.wordAt(1)));
             case "compact", "compaction" -> Optional.of(replies.adviseFreeSpace());
             case "get",
@@ -71,7 +71,7 @@ record EtcdctlTranslator(FreeTextReplies replies) {
             case "add" ->
                 line.peerHost()
                         .filter(host -> Address.isValid(host) && Address.isValid(name))
-                        .map(host -> replies.offer(BotCommand.add(name, new Address(host))))
+                        .map(host -> replies.offerCommand(BotCommand.add(name, new Address(host))))
                         .orElseGet(replies::askForNewMember);
             default -> replies.answer("members");
         };
@@ -82,9 +82,9 @@ record EtcdctlTranslator(FreeTextReplies replies) {
         return Sentence.findMention(id, replies.known())
                 .map(host -> host.known().size() == 1
                         ? replies.forCluster(host.known().getFirst().cluster())
-                                .offer(FreeTextReplies.memberCommand(
+                                .offerCommand(FreeTextReplies.memberCommand(
                                         verb, host.known().getFirst().word()))
-                        : replies.offer(FreeTextReplies.memberCommand(verb, host.word())))
+                        : replies.offerCommand(FreeTextReplies.memberCommand(verb, host.word())))
                 .orElseGet(() -> replies.askForMember(verb));
     }
 

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 /// They never become a vote or an order, and only the fixed [#SHORTHANDS] ask for a plan.
 public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// What follows in a longer paste is not read.
-    private static final int LONGEST = 16_000;
+    private static final int MAX_TEXT_LENGTH = 16_000;
 
-    private static final Pattern ADDRESSING = Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/|please +)");
+    private static final Pattern ADDRESS_PREFIX = Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/|please +)");
 
     /// Whoever shouts, or writes a sentence or a script that we do not know, most likely has an incident.
-    private static final Pattern URGENT = Pattern.compile("!|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
+    private static final Pattern URGENCY_SIGNS = Pattern.compile("!|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
 
     /// A whole phrase in lower case, and the command for it.
     private static final List<Map.Entry<String, String>> SHORTHANDS = List.of(
@@ -38,12 +38,12 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     }
 
     private static String stripBotName(String line) {
-        return ADDRESSING.matcher(line.strip()).replaceFirst("");
+        return ADDRESS_PREFIX.matcher(line.strip()).replaceFirst("");
     }
 
     private static String expandShorthand(String line) {
         var parts = line.split("(?i)\\sbecause\\s", 2);
-        var plain = parts[0].length() > CommandWords.LONGEST
+        var plain = parts[0].length() > CommandWords.MAX_LINE_LENGTH
                 ? ""
                 : CommandWords.of(parts[0].replace('?', ' ')).toLine().toLowerCase(Locale.ROOT);
         return SHORTHANDS.stream()
@@ -73,9 +73,10 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var replies = new FreeTextReplies(grammar, known, sentence.cluster());
         var planRequests = new PlanRequestMatcher(sentence, replies);
         var botRequests = new BotRequestMatcher(sentence, replies);
-        var begun = grammar.findCommand(text).filter(command -> !command.isQuestion());
-        if (begun.isPresent()) {
-            return interpretRest(begun.get(), text, sentence, replies).orElse(parsed);
+        var leadingCommand = grammar.findCommand(text).filter(command -> !command.isQuestion());
+        if (leadingCommand.isPresent()) {
+            return interpretPartialCommand(leadingCommand.get(), text, sentence, replies)
+                    .orElse(parsed);
         }
         var questions = new QuestionMatcher(sentence, replies);
         return parseCorrected(text, parsed)
@@ -84,38 +85,42 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .or(botRequests::match)
                 .or(() -> findHesitation(sentence))
                 .or(planRequests::match)
-                .or(questions::matchSpecific)
+                .or(questions::matchSpecificQuestion)
                 .or(() -> findInformalVote(sentence, replies))
                 .or(planRequests::matchUnknownChange)
-                .or(() -> new ObjectionMatcher(sentence).isPossible() ? assumeObjection(questions) : Optional.empty())
+                .or(() -> new ObjectionMatcher(sentence).mayObjectToHost()
+                        ? assumeObjection(questions)
+                        : Optional.empty())
                 .or(questions::matchDiagnosis)
-                .or(() -> Optional.of(replies.advise("I am here.", Grammar.FIRST_STEPS, "diagnose", "help"))
+                .or(() -> Optional.of(replies.advise("I am here.", Grammar.FIRST_STEPS_HINT, "diagnose", "help"))
                         .filter(_ -> questions.isSmallTalk()))
                 .or(() -> guessIntent(text, questions))
                 .orElse(parsed);
     }
 
     private static String sanitize(String typed) {
-        return stripBotName(PasswordMasker.mask(typed.substring(0, Math.min(LONGEST, typed.length())))
+        return stripBotName(PasswordMasker.mask(typed.substring(0, Math.min(MAX_TEXT_LENGTH, typed.length())))
                 .replace('\u00a0', ' '));
     }
 
     /// Reads words that begin like a plan, a vote or an order, and go on in another way.
-    private Optional<ParsedCommand> interpretRest(
-            CommandDefinition begun, String text, Sentence sentence, FreeTextReplies replies) {
+    private Optional<ParsedCommand> interpretPartialCommand(
+            CommandDefinition leadingCommand, String text, Sentence sentence, FreeTextReplies replies) {
         var botRequests = new BotRequestMatcher(sentence, replies);
-        if (begun.meaning() instanceof CommandDefinition.RunControl(var runAction)
+        if (leadingCommand.meaning() instanceof CommandDefinition.RunControl(var runAction)
                 && (runAction == ParsedCommand.RunAction.STOP || runAction == ParsedCommand.RunAction.ABORT)) {
-            return findObjection(text, sentence).or(botRequests::matchQuiet).or(() -> findHesitation(sentence));
+            return findObjection(text, sentence)
+                    .or(botRequests::matchMuteRequest)
+                    .or(() -> findHesitation(sentence));
         }
-        if (begun.meaning() instanceof CommandDefinition.Ack) {
+        if (leadingCommand.meaning() instanceof CommandDefinition.Ack) {
             return findObjection(text, sentence).or(botRequests::matchAck);
         }
-        if (begun.isDecision()) {
+        if (leadingCommand.isDecision()) {
             return Optional.empty();
         }
         var planRequests = new PlanRequestMatcher(sentence, replies);
-        var isPreview = begun.meaning() instanceof CommandDefinition.Preview;
+        var isPreview = leadingCommand.meaning() instanceof CommandDefinition.Preview;
         return botRequests
                 .matchDryRun()
                 .filter(_ -> !isPreview || planRequests.findMentionedPlan().isPresent())
@@ -125,7 +130,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// Admits that the words were not understood.
     private Optional<ParsedCommand> guessIntent(String text, QuestionMatcher questions) {
         var mayMatter = questions.mayBeAboutCluster()
-                || (URGENT.matcher(text).find() && grammar.correctTypos(text).isEmpty());
+                || (URGENCY_SIGNS.matcher(text).find()
+                        && grammar.correctTypos(text).isEmpty());
         var host = questions.sentence().onlyKnownHost();
         return assumeObjection(questions)
                 .or(() -> Optional.of(questions.replies().diagnoseWithPreface(Grammar.NOT_UNDERSTOOD, host)))
@@ -141,7 +147,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     }
 
     /// Returns the objection in words that nobody addressed to the bot, unless they are a command.
-    public Optional<ParsedCommand.Objection> findOverheardObjection(ParsedCommand parsed, String typed) {
+    public Optional<ParsedCommand.Objection> findUnaddressedObjection(ParsedCommand parsed, String typed) {
         var text = sanitize(typed);
         if (isIntendedCommand(parsed)
                 || grammar.findCommand(text).filter(FreeTextParser::isVote).isPresent()) {
@@ -177,14 +183,14 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         return switch (parsed) {
             case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> false;
             case ParsedCommand.ClusterQuestion(_, var cluster, var member) ->
-                isCluster(cluster) && member.stream().allMatch(target -> mayBeMember(lower(target.word())));
+                mayBeCluster(cluster) && member.stream().allMatch(target -> mayBeMember(lower(target.word())));
             case ParsedCommand.BotQuestion(var kind, var cluster, var word) ->
-                isCluster(cluster)
+                mayBeCluster(cluster)
                         && (word.isEmpty()
                                 || kind == ParsedCommand.QuestionKind.UPGRADE
-                                || isArgument(kind, lower(word)));
+                                || isValidArgument(kind, lower(word)));
             case ParsedCommand.Ack(var cluster, var word, _) ->
-                isCluster(cluster) && isCluster(word.map(ClusterName::new));
+                mayBeCluster(cluster) && mayBeCluster(word.map(ClusterName::new));
             case ParsedCommand.PlanRequest _,
                     ParsedCommand.Quiet _,
                     ParsedCommand.Recheck _,
@@ -195,16 +201,17 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         };
     }
 
-    private boolean isArgument(ParsedCommand.QuestionKind kind, String word) {
+    private boolean isValidArgument(ParsedCommand.QuestionKind kind, String word) {
         return kind == ParsedCommand.QuestionKind.HELP
-                ? !grammar.complete(word).isEmpty() && !Synonyms.findTerm(word).equals(Optional.of(Synonyms.FILLER))
+                ? !grammar.complete(word).isEmpty()
+                        && !Synonyms.findTerm(word).equals(Optional.of(Synonyms.FILLER_TERM))
                 : !Synonyms.contains(word)
                         && !isHost(word)
                         && known.findCluster(word).isEmpty();
     }
 
     /// A word that means nothing else may be a cluster of another room, and gets that answer.
-    private boolean isCluster(Optional<ClusterName> named) {
+    private boolean mayBeCluster(Optional<ClusterName> named) {
         return named.map(name -> lower(name.value())).stream()
                 .allMatch(word -> known.findCluster(word).isPresent() || !(isHost(word) || Synonyms.contains(word)));
     }
@@ -273,7 +280,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     private Optional<ParsedCommand> parseCorrected(String text, ParsedCommand parsed) {
         var line = CommandWords.of(text.replace('?', ' ')).toLine();
         var plain = Stream.of(line.split(" ", -1))
-                .filter(word -> !Synonyms.findTerm(lower(word)).equals(Optional.of(Synonyms.FILLER)))
+                .filter(word -> !Synonyms.findTerm(lower(word)).equals(Optional.of(Synonyms.FILLER_TERM)))
                 .collect(Collectors.joining(" "));
         var meant = parseWithoutTypos(plain);
         if (meant.isEmpty()) {

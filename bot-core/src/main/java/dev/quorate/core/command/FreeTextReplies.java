@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 ///
 /// - `cluster`: the one that the words are about
 record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> cluster) {
-    private static final int MOST_BUTTONS = 5;
+    private static final int MAX_BUTTONS = 5;
 
     FreeTextReplies forCluster(ClusterName other) {
         return new FreeTextReplies(grammar, known, Optional.of(other));
     }
 
     ParsedCommand answer(String question) {
-        return grammar.parse(addCluster(question));
+        return grammar.parse(appendClusterName(question));
     }
 
     ParsedCommand answerDiagnose(Optional<String> member) {
@@ -45,35 +45,36 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
         return cluster.isEmpty() && known.clusters().size() > 1
                 ? ParsedCommand.NotUnderstood.of(
                                 firstLine, "Say `diagnose on CLUSTER` to see how a cluster is.", List.of())
-                        .asCommand(false)
+                        .withCommandFlag(false)
                 : answerWithPreface(_ -> firstLine + " Here is how the cluster is.", diagnoseCommand(member));
     }
 
-    ParsedCommand offer(BotCommand command) {
-        return offer(command.typed());
+    ParsedCommand offerCommand(BotCommand command) {
+        return offerCommand(command.typed());
     }
 
     /// Offers the whole command, and says what it does.
-    ParsedCommand offer(String command) {
-        if (!(grammar.parse(addCluster(command)) instanceof ParsedCommand.PlanRequest)) {
+    ParsedCommand offerCommand(String command) {
+        if (!(grammar.parse(appendClusterName(command)) instanceof ParsedCommand.PlanRequest)) {
             return replyNoPlan(Optional.empty());
         }
         var summary = grammar.findCommand(command).orElseThrow().summary();
-        return advise("My command for that will " + summary + ".", "Say `" + addCluster(command) + "`.", command);
+        return advise(
+                "My command for that will " + summary + ".", "Say `" + appendClusterName(command) + "`.", command);
     }
 
     /// Asks for the missing member, with a button for each.
     ParsedCommand offerMembers(Verb verb) {
-        var commands = memberWords()
+        var commands = memberNames()
                 .map(member -> memberCommand(verb, member).typed())
-                .limit(MOST_BUTTONS)
+                .limit(MAX_BUTTONS)
                 .toList();
         return commands.isEmpty()
                 ? askForMember(verb)
                 : advise(
                         "Which member? Name one of "
-                                + String.join(", ", memberWords().toList()) + ".",
-                        "For example, say `" + addCluster(commands.getFirst()) + "`.",
+                                + String.join(", ", memberNames().toList()) + ".",
+                        "For example, say `" + appendClusterName(commands.getFirst()) + "`.",
                         commands.toArray(String[]::new));
     }
 
@@ -81,7 +82,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     ParsedCommand askForMember(Verb verb) {
         return advise(
                 "Which member? " + memberCommand(verb, "") + " needs its address or name.",
-                "Say `" + addCluster("diagnose") + "` to see which one needs it.",
+                "Say `" + appendClusterName("diagnose") + "` to see which one needs it.",
                 "diagnose");
     }
 
@@ -93,23 +94,23 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     }
 
     ParsedCommand replyNoPlan(Optional<String> member) {
-        return replyCannot("None of my plans fits these words exactly. `help` lists them.", member);
+        return replyUnsupported("None of my plans fits these words exactly. `help` lists them.", member);
     }
 
     /// Says what the bot does not do, and offers the diagnosis.
-    ParsedCommand replyCannot(String why, Optional<String> member) {
+    ParsedCommand replyUnsupported(String why, Optional<String> member) {
         return advise(
                 why,
-                "Say `" + addCluster(diagnoseCommand(member)) + "` to see what is wrong and what helps.",
+                "Say `" + appendClusterName(diagnoseCommand(member)) + "` to see what is wrong and what helps.",
                 diagnoseCommand(member));
     }
 
     ParsedCommand answerRecover() {
-        return answer(MissingSourceQuestion.Kind.RECOVER.words());
+        return answer(MissingSourceQuestion.Kind.RECOVER.commandWords());
     }
 
     ParsedCommand answerRestore() {
-        return answer(MissingSourceQuestion.Kind.RESTORE.words());
+        return answer(MissingSourceQuestion.Kind.RESTORE.commandWords());
     }
 
     ParsedCommand answerAlarms() {
@@ -130,17 +131,18 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     ParsedCommand adviseFreeSpace() {
         return advise(
                 "`free space` compacts, defragments and disarms the alarm NOSPACE. I disarm no other alarm on request.",
-                "Say `" + addCluster("free space") + "`, or `" + addCluster("diagnose") + "` to see what is wrong.",
+                "Say `" + appendClusterName("free space") + "`, or `" + appendClusterName("diagnose")
+                        + "` to see what is wrong.",
                 "free space",
                 "diagnose");
     }
 
     ParsedCommand advise(String why, String instead, String... commands) {
         return ParsedCommand.NotUnderstood.of(
-                why, instead, Stream.of(commands).map(this::addCluster).toList());
+                why, instead, Stream.of(commands).map(this::appendClusterName).toList());
     }
 
-    private Stream<String> memberWords() {
+    private Stream<String> memberNames() {
         return cluster.map(known::limitTo).orElse(known).hosts().stream()
                 .map(KnownNames.Host::word)
                 .distinct();
@@ -156,7 +158,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     }
 
     /// Names the cluster where the room has several.
-    String addCluster(String command) {
+    String appendClusterName(String command) {
         return command
                 + cluster.filter(_ -> known.clusters().size() > 1)
                         .map(name -> " on " + name)

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /// The one grammar of every chat: built-in commands, questions and runbooks. Help, completion and suggestions are read
 /// from the same list, so what help shows is what is understood.
 public final class Grammar {
-    static final String FIRST_STEPS = "Say `diagnose` if something is wrong, or `help` for all commands.";
+    static final String FIRST_STEPS_HINT = "Say `diagnose` if something is wrong, or `help` for all commands.";
     public static final String NOT_UNDERSTOOD = "I did not understand that.";
-    private static final String ALL_COMMANDS = "Say `help` for all commands.";
+    private static final String HELP_HINT = "Say `help` for all commands.";
 
     private final List<CommandDefinition> commands = new ArrayList<>();
 
@@ -40,11 +40,11 @@ public final class Grammar {
 
     /// Parses a line. Never throws, whatever the input.
     public ParsedCommand parse(String line) {
-        var words = keepOnInCommand(CommandWords.of(line));
+        var words = undoFalseClusterClause(CommandWords.of(line));
         var named = findCommand(words);
-        if (line.length() > CommandWords.LONGEST) {
-            var why = "Your message is longer than " + CommandWords.LONGEST + " characters.";
-            return reject(why, "Give a shorter reason.").asCommand(named.isPresent());
+        if (line.length() > CommandWords.MAX_LINE_LENGTH) {
+            var why = "Your message is longer than " + CommandWords.MAX_LINE_LENGTH + " characters.";
+            return reject(why, "Give a shorter reason.").withCommandFlag(named.isPresent());
         }
         var sourceless = parseWithoutSource(words);
         if (sourceless.isPresent()) {
@@ -53,7 +53,7 @@ public final class Grammar {
         if (named.isEmpty()) {
             return suggestCommand(words);
         }
-        return words.fitsCharset() || hasReasonWithoutBecause(named.get(), words)
+        return words.hasOnlyValidWords() || hasReasonWithoutBecause(named.get(), words)
                 ? parseArguments(named.get(), words)
                 : reject(
                         "Only letters, digits and . _ : - are allowed in a command. No word may start with `-`.",
@@ -63,8 +63,8 @@ public final class Grammar {
     /// Only an observation can tell what `recover cluster` or `restore cluster` should start from.
     private static Optional<ParsedCommand> parseWithoutSource(CommandWords words) {
         return Stream.of(MissingSourceQuestion.Kind.values())
-                .filter(kind ->
-                        words.fitsCharset() && words.lowerCaseText().matches("(preview )?" + kind.words() + "( from)?"))
+                .filter(kind -> words.hasOnlyValidWords()
+                        && words.lowerCaseText().matches("(preview )?" + kind.commandWords() + "( from)?"))
                 .findFirst()
                 .map(kind -> new ParsedCommand.ClusterQuestion(
                         new MissingSourceQuestion(kind), namedCluster(words), Optional.empty()));
@@ -72,27 +72,27 @@ public final class Grammar {
 
     /// Returns the command that the line begins with.
     Optional<CommandDefinition> findCommand(String line) {
-        return findCommand(keepOnInCommand(CommandWords.of(line)));
+        return findCommand(undoFalseClusterClause(CommandWords.of(line)));
     }
 
     private Optional<CommandDefinition> findCommand(CommandWords words) {
         return commands.stream()
-                .filter(command -> startsWith(words, command.head()))
+                .filter(command -> startsWith(words, command.leadingWords()))
                 .findFirst();
     }
 
     /// Returns the line without the typos in its command's leading words.
     Optional<String> correctTypos(String line) {
-        var words = keepOnInCommand(CommandWords.of(line));
+        var words = undoFalseClusterClause(CommandWords.of(line));
         return findCommand(words)
                 .or(() -> TypoMatcher.findCommand(words.words(), commands))
-                .map(command -> words.withHead(command.head()));
+                .map(command -> words.withLeadingWords(command.leadingWords()));
     }
 
     /// In `mount disk on X` the `on` belongs to the command, and X is no cluster.
-    private CommandWords keepOnInCommand(CommandWords words) {
+    private CommandWords undoFalseClusterClause(CommandWords words) {
         var said = " " + words.lowerCaseText() + " on";
-        return commands.stream().anyMatch(command -> said.endsWith(" " + command.head()))
+        return commands.stream().anyMatch(command -> said.endsWith(" " + command.leadingWords()))
                 ? words.withoutClusterClause()
                 : words;
     }
@@ -109,16 +109,18 @@ public final class Grammar {
     /// Returns the help text: one line for each command, or only for those that begin with `word`.
     public String help(String word) {
         var asked = word.toLowerCase(Locale.ROOT);
-        var isWhole = commands.stream().anyMatch(command -> command.head().equals(asked));
+        var isWhole =
+                commands.stream().anyMatch(command -> command.leadingWords().equals(asked));
         var shown = commands.stream()
-                .filter(command ->
-                        isWhole ? command.head().equals(asked) : command.head().startsWith(asked))
+                .filter(command -> isWhole
+                        ? command.leadingWords().equals(asked)
+                        : command.leadingWords().startsWith(asked))
                 .toList();
         return shown.isEmpty()
                 ? "There is no command `" + asked + "`. "
                         + TypoMatcher.findCommand(List.of(asked.split(" ", -1)), commands)
                                 .map(Grammar::didYouMean)
-                                .orElse(ALL_COMMANDS)
+                                .orElse(HELP_HINT)
                 : HelpText.of(shown, asked.isEmpty());
     }
 
@@ -126,14 +128,14 @@ public final class Grammar {
     public List<String> complete(String typed) {
         var text = String.join(" ", typed.stripLeading().split("\\s+", -1)).toLowerCase(Locale.ROOT);
         return commands.stream()
-                .map(CommandDefinition::head)
+                .map(CommandDefinition::leadingWords)
                 .filter(head -> head.startsWith(text))
                 .sorted()
                 .toList();
     }
 
     /// All commands, in the order of help.
-    public List<CommandForm> forms() {
+    public List<CommandForm> listCommandForms() {
         return commands.stream().map(CommandForm::new).toList();
     }
 
@@ -142,7 +144,7 @@ public final class Grammar {
     }
 
     private ParsedCommand parseArguments(CommandDefinition command, CommandWords words) {
-        var rest = words.dropFirst(command.head().split(" ", -1).length);
+        var rest = words.dropFirst(command.leadingWords().split(" ", -1).length);
         return switch (command.meaning()) {
             case CommandDefinition.BotQuestion(var kind)
             when kind == ParsedCommand.QuestionKind.UPGRADE -> parseUpgrade(command, rest);
@@ -217,11 +219,11 @@ public final class Grammar {
                             + commands.getFirst().phrase().usage() + "`.");
         }
         var inner = commands.stream()
-                .filter(command ->
-                        command.meaning() instanceof CommandDefinition.PlanRequest && startsWith(rest, command.head()))
+                .filter(command -> command.meaning() instanceof CommandDefinition.PlanRequest
+                        && startsWith(rest, command.leadingWords()))
                 .findFirst();
         if (inner.isEmpty()) {
-            return reject("Only commands that ask for a plan can be previewed.", ALL_COMMANDS);
+            return reject("Only commands that ask for a plan can be previewed.", HELP_HINT);
         }
         return switch (parseArguments(inner.get(), rest)) {
             case ParsedCommand.PlanRequest(var runbook, var cluster, var slots, var reason, _) ->
@@ -234,7 +236,7 @@ public final class Grammar {
         var left = new ArrayList<>(rest.words());
         Map<String, Ask.Argument> slots = new HashMap<>();
         var parts = command.phrase().parts();
-        for (var part : parts.subList(command.head().split(" ", -1).length, parts.size())) {
+        for (var part : parts.subList(command.leadingWords().split(" ", -1).length, parts.size())) {
             if (left.isEmpty()) {
                 if (part instanceof Phrase.Clause) {
                     break;
@@ -281,7 +283,7 @@ public final class Grammar {
         if (more.size() < 2 || rest.reason().isPresent()) {
             return rejectExtraWords(command);
         }
-        var words = new ArrayList<>(List.of(command.head()));
+        var words = new ArrayList<>(List.of(command.leadingWords()));
         words.addAll(rest.words().subList(0, rest.words().size() - more.size()));
         var named = more.size() > 2 && more.getFirst().equalsIgnoreCase("on") ? 2 : 0;
         words.addAll(more.subList(0, named));
@@ -323,7 +325,7 @@ public final class Grammar {
     }
 
     private ParsedCommand parsePlanId(
-            CommandDefinition command, CommandWords rest, Function<String, ParsedCommand> made) {
+            CommandDefinition command, CommandWords rest, Function<String, ParsedCommand> toCommand) {
         if (rest.words().isEmpty()) {
             return rejectIncomplete(command);
         }
@@ -333,9 +335,10 @@ public final class Grammar {
         var plan = rest.words().getFirst().toLowerCase(Locale.ROOT);
         var hex = plan.chars().allMatch(c -> Character.digit(c, 16) >= 0);
         return hex && plan.length() >= Digest.SHORTEST
-                ? made.apply(plan)
+                ? toCommand.apply(plan)
                 : reject(
-                        "`" + plan + "` is not the id of a plan. `" + command.head() + "` is only for my plans.",
+                        "`" + plan + "` is not the id of a plan. `" + command.leadingWords()
+                                + "` is only for my plans.",
                         "Copy at least " + Digest.SHORTEST + " characters of the id from the card.");
     }
 
@@ -345,13 +348,13 @@ public final class Grammar {
 
     private ParsedCommand rejectIncomplete(CommandDefinition command) {
         return reject(
-                "`" + command.head() + "` is not complete.",
+                "`" + command.leadingWords() + "` is not complete.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 
     private ParsedCommand rejectExtraWords(CommandDefinition command) {
         return reject(
-                "There is more after `" + command.head() + "` than I understand.",
+                "There is more after `" + command.leadingWords() + "` than I understand.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 
@@ -360,21 +363,21 @@ public final class Grammar {
     private ParsedCommand.NotUnderstood suggestCommand(CommandWords words) {
         var meant = TypoMatcher.findCommand(words.words(), commands);
         if (meant.isEmpty()) {
-            return reject(NOT_UNDERSTOOD, FIRST_STEPS).asCommand(false);
+            return reject(NOT_UNDERSTOOD, FIRST_STEPS_HINT).withCommandFlag(false);
         }
         var command = meant.get();
-        var whole = words.withHead(command.head());
+        var whole = words.withLeadingWords(command.leadingWords());
         var isOrder = command.meaning() instanceof CommandDefinition.RunControl
                 && words.words().size() == 1
-                && words.fitsCharset();
+                && words.hasOnlyValidWords();
         if (findCommand(whole).isPresent() && !(parse(whole) instanceof ParsedCommand.NotUnderstood)) {
             var guess = "Did you mean `" + whole.replace('`', '\'') + "`?";
             return ParsedCommand.NotUnderstood.of(NOT_UNDERSTOOD, guess, List.of(whole))
-                    .asCommand(isOrder);
+                    .withCommandFlag(isOrder);
         }
         var couldBeWhole = words.words().size() <= command.phrase().parts().size();
-        return reject(NOT_UNDERSTOOD, couldBeWhole ? didYouMean(command) : ALL_COMMANDS)
-                .asCommand(false);
+        return reject(NOT_UNDERSTOOD, couldBeWhole ? didYouMean(command) : HELP_HINT)
+                .withCommandFlag(false);
     }
 
     private static String didYouMean(CommandDefinition command) {

@@ -6,11 +6,11 @@ import java.util.Locale;
 
 /// Commands as lines of help, under a heading for each kind.
 final class HelpText {
-    static final List<String> KINDS =
-            List.of(CommandDefinition.QUESTIONS, CommandDefinition.PLANS, CommandDefinition.DECISIONS);
+    static final List<String> SECTIONS = List.of(
+            CommandDefinition.QUESTIONS_HEADING, CommandDefinition.PLANS_HEADING, CommandDefinition.DECISIONS_HEADING);
 
     /// The whole list must fit one message of Discord, so its few long commands push their summaries aside.
-    private static final int WIDEST = 17;
+    private static final int MAX_COLUMN_WIDTH = 17;
 
     private HelpText() {}
 
@@ -19,9 +19,9 @@ final class HelpText {
                 .mapToInt(command -> command.phrase().usage().length())
                 .max()
                 .orElse(1);
-        var layout = "%-" + (withHeadings ? Math.min(width, WIDEST) : width) + "s  %s";
+        var layout = "%-" + (withHeadings ? Math.min(width, MAX_COLUMN_WIDTH) : width) + "s  %s";
         var lines = new ArrayList<String>();
-        for (var kind : KINDS) {
+        for (var kind : SECTIONS) {
             if (withHeadings) {
                 lines.add(kind + ":");
             }

@@ -17,16 +17,16 @@ public enum InformalDecision {
     GO_ON("continue|go on|carry on|keep going|proceed|try again"),
     AGAIN("ask again(?= [0-9a-f]{8})");
 
-    private static final int LONGEST = 200;
-    private static final Pattern POLITE = Pattern.compile(
+    private static final int MAX_TEXT_LENGTH = 200;
+    private static final Pattern POLITE_WORDS = Pattern.compile(
             "[@/]?\\bquorate\\b:?|\\b(?:please|pls|plz|(?:can|could) you|thanks|thx|now|i)\\b|^/|[,?!.]");
-    private static final String OBJECT =
+    private static final String OBJECT_REGEX =
             "(?: (?:it|that|this|everything|all|(?:the |my )?(?:plan|run)))?(?: ([0-9a-f]{8,64}))?";
 
     private final Pattern phrase;
 
     InformalDecision(String verb) {
-        this.phrase = Pattern.compile("(?:" + verb + ")" + OBJECT);
+        this.phrase = Pattern.compile("(?:" + verb + ")" + OBJECT_REGEX);
     }
 
     public static Optional<InformalDecision> of(String text) {
@@ -37,10 +37,11 @@ public enum InformalDecision {
 
     /// Returns the digest that the text names, or an empty string for none. Returns empty if it does not match.
     public Optional<String> matchPlanId(String text) {
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_TEXT_LENGTH) {
             return Optional.empty();
         }
-        var plain = POLITE.matcher(text.strip().toLowerCase(Locale.ROOT).replace('\u2019', '\''))
+        var plain = POLITE_WORDS
+                .matcher(text.strip().toLowerCase(Locale.ROOT).replace('\u2019', '\''))
                 .replaceAll(" ");
         var found = phrase.matcher(plain.strip().replaceAll("\\s+", " "));
         return found.matches() ? Optional.of(Objects.requireNonNullElse(found.group(1), "")) : Optional.empty();

@@ -103,7 +103,7 @@ public sealed interface ParsedCommand {
                     new Refusal("I did nothing.", why, instead), true, CommandButton.forCommands(commands));
         }
 
-        NotUnderstood asCommand(boolean isCommand) {
+        NotUnderstood withCommandFlag(boolean isCommand) {
             return new NotUnderstood(refusal, isCommand, buttons);
         }
 

@@ -5,13 +5,13 @@ import java.util.regex.Pattern;
 /// Recognizes what a machine wrote about a failure: an alert, an error, a line of a log. Its words are not a request,
 /// even if it says `restart`, `version` or `snapshot`. The bot does not interpret it either, but runs a diagnosis.
 final class PastedErrorMatcher {
-    private static final int MOST_TYPED_LINES = 3;
+    private static final int MAX_TYPED_LINES = 3;
 
     /// `etcdMembersDown` of the etcd mixin, `KubeAPIDown` and `TargetDown` of kube-prometheus, and their like.
     private static final Pattern ALERT_NAME =
             Pattern.compile("(?<![A-Za-z])(?:[Ee]tcd|Kube(?:let)?|Node|Target|Patroni|Host)[A-Z][A-Za-z]{3}");
 
-    private static final Pattern SIGNS = Pattern.compile(
+    private static final Pattern ERROR_MARKERS = Pattern.compile(
             String.join(
                     "|",
                     "\\[(?:firing|resolved|alerting|triggered)|\\balertname\\b|\\bseverity\\W{0,3}[=:]|runbook_url",
@@ -27,11 +27,11 @@ final class PastedErrorMatcher {
     private PastedErrorMatcher() {}
 
     static boolean containsError(String text) {
-        return ALERT_NAME.matcher(text).find() || SIGNS.matcher(text).find();
+        return ALERT_NAME.matcher(text).find() || ERROR_MARKERS.matcher(text).find();
     }
 
     /// Whether it is too long to have been typed.
     static boolean isLongPaste(String text) {
-        return text.length() > CommandWords.LONGEST / 4 || text.lines().count() > MOST_TYPED_LINES;
+        return text.length() > CommandWords.MAX_LINE_LENGTH / 4 || text.lines().count() > MAX_TYPED_LINES;
     }
 }

@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 /// not know, as in `replace the disk on node2`, and no plan is offered.
 record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     /// `could you`, `we need to`, `how do I`. Neither `not` nor `should` is among them.
-    private static final String OPENING = "(?:(?:can|i|is to|is can|need|to|how|do|help|thanks|state) )*";
+    private static final String POLITE_PREFIX = "(?:(?:can|i|is to|is can|need|to|how|do|help|thanks|state) )*";
 
-    private static final String ENDING = "(?: (?:on|to) etcd)?(?: thanks)?";
+    private static final String OPTIONAL_SUFFIX = "(?: (?:on|to) etcd)?(?: thanks)?";
 
     /// `node2`, `member node2`, `etcd on the dead node node2`, and `node2 (10.0.1.2)`.
     private static final String HOST = "(?:(?:etcd|service|member|master|trouble|on) )*@(\\d+)(?: member)?";
 
     private static final String SOME_MEMBER = "(?: (?:etcd|trouble))* members?";
 
-    private static final List<Rule> PLANS = List.of(
+    private static final List<Rule> PLAN_RULES = List.of(
             new Rule("replace " + HOST + " with " + HOST, Verb.REPLACE_MEMBER),
             new Rule("replace " + HOST, Verb.REPLACE_MEMBER),
             new Rule(HOST + " need replace", Verb.REPLACE_MEMBER),
@@ -73,16 +73,16 @@ record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     }
 
     private static Pattern wholeClause(String terms) {
-        return Pattern.compile(OPENING + "(?:" + terms + ")" + ENDING);
+        return Pattern.compile(POLITE_PREFIX + "(?:" + terms + ")" + OPTIONAL_SUFFIX);
     }
 
     /// The longest clause that is worth matching. It also bounds the work of the patterns.
-    private static final int LONGEST = 120;
+    private static final int MAX_CLAUSE_LENGTH = 120;
 
     Optional<ParsedCommand> match() {
         return sentence.hasTerm("should|^do i need|not (need|do)|if")
                 ? Optional.empty()
-                : firstMatch(clause -> matchPlan(clause).map(replies::offer))
+                : firstMatch(clause -> matchPlan(clause).map(replies::offerCommand))
                         .or(() -> firstMatch(this::matchIncomplete));
     }
 
@@ -113,7 +113,7 @@ record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
 
     private Optional<ParsedCommand> firstMatch(Function<String, Optional<ParsedCommand>> rule) {
         return sentence.clauses().stream()
-                .filter(clause -> clause.length() <= LONGEST)
+                .filter(clause -> clause.length() <= MAX_CLAUSE_LENGTH)
                 .map(this::addImpliedHost)
                 .flatMap(clause -> rule.apply(clause).stream())
                 .findFirst();
@@ -127,7 +127,7 @@ record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     }
 
     private Optional<String> matchPlan(String clause) {
-        for (var rule : PLANS) {
+        for (var rule : PLAN_RULES) {
             var found = rule.clause().matcher(clause);
             if (found.matches()) {
                 var hosts = IntStream.rangeClosed(1, found.groupCount())
@@ -182,7 +182,7 @@ record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
         }
         if (matches(clause, "reboot(?: .*)?")) {
             return Optional.of(
-                    replies.replyCannot("I do not reboot hosts or shut them down.", sentence.onlyKnownHost()));
+                    replies.replyUnsupported("I do not reboot hosts or shut them down.", sentence.onlyKnownHost()));
         }
         return Optional.empty();
     }

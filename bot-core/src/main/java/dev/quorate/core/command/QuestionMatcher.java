@@ -9,27 +9,28 @@ import java.util.stream.Stream;
 /// nothing. So a few terms decide, but only in the clause that asks.
 record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     private static final Pattern VERSION = Pattern.compile("(?<!\\S)v?\\d\\.\\d+(\\.\\d+)?(?!\\S)");
-    private static final String FAULT = "trouble|error|why|not";
-    private static final String CRY = "trouble|error|help|happened|not (?:state|start|restart|come)";
-    private static final String SIGN = FAULT + "|help|fix|state|happened|recover|restore|how is|how going";
-    private static final String THE_CLUSTER =
+    private static final String FAULT_TERMS = "trouble|error|why|not";
+    private static final String DISTRESS_TERMS = "trouble|error|help|happened|not (?:state|start|restart|come)";
+    private static final String CONCERN_TERMS =
+            FAULT_TERMS + "|help|fix|state|happened|recover|restore|how is|how going";
+    private static final String CLUSTER_TERMS =
             "etcd|kubernetes|members?|master|leader|db|disk|space|alarm|certificate|memory|cpu|keys|writes?|@\\d+";
-    private static final String WHAT_NOW =
+    private static final String NEXT_STEP_QUESTION =
             "^(?:what(?: is)?(?: next| happened)?|where is i|what (?:(?:can|do|should|i|to) )+do(?: next)?)$";
 
-    private static final String SUBJECT = "(?:(?:etcd|kubernetes|members?|db|all|i|@\\d+) )";
+    private static final String SUBJECT_TERMS = "(?:(?:etcd|kubernetes|members?|db|all|i|@\\d+) )";
 
     /// `is etcd ok`, `how is node2`. In `is etcd running 3.5` the state is not the point.
-    private static final String HOW_IS_IT = "^(?:(?:can|i|show|fix|if|what) ){0,4}(?:(?:is )?" + SUBJECT
-            + "{1,3}(?:is )?state(?! (?:on )?(?:version|v?\\d))|(?:is )?state on (?:etcd|@\\d+)|how is " + SUBJECT
+    private static final String HEALTH_QUESTION = "^(?:(?:can|i|show|fix|if|what) ){0,4}(?:(?:is )?" + SUBJECT_TERMS
+            + "{1,3}(?:is )?state(?! (?:on )?(?:version|v?\\d))|(?:is )?state on (?:etcd|@\\d+)|how is " + SUBJECT_TERMS
             + "{0,2}(?:etcd|@\\d+)(?: do)?$)";
 
     /// A clause that begins like a question or a request, or has at most two terms.
-    private static final String REQUEST =
+    private static final String REQUEST_CLAUSE =
             "^(?:i )?(?:what|who|how|when|where|is|do|did|can|need|show|fix|last|anything)|^\\S+(?: \\S+)?$";
 
     /// A question that has an answer of its own. If it also names a fault, the diagnosis answers most.
-    Optional<ParsedCommand> matchSpecific() {
+    Optional<ParsedCommand> matchSpecificQuestion() {
         if (asksForLogs()) {
             return Optional.of(sentence.onlyHost()
                     .map(host -> replies.answer(
@@ -37,7 +38,8 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                     .orElseGet(() -> replies.offerMembers(Verb.LOGS)));
         }
         var clauses = sentence.dropTimeClauses().splitClauses();
-        var needsDiagnosis = sentence.hasTerm(FAULT) || clauses.anyMatch(clause -> clause.hasTerm(HOW_IS_IT));
+        var needsDiagnosis =
+                sentence.hasTerm(FAULT_TERMS) || clauses.anyMatch(clause -> clause.hasTerm(HEALTH_QUESTION));
         return matchBotQuestion()
                 .map(replies.grammar()::parse)
                 .or(this::matchAlarms)
@@ -50,7 +52,8 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     private Optional<ParsedCommand> matchFactInMainClause() {
         var main = sentence.dropTimeClauses();
         return main.splitClauses()
-                .filter(clause -> clause.hasTerm(REQUEST) || sentence.clauses().size() == 1)
+                .filter(clause ->
+                        clause.hasTerm(REQUEST_CLAUSE) || sentence.clauses().size() == 1)
                 .flatMap(clause -> new QuestionMatcher(clause, replies).matchFactQuestion().stream())
                 .findFirst()
                 .map(replies::answer);
@@ -91,7 +94,7 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                 .map("help "::concat)
                 .or(() -> Optional.of("status")
                         .filter(_ -> sentence.hasTerm("plans")
-                                && !sentence.hasTerm(THE_CLUSTER + "|last|history|did|approved?|deny")));
+                                && !sentence.hasTerm(CLUSTER_TERMS + "|last|history|did|approved?|deny")));
     }
 
     private Optional<String> matchFactQuestion() {
@@ -108,7 +111,8 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                 "last (?:plans|take|transfer|changes|actions|operations|fix|repairs)")) {
             return Optional.of("history");
         }
-        if (sentence.hasTerm("how (?:far|long)", "is (?:\\S+ )?(?:finished|did)$") && !sentence.hasTerm(THE_CLUSTER)) {
+        if (sentence.hasTerm("how (?:far|long)", "is (?:\\S+ )?(?:finished|did)$")
+                && !sentence.hasTerm(CLUSTER_TERMS)) {
             return Optional.of("status");
         }
         if (sentence.hasTerm("version", "^is (?:i|etcd) (?:on|state) v?\\d\\.\\S+") && !sentence.hasTerm("upgrade")) {
@@ -143,7 +147,7 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
             return Optional.of("members");
         }
         return Optional.of("brief")
-                .filter(_ -> sentence.hasTerm(WHAT_NOW)
+                .filter(_ -> sentence.hasTerm(NEXT_STEP_QUESTION)
                         && replies.known().hasOpenRun().getAsBoolean());
     }
 
@@ -171,33 +175,35 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
 
     /// Whether something is said to be wrong with the cluster.
     boolean reportsFault() {
-        return sentence.hasTerm("trouble|error|not state") && sentence.hasTerm(THE_CLUSTER + "|all|state");
+        return sentence.hasTerm("trouble|error|not state") && sentence.hasTerm(CLUSTER_TERMS + "|all|state");
     }
 
     /// A cry for help, a complaint, or a question about the state. One term alone does not make it so: `my laptop is
     /// slow` and `what does the cluster cost` have a word that the bot cannot place, and no second sign.
     Optional<ParsedCommand> matchDiagnosis() {
-        var isMeant = (sentence.hasTerm(THE_CLUSTER) && sentence.hasTerm(SIGN))
+        var isMeant = (sentence.hasTerm(CLUSTER_TERMS) && sentence.hasTerm(CONCERN_TERMS))
                 || (hasOnlyKnownTerms(sentence)
-                        && sentence.hasTerm(SIGN, THE_CLUSTER, WHAT_NOW, "should|logs|is (?:i )?back"))
+                        && sentence.hasTerm(
+                                CONCERN_TERMS, CLUSTER_TERMS, NEXT_STEP_QUESTION, "should|logs|is (?:i )?back"))
                 || sentence.dropTimeClauses()
                         .splitClauses()
-                        .anyMatch(clause -> hasOnlyKnownTerms(clause) && clause.hasTerm(CRY, WHAT_NOW, HOW_IS_IT));
+                        .anyMatch(clause -> hasOnlyKnownTerms(clause)
+                                && clause.hasTerm(DISTRESS_TERMS, NEXT_STEP_QUESTION, HEALTH_QUESTION));
         return Optional.of(replies.answerDiagnose(sentence.onlyKnownHost())).filter(_ -> isMeant);
     }
 
     /// Whether words that were not understood may be a cry for help.
     boolean mayBeCryForHelp() {
-        return sentence.hasTerm(CRY);
+        return sentence.hasTerm(DISTRESS_TERMS);
     }
 
     /// Whether words that were not understood may be about the cluster.
     boolean mayBeAboutCluster() {
-        return sentence.hasTerm(SIGN, THE_CLUSTER);
+        return sentence.hasTerm(CONCERN_TERMS, CLUSTER_TERMS);
     }
 
     private static boolean hasOnlyKnownTerms(Sentence words) {
         return Stream.of(words.text().split(" ", -1))
-                .allMatch(term -> Synonyms.isFamiliar(term) || term.matches(THE_CLUSTER));
+                .allMatch(term -> Synonyms.isKnownTerm(term) || term.matches(CLUSTER_TERMS));
     }
 }

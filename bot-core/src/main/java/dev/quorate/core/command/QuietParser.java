@@ -18,7 +18,7 @@ final class QuietParser {
             if (ambiguity.isPresent()) {
                 return ParsedCommand.NotUnderstood.of(
                                 ambiguity.get() + ".", "Say `quiet 30m` or `quiet 2h`.", List.of())
-                        .asCommand(true);
+                        .withCommandFlag(true);
             }
             var length = time.matches("(?i)off|0") ? Optional.of(Duration.ZERO) : DurationParser.parse(time);
             if (length.isPresent()) {
@@ -29,6 +29,6 @@ final class QuietParser {
         // A bare word may be talk among people.
         return ParsedCommand.NotUnderstood.of(
                         "`quiet` needs a time.", "Say `quiet 2h`, `quiet CLUSTER 30m`, or `quiet off`.", List.of())
-                .asCommand(false);
+                .withCommandFlag(false);
     }
 }

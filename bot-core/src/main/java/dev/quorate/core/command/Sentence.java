@@ -19,32 +19,33 @@ import java.util.stream.Stream;
 /// - `hosts`: in the order of their first mention; `@0` is the first
 record Sentence(List<String> clauses, List<String> typed, List<HostMention> hosts, Optional<ClusterName> cluster) {
     /// The start of a typed clause, up to where the verb of an order or a request stands.
-    static final String ORDER =
+    static final String IMPERATIVE_START =
             "^(?:(?:ok|okay|no|wait|stop|and|then|go|lets|(?:can|could|would|will) (?:you|we)|i said) ){0,4}";
 
-    private static final int MOST_HOSTS = 50;
+    private static final int MAX_HOSTS = 50;
     private static final String PUNCTUATION = "[,;!?\\n()\u2026]|\\.(?=\\s|$)|\\s[-\u2013\u2014]+\\s";
     private static final Pattern CLAUSE_END =
             Pattern.compile(PUNCTUATION + "|\\s(?:because|so|and|but|its|it is)\\s|\\s(?=since\\s)");
-    private static final Pattern TYPED_END = Pattern.compile(PUNCTUATION + "|:\\s|\\.\\.|\\s(?:because|so|but)\\s");
-    private static final Pattern POLITE =
+    private static final Pattern TYPED_CLAUSE_END =
+            Pattern.compile(PUNCTUATION + "|:\\s|\\.\\.|\\s(?:because|so|but)\\s");
+    private static final Pattern POLITE_WORDS =
             Pattern.compile("please|pls|plz|kindly|quorate|bot|hey|hi|guys|oh|just|really|ever|now|yet");
 
     /// When something happened is not what a question is about: `is etcd ok after the backup`.
-    private static final Pattern CIRCUMSTANCE =
+    private static final Pattern TIME_CLAUSE =
             Pattern.compile("(?<!\\S)(?:after|since|before|during|while|despite)(?: (?!what|who|how|when)\\S++){0,20}");
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{N}._:-]*[\\p{L}\\p{N}])?");
-    private static final Pattern NUMBERED =
+    private static final Pattern NUMBERED_HOST =
             Pattern.compile("\\b(?:node|member|etcd|host|server|master) (?:number |no |#)?(\\d{1,2})\\b(?![.:]\\d)");
     private static final Pattern VERSION = Pattern.compile("v?\\d\\.\\d+(\\.\\d+)?");
 
     /// An IP address, a hex id, or a name with a digit in it.
-    private static final Pattern LIKE_A_HOST = Pattern.compile(
+    private static final Pattern HOST_LIKE_WORD = Pattern.compile(
             "\\d+(\\.\\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]+|[0-9a-f]{12,16}|[a-z]{2}[a-z._-]*\\d[\\w.-]*");
 
     /// Expressions of several words, and the one word for each.
-    private static final List<Map.Entry<Pattern, String>> EXPRESSIONS = Stream.of(
+    private static final List<Map.Entry<Pattern, String>> PHRASE_SYNONYMS = Stream.of(
                     "\\b(back) (up)\\b|\\bback-up\\b=backup",
                     "\\b(take|kick|throw) out\\b|\\bget rid of\\b=remove",
                     "\\b(shut ?down|power (off|cycle))\\b=reboot",
@@ -95,14 +96,15 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
                 .toList();
         var cluster = named.stream().findFirst().filter(_ -> named.size() == 1);
         var known = cluster.map(all::limitTo).orElse(all);
-        plain = NUMBERED.matcher(plain)
-                .replaceAll(found -> findByNumber(found.group(1), known).orElse("$0"));
-        var typed = TYPED_END
+        plain = NUMBERED_HOST
+                .matcher(plain)
+                .replaceAll(found -> findHostByNumber(found.group(1), known).orElse("$0"));
+        var typed = TYPED_CLAUSE_END
                 .splitAsStream(plain)
                 .map(clause -> normalizeTyped(clause, known))
                 .filter(clause -> !clause.isEmpty())
                 .toList();
-        for (var expression : EXPRESSIONS) {
+        for (var expression : PHRASE_SYNONYMS) {
             plain = expression.getKey().matcher(plain).replaceAll(expression.getValue());
         }
         var hosts = new ArrayList<HostMention>();
@@ -113,7 +115,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
 
     private static String normalizeTyped(String clause, KnownNames known) {
         return splitWords(clause)
-                .filter(word -> !POLITE.matcher(word).matches())
+                .filter(word -> !POLITE_WORDS.matcher(word).matches())
                 .map(word -> known.findCluster(word).isPresent() && !Synonyms.contains(word)
                         ? "cluster"
                         : findMention(word, known).map(_ -> "@").orElse(word.replaceAll("[_-]+", " ")))
@@ -135,7 +137,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
     }
 
     /// `node 2` means the one member whose name ends with that number.
-    private static Optional<String> findByNumber(String number, KnownNames known) {
+    private static Optional<String> findHostByNumber(String number, KnownNames known) {
         var names = known.hosts().stream()
                 .flatMap(host -> host.names().stream())
                 .filter(name -> name.matches("[a-z][a-z_-]*0*" + number))
@@ -151,12 +153,12 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
                 terms.add("etcd");
             } else {
                 findMention(word, known)
-                        .filter(_ -> hosts.size() < MOST_HOSTS)
+                        .filter(_ -> hosts.size() < MAX_HOSTS)
                         .ifPresentOrElse(
                                 host -> terms.add("@" + indexOrAdd(host, hosts)), () -> terms.addAll(toTerms(word)));
             }
         });
-        terms.removeIf(Synonyms.FILLER::equals);
+        terms.removeIf(Synonyms.FILLER_TERM::equals);
         return String.join(" ", terms);
     }
 
@@ -190,7 +192,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
                 .map(name -> new HostMention(name, known.findHosts(name)))
                 .findFirst()
                 .or(() -> Optional.of(new HostMention(bare, List.of()))
-                        .filter(_ -> LIKE_A_HOST.matcher(bare).matches()));
+                        .filter(_ -> HOST_LIKE_WORD.matcher(bare).matches()));
     }
 
     private static Optional<ClusterName> clusterOf(List<HostMention> hosts) {
@@ -230,7 +232,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
     /// Returns the sentence without what it only mentions as a circumstance.
     Sentence dropTimeClauses() {
         var rest = clauses.stream()
-                .map(clause -> CIRCUMSTANCE.matcher(clause).replaceAll("").strip())
+                .map(clause -> TIME_CLAUSE.matcher(clause).replaceAll("").strip())
                 .filter(clause -> !clause.isEmpty());
         return new Sentence(rest.toList(), typed, hosts, cluster);
     }

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 /// [QuestionMatcher] know only the terms, so a new synonym is one word here.
 final class Synonyms {
     /// The term of words that add nothing: politeness, articles, haste.
-    static final String FILLER = "-";
+    static final String FILLER_TERM = "-";
 
-    private static final int SHORTEST_WITH_TYPO = 4;
+    private static final int MIN_TYPO_LENGTH = 4;
 
     /// A term, then its synonyms. A term that is no English word stands for a whole family.
     private static final String TABLE = """
@@ -102,7 +102,7 @@ final class Synonyms {
         trouble: emergency urgent critical alert alerts firing paged pager wtf omg damn shit fuck fucked ugh
         """;
 
-    private static final Map<String, String> TERMS = TABLE.lines()
+    private static final Map<String, String> TERM_BY_WORD = TABLE.lines()
             .map(line -> List.of(line.strip().split(":? |:$", 0)))
             .flatMap(words -> words.stream().distinct().map(word -> Map.entry(word, words.getFirst())))
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
@@ -115,7 +115,7 @@ final class Synonyms {
             "feel", "felt", "where", "while", "load", "contact", "header", "reader", "stage", "star");
 
     /// Words that stand for no term, and yet bring no new subject into a sentence.
-    private static final Set<String> NEUTRAL =
+    private static final Set<String> NEUTRAL_WORDS =
             Set.of(("about after anything as back before brain come during even go going high if info know left long"
                 + " low many matter minutes more much next night off only or out over since something sure than them"
                 + " they three time too two where while yet")
@@ -124,20 +124,20 @@ final class Synonyms {
     private Synonyms() {}
 
     /// Whether a term of a [Sentence] is one that the bot can place: of the table, neutral, a number or a host.
-    static boolean isFamiliar(String term) {
-        return contains(term) || NEUTRAL.contains(term) || term.matches("@?\\d+");
+    static boolean isKnownTerm(String term) {
+        return contains(term) || NEUTRAL_WORDS.contains(term) || term.matches("@?\\d+");
     }
 
     /// Whether the word, in lower case, is in the table as it stands.
     static boolean contains(String word) {
-        return TERMS.containsKey(word);
+        return TERM_BY_WORD.containsKey(word);
     }
 
     /// Returns the term for a word in lower case. A typo counts if it can mean only one term. A verb in the past
     /// tense is no typo: `deleted` asks for nothing.
     static Optional<String> findTerm(String word) {
-        if (contains(word) || word.length() < SHORTEST_WITH_TYPO || LOOKALIKES.contains(word)) {
-            return Optional.ofNullable(TERMS.get(word));
+        if (contains(word) || word.length() < MIN_TYPO_LENGTH || LOOKALIKES.contains(word)) {
+            return Optional.ofNullable(TERM_BY_WORD.get(word));
         }
         if (word.endsWith("ed")
                 && (contains(word.substring(0, word.length() - 1)) || contains(word.substring(0, word.length() - 2)))) {
@@ -146,11 +146,11 @@ final class Synonyms {
         if (word.startsWith("etcd")) {
             return Optional.of("etcd");
         }
-        var near = TERMS.keySet().stream()
-                .filter(known -> known.length() >= SHORTEST_WITH_TYPO
+        var near = TERM_BY_WORD.keySet().stream()
+                .filter(known -> known.length() >= MIN_TYPO_LENGTH
                         && known.charAt(0) == word.charAt(0)
                         && TypoMatcher.isTypo(word, known))
-                .map(TERMS::get)
+                .map(TERM_BY_WORD::get)
                 .distinct()
                 .toList();
         return near.stream().findFirst().filter(_ -> near.size() == 1);

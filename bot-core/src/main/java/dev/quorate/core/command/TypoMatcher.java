@@ -36,7 +36,7 @@ public final class TypoMatcher {
 
     /// Counts the typos in the command's leading words; empty if one of them is another word.
     private static OptionalInt countTypos(List<String> typed, CommandDefinition command) {
-        var head = command.head().split(" ", -1);
+        var head = command.leadingWords().split(" ", -1);
         var typos = 0;
         for (var at = 0; at < head.length; at++) {
             var word = at < typed.size() ? typed.get(at).toLowerCase(Locale.ROOT) : "";

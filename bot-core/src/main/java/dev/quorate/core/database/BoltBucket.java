@@ -10,12 +10,12 @@ import java.util.Optional;
 /// A tree of pages with sorted keys. Only the pages on the path to the requested key are read.
 public final class BoltBucket {
     /// The size of `root page u64, sequence u64`. Root page 0 means that the bucket's only page follows inline.
-    private static final int NUMBERS = 16;
+    private static final int HEADER_BYTES = 16;
 
     /// A tree of three levels holds millions of keys.
-    private static final int DEEPEST = 32;
+    private static final int MAX_DEPTH = 32;
 
-    private static final int MOST_ENTRIES = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
 
     private final BoltFile file;
     private final BoltPage root;
@@ -26,12 +26,12 @@ public final class BoltBucket {
     }
 
     static BoltBucket fromEntry(BoltFile file, BucketEntry entry) throws IOException {
-        var numbers = entry.readValue(NUMBERS);
-        if (numbers.remaining() < NUMBERS) {
+        var numbers = entry.readValue(HEADER_BYTES);
+        if (numbers.remaining() < HEADER_BYTES) {
             throw new CorruptFileException("a bucket in it is none");
         }
         var root = numbers.getLong(0);
-        return new BoltBucket(file, root == 0 ? entry.readInlinePage(NUMBERS) : file.readPage(root));
+        return new BoltBucket(file, root == 0 ? entry.readInlinePage(HEADER_BYTES) : file.readPage(root));
     }
 
     public Optional<BucketEntry> get(String name) throws IOException {
@@ -66,7 +66,7 @@ public final class BoltBucket {
     }
 
     private void collectEntries(BoltPage page, int depth, List<BucketEntry> found) throws IOException {
-        if (depth > DEEPEST || found.size() > MOST_ENTRIES) {
+        if (depth > MAX_DEPTH || found.size() > MAX_ENTRIES) {
             throw new CorruptFileException("its pages are no tree");
         }
         for (var number = 0; number < page.count(); number++) {
@@ -95,7 +95,7 @@ public final class BoltBucket {
     /// Returns the pages that it has read. A file whose branches share pages runs out of `budget`.
     private long walkBackward(BoltPage page, int depth, long budget, Optional<Visitor> visitor) throws IOException {
         var pages = page.countPages();
-        if (depth > DEEPEST || pages > budget) {
+        if (depth > MAX_DEPTH || pages > budget) {
             throw new CorruptFileException("its pages are no tree");
         }
         for (var number = page.count() - 1; number >= 0; number--) {
@@ -115,7 +115,7 @@ public final class BoltBucket {
     private BoltPage descendToLeaf(ChildSelector childSelector) throws IOException {
         var page = root;
         for (var depth = 0; !page.leaf(); depth++) {
-            if (page.count() == 0 || depth > DEEPEST) {
+            if (page.count() == 0 || depth > MAX_DEPTH) {
                 throw new CorruptFileException("its pages are no tree");
             }
             page = file.readPage(page.childPageId(childSelector.selectChild(page)));

@@ -15,11 +15,11 @@ import java.util.Optional;
 public final class BoltFile {
     private static final int MAGIC = 0xed0cdaed;
     private static final int VERSION = 2;
-    private static final int META = 64;
-    private static final int CHECKED = 56;
-    private static final int SMALLEST_PAGE = 1024;
-    private static final int LARGEST_PAGE = 64 * 1024;
-    private static final int USUAL_PAGE = 4096;
+    private static final int META_BYTES = 64;
+    private static final int CHECKSUM_OFFSET = 56;
+    private static final int MIN_PAGE_SIZE = 1024;
+    private static final int MAX_PAGE_SIZE = 64 * 1024;
+    private static final int DEFAULT_PAGE_SIZE = 4096;
 
     private final ByteSource bytes;
     private final int pageSize;
@@ -38,7 +38,8 @@ public final class BoltFile {
     }
 
     public static BoltFile open(ByteSource bytes) throws IOException {
-        var start = FileWindow.of(bytes, 0, (int) Math.min(2 * USUAL_PAGE, bytes.size()), ByteOrder.LITTLE_ENDIAN);
+        var start =
+                FileWindow.of(bytes, 0, (int) Math.min(2 * DEFAULT_PAGE_SIZE, bytes.size()), ByteOrder.LITTLE_ENDIAN);
         var first = readMeta(start, 0);
         var second = first.isPresent() ? readMeta(start, first.get().pageSize()) : searchSecondMeta(start);
         var newest = first.filter(one -> second.isEmpty() || second.get().transaction() <= one.transaction())
@@ -86,7 +87,7 @@ public final class BoltFile {
         }
         var start = id * pageSize;
         var window = FileWindow.of(bytes, start, (int) Math.min(pageSize, bytes.size() - start), order);
-        if (window.slice(start, BoltPage.HEADER).getLong(0) != id) {
+        if (window.slice(start, BoltPage.HEADER_BYTES).getLong(0) != id) {
             throw new CorruptFileException("page " + id + " says that it is another one");
         }
         return BoltPage.read(window, start);
@@ -94,7 +95,7 @@ public final class BoltFile {
 
     /// Tries each page size to find the second page: with a damaged first page, the size is unknown.
     private static Optional<Meta> searchSecondMeta(FileWindow start) throws IOException {
-        for (var size = SMALLEST_PAGE; size <= LARGEST_PAGE; size *= 2) {
+        for (var size = MIN_PAGE_SIZE; size <= MAX_PAGE_SIZE; size *= 2) {
             var found = readMeta(start, size);
             if (found.isPresent() && found.get().pageSize() == size) {
                 return found;
@@ -104,12 +105,13 @@ public final class BoltFile {
     }
 
     private static Optional<Meta> readMeta(FileWindow start, long at) throws IOException {
-        if (at + BoltPage.HEADER + META > start.file().size()) {
+        if (at + BoltPage.HEADER_BYTES + META_BYTES > start.file().size()) {
             return Optional.empty();
         }
-        var meta = start.slice(at + BoltPage.HEADER, META);
+        var meta = start.slice(at + BoltPage.HEADER_BYTES, META_BYTES);
         meta.order(detectByteOrder(meta, 0));
-        var isValid = meta.getInt(0) == MAGIC && meta.getInt(4) == VERSION && checksum(meta) == meta.getLong(CHECKED);
+        var isValid =
+                meta.getInt(0) == MAGIC && meta.getInt(4) == VERSION && checksum(meta) == meta.getLong(CHECKSUM_OFFSET);
         if (!isValid || !isPageSize(meta.getInt(8))) {
             return Optional.empty();
         }
@@ -125,13 +127,13 @@ public final class BoltFile {
     }
 
     private static boolean isPageSize(int size) {
-        return Integer.bitCount(size) == 1 && size >= SMALLEST_PAGE && size <= LARGEST_PAGE;
+        return Integer.bitCount(size) == 1 && size >= MIN_PAGE_SIZE && size <= MAX_PAGE_SIZE;
     }
 
     /// FNV-1a with 64 bits.
     private static long checksum(ByteBuffer meta) {
         var hash = 0xcbf29ce484222325L;
-        for (var at = 0; at < CHECKED; at++) {
+        for (var at = 0; at < CHECKSUM_OFFSET; at++) {
             hash = (hash ^ Byte.toUnsignedLong(meta.get(at))) * 0x100000001b3L;
         }
         return hash;

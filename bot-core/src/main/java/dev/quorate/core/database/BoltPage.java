@@ -10,22 +10,22 @@ import java.util.Arrays;
 /// size u32, page u64`, in a leaf `flags u32, position u32, key size u32, value size u32`. A position is relative to
 /// its element (bbolt's page.go).
 record BoltPage(FileWindow window, long start, boolean leaf, int count) {
-    static final int HEADER = 16;
-    static final int ELEMENT = 16;
-    private static final int BRANCH = 1;
-    private static final int LEAF = 2;
+    static final int HEADER_BYTES = 16;
+    static final int ELEMENT_BYTES = 16;
+    private static final int BRANCH_FLAG = 1;
+    private static final int LEAF_FLAG = 2;
 
     static BoltPage read(FileWindow window, long start) throws IOException {
-        var header = window.slice(start, HEADER);
+        var header = window.slice(start, HEADER_BYTES);
         var flags = header.getShort(8);
-        if (flags != BRANCH && flags != LEAF) {
+        if (flags != BRANCH_FLAG && flags != LEAF_FLAG) {
             throw new CorruptFileException("the page at byte " + start + " belongs to no tree");
         }
-        return new BoltPage(window, start, flags == LEAF, Short.toUnsignedInt(header.getShort(10)));
+        return new BoltPage(window, start, flags == LEAF_FLAG, Short.toUnsignedInt(header.getShort(10)));
     }
 
     byte[] readKey(int number) throws IOException {
-        var element = window.slice(elementOffset(number), ELEMENT);
+        var element = window.slice(elementOffset(number), ELEMENT_BYTES);
         var stored = window.slice(
                 elementOffset(number) + Integer.toUnsignedLong(element.getInt(leaf ? 4 : 0)),
                 element.getInt(leaf ? 8 : 4));
@@ -36,11 +36,11 @@ record BoltPage(FileWindow window, long start, boolean leaf, int count) {
 
     /// The page below this element of a branch.
     long childPageId(int number) throws IOException {
-        return window.slice(elementOffset(number), ELEMENT).getLong(8);
+        return window.slice(elementOffset(number), ELEMENT_BYTES).getLong(8);
     }
 
     BucketEntry readEntry(int number) throws IOException {
-        var element = window.slice(elementOffset(number), ELEMENT);
+        var element = window.slice(elementOffset(number), ELEMENT_BYTES);
         var key = readKey(number);
         var value = elementOffset(number) + Integer.toUnsignedLong(element.getInt(4)) + key.length;
         return new BucketEntry(key, window, value, Integer.toUnsignedLong(element.getInt(12)));
@@ -57,10 +57,10 @@ record BoltPage(FileWindow window, long start, boolean leaf, int count) {
 
     /// How many pages it takes: a long value continues on the following ones.
     long countPages() throws IOException {
-        return 1 + Integer.toUnsignedLong(window.slice(start, HEADER).getInt(12));
+        return 1 + Integer.toUnsignedLong(window.slice(start, HEADER_BYTES).getInt(12));
     }
 
     private long elementOffset(int number) {
-        return start + HEADER + (long) number * ELEMENT;
+        return start + HEADER_BYTES + (long) number * ELEMENT_BYTES;
     }
 }

@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 public final class BucketEntry {
     private final byte[] key;
     private final FileWindow window;
-    private final long start;
-    private final long length;
+    private final long valueOffset;
+    private final long valueLength;
 
-    BucketEntry(byte[] key, FileWindow window, long start, long length) {
+    BucketEntry(byte[] key, FileWindow window, long valueOffset, long valueLength) {
         this.key = key;
         this.window = window;
-        this.start = start;
-        this.length = length;
+        this.valueOffset = valueOffset;
+        this.valueLength = valueLength;
     }
 
     public ByteBuffer key() {
@@ -23,30 +23,30 @@ public final class BucketEntry {
 
     /// The value's beginning, or all of it.
     public ByteBuffer readValue(int atMost) throws IOException {
-        return window.slice(start, (int) Math.min(atMost, length));
+        return window.slice(valueOffset, (int) Math.min(atMost, valueLength));
     }
 
     /// Up to `atMost` bytes of the value, from `offset` on.
     ByteBuffer readValue(long offset, int atMost) throws IOException {
-        return window.slice(start + Math.min(offset, length), Math.clamp(length - offset, 0, atMost));
+        return window.slice(valueOffset + Math.min(offset, valueLength), Math.clamp(valueLength - offset, 0, atMost));
     }
 
     /// The bytes that it takes in its page.
     long storedBytes() {
-        return BoltPage.ELEMENT + key.length + length;
+        return BoltPage.ELEMENT_BYTES + key.length + valueLength;
     }
 
     /// Where the value begins in the file.
-    long offset() {
-        return start;
+    long valueOffset() {
+        return valueOffset;
     }
 
     long endOffset() {
-        return start + length;
+        return valueOffset + valueLength;
     }
 
     /// Returns the page stored inline in a small bucket's value, after the bucket's header.
     BoltPage readInlinePage(int offset) throws IOException {
-        return BoltPage.read(window, start + offset);
+        return BoltPage.read(window, valueOffset + offset);
     }
 }

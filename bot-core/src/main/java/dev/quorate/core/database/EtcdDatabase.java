@@ -31,17 +31,17 @@ import java.util.stream.Collectors;
 /// last applied index and how far compaction went.
 public final class EtcdDatabase {
     /// A key that is longer than this is not compared.
-    private static final int MOST_VALUE = 4096;
+    private static final int MAX_VALUE_BYTES = 4096;
 
     /// How many of the last changes are read, to compare them with a cluster that has compacted them.
-    private static final int RECENT = 8;
+    private static final int RECENT_CHANGES = 8;
 
     /// No user-chosen name can match these: Go escapes a quote within a string as `\\"`.
-    private static final String LEARNER = "\"isLearner\":true";
+    private static final String LEARNER_JSON = "\"isLearner\":true";
 
-    private static final String PEER_URL = "\"peerURLs\":[\"";
+    private static final String PEER_URL_JSON = "\"peerURLs\":[\"";
 
-    private static final int LONGEST_VERSION = 32;
+    private static final int MAX_VERSION_BYTES = 32;
 
     private EtcdDatabase() {}
 
@@ -53,7 +53,7 @@ public final class EtcdDatabase {
     public record Damaged(String why) implements Result {}
 
     /// Reads how far the database goes. Throws if the bytes cannot be read.
-    public static Result readEnd(ByteSource file) throws IOException {
+    public static Result readLatestState(ByteSource file) throws IOException {
         try {
             var bolt = BoltFile.open(file);
             var keys = bolt.findBucket("key").orElseThrow(() -> new CorruptFileException("it has no keys of etcd"));
@@ -82,7 +82,7 @@ public final class EtcdDatabase {
         var entry = bolt.findEntry("cluster", "clusterVersion");
         return entry.isEmpty()
                 ? Optional.empty()
-                : Version.parse(decodeAscii(entry.get().readValue(LONGEST_VERSION)));
+                : Version.parse(decodeAscii(entry.get().readValue(MAX_VERSION_BYTES)));
     }
 
     private static Optional<Version> tryReadVersion(BoltFile bolt) throws IOException {
@@ -133,8 +133,9 @@ public final class EtcdDatabase {
         for (var entry : stored.readEntries()) {
             var id = MemberId.parse(decodeAscii(entry.key()))
                     .orElseThrow(() -> new CorruptFileException("a member in it has no id"));
-            var json =
-                    StandardCharsets.UTF_8.decode(entry.readValue(MOST_VALUE)).toString();
+            var json = StandardCharsets.UTF_8
+                    .decode(entry.readValue(MAX_VALUE_BYTES))
+                    .toString();
             members.add(parseMember(id, json));
         }
         return new StoredMembers.Listed(members);
@@ -142,13 +143,13 @@ public final class EtcdDatabase {
 
     /// Parses a member's JSON, which has the same form in the database, the log and a Raft snapshot.
     public static StoredMembers.One parseMember(MemberId id, String json) {
-        return new StoredMembers.One(id, json.contains(LEARNER), parsePeerUrl(json));
+        return new StoredMembers.One(id, json.contains(LEARNER_JSON), parsePeerUrl(json));
     }
 
     /// Reads `{"voters":[1,2],"learners":[3]}`. A database of etcd 3.4 has none.
     private static StoredMembership.ConfState readConfState(BoltBucket meta) throws IOException {
         var entry = meta.get("confState");
-        var json = entry.isEmpty() ? "" : decodeAscii(entry.get().readValue(MOST_VALUE));
+        var json = entry.isEmpty() ? "" : decodeAscii(entry.get().readValue(MAX_VALUE_BYTES));
         return new StoredMembership.ConfState(parseIds("voters", json), parseIds("learners", json));
     }
 
@@ -167,9 +168,9 @@ public final class EtcdDatabase {
     }
 
     private static String parsePeerUrl(String json) {
-        var start = json.indexOf(PEER_URL) + PEER_URL.length();
+        var start = json.indexOf(PEER_URL_JSON) + PEER_URL_JSON.length();
         var end = json.indexOf('"', start);
-        return start < PEER_URL.length() || end < 0 ? "" : json.substring(start, end);
+        return start < PEER_URL_JSON.length() || end < 0 ? "" : json.substring(start, end);
     }
 
     static long readNumber(BoltBucket bucket, String name) throws IOException {
@@ -187,7 +188,7 @@ public final class EtcdDatabase {
 
     private static Optional<StoredChange> toChange(
             BucketEntry entry, long revision, SortedMap<Long, Set<String>> recent) throws IOException {
-        var fields = ProtobufFields.of(entry.readValue(MOST_VALUE));
+        var fields = ProtobufFields.of(entry.readValue(MAX_VALUE_BYTES));
         return keyAsHex(fields).map(key -> new StoredChange(key, revision, fields.number(2), recent));
     }
 
@@ -200,11 +201,11 @@ public final class EtcdDatabase {
     /// Returns the keys of the last revisions. Each revision in it is complete, and none lacks between them.
     private static SortedMap<Long, Set<String>> readRecentKeys(BoltBucket keys) throws IOException {
         var recent = new TreeMap<Long, Set<String>>();
-        var entries = keys.readLast(RECENT);
+        var entries = keys.readLast(RECENT_CHANGES);
         var incomplete = 0L;
         for (var entry : entries) {
             var revision = readLong(entry.key());
-            var key = keyAsHex(ProtobufFields.of(entry.readValue(MOST_VALUE)));
+            var key = keyAsHex(ProtobufFields.of(entry.readValue(MAX_VALUE_BYTES)));
             key.ifPresent(hex ->
                     recent.computeIfAbsent(revision, _ -> new HashSet<>()).add(hex));
             // A transaction may have more changes before the first one that was read.

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 /// numbers in the `order` of the machine.
 record FileWindow(ByteSource file, long start, ByteBuffer bytes, ByteOrder order) {
     /// More than a page and less than a value can have: a damaged length must not fill our memory.
-    private static final int LONGEST = 64 * 1024;
+    private static final int MAX_READ_BYTES = 64 * 1024;
 
     static FileWindow of(ByteSource file, long start, int length, ByteOrder order) throws IOException {
         return new FileWindow(file, start, read(file, start, length), order);
@@ -22,7 +22,7 @@ record FileWindow(ByteSource file, long start, ByteBuffer bytes, ByteOrder order
     }
 
     private static ByteBuffer read(ByteSource file, long offset, int length) throws IOException {
-        if (offset < 0 || length < 0 || length > LONGEST || offset > file.size() - length) {
+        if (offset < 0 || length < 0 || length > MAX_READ_BYTES || offset > file.size() - length) {
             throw new CorruptFileException(
                     "it points to " + length + " bytes at byte " + offset + " of " + file.size());
         }

@@ -17,53 +17,53 @@ import java.util.stream.Stream;
 /// are split by their hash, and the file is read once for each share.
 public final class KeyUsageScanner {
     /// 8 MiB, for 786,000 keys.
-    private static final int MOST_SLOTS = 1 << 20;
+    private static final int MAX_SLOTS = 1 << 20;
 
     /// The slots are spread over small sets, because Java grows its heap for large arrays before it collects them.
-    private static final int SLOTS_IN_A_SET = 1 << 14;
+    private static final int SLOTS_PER_SET = 1 << 14;
 
-    private static final int MOST_SHARES = 256;
+    private static final int MAX_PARTITIONS = 256;
 
     /// The key of a deletion has a `t` after its revision.
     private static final int REVISION_BYTES = 17;
 
     /// Enough for a usual key and the numbers that follow it.
-    private static final int START = 320;
+    private static final int VALUE_HEAD_BYTES = 320;
 
-    private static final int PIECE = 32 * 1024;
+    private static final int CHUNK_BYTES = 32 * 1024;
 
-    private final long compacted;
-    private final int shares;
-    private final int share;
+    private final long compactRevision;
+    private final int partitions;
+    private final int partition;
     private final Sums sums;
-    private final List<LongHashSet> sets;
+    private final List<LongHashSet> keyHashSets;
 
     private record Sums(PrefixTotals prefixes, PermanentKeyCounter permanent) {}
 
     private record Result(Usage usage, PermanentKeyCounter permanent) {}
 
-    private KeyUsageScanner(long compacted, int shares, int share, Sums sums, int mostSlots) {
-        this.compacted = compacted;
-        this.shares = shares;
-        this.share = share;
+    private KeyUsageScanner(long compactRevision, int partitions, int partition, Sums sums, int maxSlots) {
+        this.compactRevision = compactRevision;
+        this.partitions = partitions;
+        this.partition = partition;
         this.sums = sums;
-        sets = Stream.generate(() -> new LongHashSet(Math.min(mostSlots, SLOTS_IN_A_SET)))
-                .limit(Math.ceilDiv(mostSlots, SLOTS_IN_A_SET))
+        keyHashSets = Stream.generate(() -> new LongHashSet(Math.min(maxSlots, SLOTS_PER_SET)))
+                .limit(Math.ceilDiv(maxSlots, SLOTS_PER_SET))
                 .toList();
     }
 
     /// Throws if the bytes cannot be read.
     public static Usage measure(ByteSource file) throws IOException {
-        return measure(file, MOST_SLOTS);
+        return measure(file, MAX_SLOTS);
     }
 
-    static Usage measure(ByteSource file, int mostSlots) throws IOException {
-        return scan(file, mostSlots).usage();
+    static Usage measure(ByteSource file, int maxSlots) throws IOException {
+        return scan(file, maxSlots).usage();
     }
 
     /// Counts the keys of a snapshot of this revision. Empty if its database is damaged or has too many.
     public static Optional<KeyCount> countKeys(ByteSource file, long revision) throws IOException {
-        var result = scan(file, MOST_SLOTS);
+        var result = scan(file, MAX_SLOTS);
         if (!(result.usage() instanceof Usage.Read read)) {
             return Optional.empty();
         }
@@ -73,7 +73,7 @@ public final class KeyUsageScanner {
         return Optional.of(new KeyCount(revision, keys, unleased, permanent));
     }
 
-    private static Result scan(ByteSource file, int mostSlots) throws IOException {
+    private static Result scan(ByteSource file, int maxSlots) throws IOException {
         try {
             var bolt = BoltFile.open(file);
             var keys = bolt.findBucket("key").orElseThrow(() -> new CorruptFileException("it has no keys of etcd"));
@@ -84,9 +84,9 @@ public final class KeyUsageScanner {
                 used += bucket.countPages();
             }
             var free = Math.max(0, bolt.pageCount() - used) * bolt.pageSize();
-            for (var shares = 1; shares <= MOST_SHARES; shares *= 4) {
-                var sums =
-                        scanByHashShare(keys, EtcdDatabase.readNumber(meta, "finishedCompactRev"), shares, mostSlots);
+            for (var partitions = 1; partitions <= MAX_PARTITIONS; partitions *= 4) {
+                var sums = scanInPartitions(
+                        keys, EtcdDatabase.readNumber(meta, "finishedCompactRev"), partitions, maxSlots);
                 if (sums.isPresent()) {
                     var prefixes = sums.get().prefixes().toList();
                     var usage = new Usage.Read(bolt.pageCount() * bolt.pageSize(), free, prefixes);
@@ -101,12 +101,13 @@ public final class KeyUsageScanner {
     }
 
     /// Empty if a share has too many keys.
-    private static Optional<Sums> scanByHashShare(BoltBucket keys, long compacted, int shares, int mostSlots)
+    private static Optional<Sums> scanInPartitions(BoltBucket keys, long compactRevision, int partitions, int maxSlots)
             throws IOException {
         var sums = new Sums(new PrefixTotals(), new PermanentKeyCounter());
         try {
-            for (var share = 0; share < shares; share++) {
-                keys.walkBackward(new KeyUsageScanner(compacted, shares, share, sums, mostSlots)::addChange);
+            for (var partition = 0; partition < partitions; partition++) {
+                keys.walkBackward(
+                        new KeyUsageScanner(compactRevision, partitions, partition, sums, maxSlots)::addChange);
             }
             return Optional.of(sums);
         } catch (LongHashSet.FullException _) {
@@ -116,10 +117,10 @@ public final class KeyUsageScanner {
 
     /// The value is `KeyValue{key=1, create_revision=2, ...}`, and Go writes the fields in that order.
     private void addChange(BucketEntry entry) throws IOException {
-        var start = entry.readValue(0, START);
+        var start = entry.readValue(0, VALUE_HEAD_BYTES);
         var length = readKeyLength(start);
         var hash = hashKey(entry, start, length);
-        if (Long.remainderUnsigned(hash >>> 32, shares) != share) {
+        if (Long.remainderUnsigned(hash >>> 32, partitions) != partition) {
             return;
         }
         var revision = EtcdDatabase.readLong(entry.key());
@@ -127,8 +128,8 @@ public final class KeyUsageScanner {
         var created =
                 ProtobufFields.of(entry.readValue(after, 1 + Long.BYTES + 2)).number(2);
         // Before a key's creation comes at most its deletion, which is never live and is remembered itself.
-        var isOldest = created == revision || revision <= compacted;
-        var seen = sets.get(((int) hash >>> 16) % sets.size());
+        var isOldest = created == revision || revision <= compactRevision;
+        var seen = keyHashSets.get(((int) hash >>> 16) % keyHashSets.size());
         var isNewest = isOldest ? !seen.contains(hash) : seen.add(hash);
         var isLive = isNewest && entry.key().remaining() == REVISION_BYTES;
         var key = start.slice(start.position(), (int) Math.min(length, start.remaining()));
@@ -155,7 +156,7 @@ public final class KeyUsageScanner {
     private static long hashKey(BucketEntry entry, ByteBuffer start, long length) throws IOException {
         var hash = 0xcbf29ce484222325L;
         for (var done = 0L; done < length; ) {
-            var piece = entry.readValue(start.position() + done, (int) Math.min(PIECE, length - done));
+            var piece = entry.readValue(start.position() + done, (int) Math.min(CHUNK_BYTES, length - done));
             if (!piece.hasRemaining()) {
                 throw new CorruptFileException("a key in it is longer than its change");
             }

@@ -9,16 +9,16 @@ final class LongHashSet {
         private static final long serialVersionUID = 1;
     }
 
-    private final int mostSlots;
+    private final int maxSlots;
 
     /// Zero marks an empty slot, so every hash is stored with its top bit set.
     private long[] slots = new long[16];
 
     private int size;
 
-    /// `mostSlots` is a power of two.
-    LongHashSet(int mostSlots) {
-        this.mostSlots = mostSlots;
+    /// `maxSlots` is a power of two.
+    LongHashSet(int maxSlots) {
+        this.maxSlots = maxSlots;
     }
 
     boolean contains(long hash) {
@@ -38,7 +38,7 @@ final class LongHashSet {
     }
 
     private void grow() throws FullException {
-        if (slots.length >= mostSlots) {
+        if (slots.length >= maxSlots) {
             throw new FullException();
         }
         var larger = new long[2 * slots.length];

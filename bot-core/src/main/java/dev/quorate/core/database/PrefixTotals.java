@@ -13,62 +13,64 @@ import java.util.stream.Stream;
 /// Adds up bytes by the prefix of their keys. Clients choose the keys, so a prefix has only plain words, never has the
 /// key's last part, and their number is limited.
 final class PrefixTotals {
-    private static final String WITHOUT = "(keys without a prefix)";
-    private static final String OTHERS = "(other prefixes)";
-    private static final String HIDDEN = "*";
+    private static final String NO_PREFIX_LABEL = "(keys without a prefix)";
+    private static final String OTHERS_LABEL = "(other prefixes)";
+    private static final String MASK = "*";
 
-    private static final int MOST_FIRST_PARTS = 2000;
-    private static final int MOST_BELOW_ONE = 500;
-    private static final int MOST = 20_000;
-    private static final int LONGEST_PART = 48;
+    private static final int MAX_FIRST_PARTS = 2000;
+    private static final int MAX_SUBPREFIXES = 500;
+    private static final int MAX_PREFIXES = 20_000;
+    private static final int MAX_PART_LENGTH = 48;
 
     /// From this length on, a run of letters and digits may be a token or an id.
-    private static final int ID = 8;
+    private static final int MIN_ID_LENGTH = 8;
 
     private final Map<String, Sum> sums = new HashMap<>();
 
     /// How many prefixes each first part has.
-    private final Map<String, Integer> below = new HashMap<>();
+    private final Map<String, Integer> subprefixCounts = new HashMap<>();
 
     private static final class Sum {
-        private long keys;
-        private long live;
-        private long history;
+        private long keyCount;
+        private long liveBytes;
+        private long historyBytes;
     }
 
     /// `key` may be only the start of the key.
     void add(ByteBuffer key, long bytes, boolean isLive) {
         var sum = sums.computeIfAbsent(
-                chooseName(splitPrefix(StandardCharsets.ISO_8859_1.decode(key).toString())), _ -> new Sum());
+                choosePrefixLabel(
+                        splitPrefix(StandardCharsets.ISO_8859_1.decode(key).toString())),
+                _ -> new Sum());
         if (isLive) {
-            sum.keys++;
-            sum.live += bytes;
+            sum.keyCount++;
+            sum.liveBytes += bytes;
         } else {
-            sum.history += bytes;
+            sum.historyBytes += bytes;
         }
     }
 
     List<Usage.Prefix> toList() {
         return sums.entrySet().stream()
                 .map(one -> new Usage.Prefix(
-                        one.getKey(), one.getValue().keys, one.getValue().live, one.getValue().history))
+                        one.getKey(), one.getValue().keyCount, one.getValue().liveBytes, one.getValue().historyBytes))
                 .toList();
     }
 
     /// What has no room under its own name is counted under a shorter one.
-    private String chooseName(List<String> parts) {
-        var name = parts.isEmpty() ? WITHOUT : String.join("", parts);
+    private String choosePrefixLabel(List<String> parts) {
+        var name = parts.isEmpty() ? NO_PREFIX_LABEL : String.join("", parts);
         if (parts.isEmpty() || sums.containsKey(name)) {
             return name;
         }
         var first = parts.getFirst();
-        if (!below.containsKey(first) && below.size() >= MOST_FIRST_PARTS) {
-            return OTHERS;
+        if (!subprefixCounts.containsKey(first) && subprefixCounts.size() >= MAX_FIRST_PARTS) {
+            return OTHERS_LABEL;
         }
-        var count = below.merge(first, 1, (known, _) -> Math.min(known, MOST_BELOW_ONE) + 1);
-        return count == 1 || (count <= MOST_BELOW_ONE && sums.size() < MOST)
+        var count = subprefixCounts.merge(first, 1, (known, _) -> Math.min(known, MAX_SUBPREFIXES) + 1);
+        return count == 1 || (count <= MAX_SUBPREFIXES && sums.size() < MAX_PREFIXES)
                 ? name
-                : first + HIDDEN + first.charAt(first.length() - 1);
+                : first + MASK + first.charAt(first.length() - 1);
     }
 
     /// Returns the first two parts with their separators. Kubernetes puts the API group of a custom resource before
@@ -86,7 +88,7 @@ final class PrefixTotals {
                 break;
             }
             var part = key.substring(from, end);
-            parts.add((parts.isEmpty() && from == 1 ? "/" : "") + (isWord(part) ? part : HIDDEN) + separator);
+            parts.add((parts.isEmpty() && from == 1 ? "/" : "") + (isPlainWord(part) ? part : MASK) + separator);
             if (isAboutSecrets(part)) {
                 break;
             }
@@ -102,8 +104,8 @@ final class PrefixTotals {
                 .anyMatch(lower::contains);
     }
 
-    private static boolean isWord(String part) {
-        if (part.isEmpty() || part.length() > LONGEST_PART) {
+    private static boolean isPlainWord(String part) {
+        if (part.isEmpty() || part.length() > MAX_PART_LENGTH) {
             return false;
         }
         var run = 0;
@@ -118,7 +120,7 @@ final class PrefixTotals {
             } else {
                 run++;
                 unusual += Character.isLowerCase(letter) ? 0 : 1;
-                if (run >= ID && unusual > 2) {
+                if (run >= MIN_ID_LENGTH && unusual > 2) {
                     return false;
                 }
             }

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 
 /// The fields of one small protobuf message: enough to read what etcd stores without a dependency.
 public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> pieces) {
-    private static final int VARINT = 0;
-    private static final int EIGHT_BYTES = 1;
-    private static final int LENGTH = 2;
-    private static final int FOUR_BYTES = 5;
+    private static final int WIRE_VARINT = 0;
+    private static final int WIRE_FIXED64 = 1;
+    private static final int WIRE_DELIMITED = 2;
+    private static final int WIRE_FIXED32 = 5;
 
     /// Parses a message up to the first bytes that are not valid protobuf.
     public static ProtobufFields of(ByteBuffer message) {
@@ -27,13 +27,13 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
         return parse(start, true, _ -> {});
     }
 
-    private static ProtobufFields parse(ByteBuffer message, boolean cut, Consumer<ProtobufFields> afterEach) {
+    private static ProtobufFields parse(ByteBuffer message, boolean isTruncated, Consumer<ProtobufFields> afterEach) {
         var fields = new ProtobufFields(new HashMap<>(), new HashMap<>());
         var bytes = message.duplicate();
         try {
             var more = true;
             while (more && bytes.hasRemaining()) {
-                more = fields.readField(bytes, cut);
+                more = fields.readField(bytes, isTruncated);
                 afterEach.accept(fields);
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
@@ -60,15 +60,15 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
         return pieces.getOrDefault(field, ByteBuffer.allocate(0));
     }
 
-    private boolean readField(ByteBuffer bytes, boolean cut) {
+    private boolean readField(ByteBuffer bytes, boolean isTruncated) {
         var tag = readVarint(bytes);
         var field = (int) (tag >>> 3);
         switch ((int) (tag & 7)) {
-            case VARINT -> numbers.put(field, readVarint(bytes));
-            case EIGHT_BYTES -> bytes.position(bytes.position() + Long.BYTES);
-            case FOUR_BYTES -> bytes.position(bytes.position() + Integer.BYTES);
-            case LENGTH -> {
-                var length = cut ? Math.min(readVarint(bytes), bytes.remaining()) : readVarint(bytes);
+            case WIRE_VARINT -> numbers.put(field, readVarint(bytes));
+            case WIRE_FIXED64 -> bytes.position(bytes.position() + Long.BYTES);
+            case WIRE_FIXED32 -> bytes.position(bytes.position() + Integer.BYTES);
+            case WIRE_DELIMITED -> {
+                var length = isTruncated ? Math.min(readVarint(bytes), bytes.remaining()) : readVarint(bytes);
                 if (length < 0 || length > bytes.remaining()) {
                     return false;
                 }
@@ -84,12 +84,12 @@ public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer
 
     /// Appends a field with a number to a message.
     public static void writeNumber(ByteArrayOutputStream message, int field, long value) {
-        message.write(field << 3 | VARINT);
+        message.write(field << 3 | WIRE_VARINT);
         writeVarint(message, value);
     }
 
     public static void writeBytes(ByteArrayOutputStream message, int field, byte[] value) {
-        message.write(field << 3 | LENGTH);
+        message.write(field << 3 | WIRE_DELIMITED);
         writeVarint(message, value.length);
         message.writeBytes(value);
     }

@@ -11,19 +11,19 @@ import java.util.OptionalLong;
 /// Reads what a restore test needs from a snapshot.
 public final class SnapshotInspector {
     /// Those that etcd reads at every start.
-    private static final List<String> BUCKETS =
+    private static final List<String> STARTUP_BUCKETS =
             List.of("key", "meta", "lease", "alarm", "cluster", "members", "auth", "authUsers", "authRoles");
 
     private SnapshotInspector() {}
 
     /// Walks every page that holds data, in constant memory. Returns what is wrong, as a clause.
     public static Optional<String> findDamage(ByteSource file) throws IOException {
-        if (EtcdDatabase.readEnd(file) instanceof EtcdDatabase.Damaged(var why)) {
+        if (EtcdDatabase.readLatestState(file) instanceof EtcdDatabase.Damaged(var why)) {
             return Optional.of(why);
         }
         try {
             var bolt = BoltFile.open(file);
-            for (var name : BUCKETS) {
+            for (var name : STARTUP_BUCKETS) {
                 var bucket = bolt.findBucket(name);
                 if (bucket.isPresent()) {
                     bucket.get().walkBackward(new KeyOrderVerifier(file.size()));
@@ -37,24 +37,24 @@ public final class SnapshotInspector {
 
     /// Demands that the keys descend, and that all values lie within the file.
     private static final class KeyOrderVerifier implements BoltBucket.Visitor {
-        private final long size;
-        private byte[] later = new byte[0];
+        private final long fileSize;
+        private byte[] followingKey = new byte[0];
 
-        KeyOrderVerifier(long size) {
-            this.size = size;
+        KeyOrderVerifier(long fileSize) {
+            this.fileSize = fileSize;
         }
 
         @Override
         public void visit(BucketEntry entry) throws CorruptFileException {
             var key = new byte[entry.key().remaining()];
             entry.key().get(key);
-            if (key.length == 0 || (later.length > 0 && Arrays.compareUnsigned(key, later) >= 0)) {
-                throw new CorruptFileException("its keys are out of order at byte " + entry.offset());
+            if (key.length == 0 || (followingKey.length > 0 && Arrays.compareUnsigned(key, followingKey) >= 0)) {
+                throw new CorruptFileException("its keys are out of order at byte " + entry.valueOffset());
             }
-            if (entry.endOffset() > size) {
-                throw new CorruptFileException("the value at byte " + entry.offset() + " ends beyond the file");
+            if (entry.endOffset() > fileSize) {
+                throw new CorruptFileException("the value at byte " + entry.valueOffset() + " ends beyond the file");
             }
-            later = key;
+            followingKey = key;
         }
     }
 
@@ -67,7 +67,7 @@ public final class SnapshotInspector {
     public static OptionalLong findAuthFlagOffset(ByteSource file) throws IOException {
         var entry = BoltFile.open(file).findEntry("auth", "authEnabled");
         return entry.isPresent() && entry.get().readValue(2).equals(ByteBuffer.wrap(new byte[] {1}))
-                ? OptionalLong.of(entry.get().offset())
+                ? OptionalLong.of(entry.get().valueOffset())
                 : OptionalLong.empty();
     }
 }

@@ -14,7 +14,7 @@ public sealed interface StoredAuth {
 
     /// `bcryptHash` is empty for a user who can only log in by certificate.
     record User(String bcryptHash, boolean isRoot) implements StoredAuth {
-        private static final int MOST_BYTES = 64 << 10;
+        private static final int MAX_BYTES = 64 << 10;
 
         @Override
         public String toString() {
@@ -39,7 +39,7 @@ public sealed interface StoredAuth {
 
     private static Optional<ByteBuffer> readValue(BoltFile bolt, String bucketName, String key) throws IOException {
         var entry = bolt.findEntry(bucketName, key);
-        return entry.isPresent() ? Optional.of(entry.get().readValue(User.MOST_BYTES)) : Optional.empty();
+        return entry.isPresent() ? Optional.of(entry.get().readValue(User.MAX_BYTES)) : Optional.empty();
     }
 
     private static String decodeUtf8(ByteBuffer bytes) {

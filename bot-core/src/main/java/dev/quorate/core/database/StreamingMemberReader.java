@@ -17,32 +17,32 @@ import java.util.Set;
 /// The first two pages name the root page. The pages between the root and the members are tree pages whose keys are
 /// member ids in hex, and hardly any other page looks like that.
 public final class StreamingMemberReader {
-    private static final int USUAL_PAGE = 4096;
-    private static final int LARGEST_PAGE = 64 * 1024;
-    private static final int HEX = 16;
-    private static final int ID = 16;
+    private static final int DEFAULT_PAGE_SIZE = 4096;
+    private static final int MAX_PAGE_SIZE = 64 * 1024;
+    private static final int HEX_RADIX = 16;
+    private static final int MAX_ID_LENGTH = 16;
 
     /// Enough for the members of a cluster that was changed ten thousand times.
-    private static final int MOST_PAGES = 1024;
+    private static final int MAX_KEPT_PAGES = 1024;
 
-    private final Map<Long, byte[]> kept = new HashMap<>();
-    private final Set<Long> roots = new HashSet<>();
-    private byte[] page = new byte[USUAL_PAGE];
+    private final Map<Long, byte[]> keptPages = new HashMap<>();
+    private final Set<Long> rootPageIds = new HashSet<>();
+    private byte[] page = new byte[DEFAULT_PAGE_SIZE];
     private ByteOrder order = ByteOrder.LITTLE_ENDIAN;
-    private int filled;
-    private long passed;
+    private int bytesInPage;
+    private long pageOffset;
     private Optional<StoredMembers> members = Optional.empty();
 
     /// Consumes the next bytes. Returns true once the members are known; no more input is needed then.
     public boolean consume(byte[] bytes, int offset, int length) throws IOException {
         var at = offset;
         while (members.isEmpty() && at < offset + length) {
-            var part = Math.min(page.length - filled, offset + length - at);
-            System.arraycopy(bytes, at, page, filled, part);
-            filled += part;
+            var part = Math.min(page.length - bytesInPage, offset + length - at);
+            System.arraycopy(bytes, at, page, bytesInPage, part);
+            bytesInPage += part;
             at += part;
-            if (filled == page.length) {
-                finishPage();
+            if (bytesInPage == page.length) {
+                processFullPage();
             }
         }
         return members.isPresent();
@@ -53,11 +53,11 @@ public final class StreamingMemberReader {
         return members.orElseGet(() -> new StoredMembers.Unread("its database does not tell its members"));
     }
 
-    private void finishPage() throws IOException {
-        if (passed == 0 && page.length == USUAL_PAGE) {
-            order = BoltFile.detectByteOrder(header(), BoltPage.HEADER);
-            var size = header().getInt(BoltPage.HEADER + 8);
-            if (Integer.bitCount(size) != 1 || size < USUAL_PAGE || size > LARGEST_PAGE) {
+    private void processFullPage() throws IOException {
+        if (pageOffset == 0 && page.length == DEFAULT_PAGE_SIZE) {
+            order = BoltFile.detectByteOrder(header(), BoltPage.HEADER_BYTES);
+            var size = header().getInt(BoltPage.HEADER_BYTES + 8);
+            if (Integer.bitCount(size) != 1 || size < DEFAULT_PAGE_SIZE || size > MAX_PAGE_SIZE) {
                 throw new CorruptFileException("its first page says that pages have " + size + " bytes");
             }
             if (size > page.length) {
@@ -65,15 +65,15 @@ public final class StreamingMemberReader {
                 return;
             }
         }
-        var number = passed / page.length;
+        var number = pageOffset / page.length;
         if (number < 2) {
-            roots.add(header().getLong(BoltPage.HEADER + 16));
+            rootPageIds.add(header().getLong(BoltPage.HEADER_BYTES + 16));
         }
-        if (number < 2 || isWanted(number)) {
+        if (number < 2 || shouldKeepPage(number)) {
             keepPage(number);
         }
-        passed += page.length;
-        filled = 0;
+        pageOffset += page.length;
+        bytesInPage = 0;
     }
 
     private ByteBuffer header() {
@@ -81,17 +81,17 @@ public final class StreamingMemberReader {
     }
 
     private void keepPage(long number) {
-        if (kept.size() < MOST_PAGES) {
-            kept.put(number, page.clone());
+        if (keptPages.size() < MAX_KEPT_PAGES) {
+            keptPages.put(number, page.clone());
         }
-        if (kept.keySet().containsAll(roots)) {
+        if (keptPages.keySet().containsAll(rootPageIds)) {
             members = tryReadMembers();
         }
     }
 
     /// Free pages retain their old content, so this may keep too many pages. That does no harm.
-    private boolean isWanted(long number) throws IOException {
-        if (roots.contains(number)) {
+    private boolean shouldKeepPage(long number) throws IOException {
+        if (rootPageIds.contains(number)) {
             return true;
         }
         var header = header();
@@ -99,7 +99,7 @@ public final class StreamingMemberReader {
             return false;
         }
         try {
-            return isMemberId(BoltPage.read(new FileWindow(new KeptPages(), passed, header, order), passed)
+            return isMemberId(BoltPage.read(new FileWindow(new KeptPages(), pageOffset, header, order), pageOffset)
                     .readKey(0));
         } catch (CorruptFileException | MissingPageException e) {
             return false;
@@ -107,11 +107,11 @@ public final class StreamingMemberReader {
     }
 
     private static boolean isMemberId(byte[] key) {
-        if (key.length == 0 || key.length > ID) {
+        if (key.length == 0 || key.length > MAX_ID_LENGTH) {
             return false;
         }
         for (var digit : key) {
-            if (Character.digit(digit, HEX) < 0) {
+            if (Character.digit(digit, HEX_RADIX) < 0) {
                 return false;
             }
         }
@@ -143,7 +143,7 @@ public final class StreamingMemberReader {
         public ByteBuffer read(long offset, int length) throws IOException {
             var bytes = new byte[length];
             for (var done = 0; done < length; ) {
-                var from = kept.get((offset + done) / page.length);
+                var from = keptPages.get((offset + done) / page.length);
                 if (from == null) {
                     throw new MissingPageException();
                 }

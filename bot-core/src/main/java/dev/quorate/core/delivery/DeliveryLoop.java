@@ -37,9 +37,9 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     private final Map<String, UnstoredIncidentSender<M>> unstored = new ConcurrentHashMap<>();
     private final ChatDialect dialect;
     private final Clock clock;
-    private final Clock steady;
-    private final Semaphore somethingWaits = new Semaphore(0);
-    private final List<Semaphore> wakeUps = new ArrayList<>();
+    private final Clock monotonicClock;
+    private final Semaphore dispatcherWakeUp = new Semaphore(0);
+    private final List<Semaphore> senderWakeUps = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
@@ -53,7 +53,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
             Clock clock) {
         this.dialect = dialect;
         this.clock = clock;
-        steady = clock.monotonic();
+        monotonicClock = clock.monotonic();
         context = new DeliveryContext<>(
                 api,
                 store.outbox(),
@@ -73,11 +73,11 @@ public final class DeliveryLoop<M> implements AutoCloseable {
 
     /// Signals that the outbox has new entries. Returns immediately.
     public void wakeUp() {
-        somethingWaits.release();
+        dispatcherWakeUp.release();
     }
 
     /// Needs neither the store nor a `start`. Returns immediately.
-    void sendUnstored(Place place, Notice.Incident incident) {
+    void sendWithoutStore(Place place, Notice.Incident incident) {
         unstored.computeIfAbsent(place.channel(), channel -> {
                     var sender = new UnstoredIncidentSender<>(channel, context);
                     startSender(sender::sendNext);
@@ -115,12 +115,12 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         }
     }
 
-    private void startSender(Supplier<Instant> turn) {
+    private void startSender(Supplier<Instant> sendNext) {
         var wakeUp = new Semaphore(0);
-        synchronized (wakeUps) {
-            wakeUps.add(wakeUp);
+        synchronized (senderWakeUps) {
+            senderWakeUps.add(wakeUp);
         }
-        startThread(dialect.chat() + "-sender", () -> sendLoop(turn, wakeUp));
+        startThread(dialect.chat() + "-sender", () -> sendLoop(sendNext, wakeUp));
     }
 
     private void dispatchLoop() {
@@ -133,7 +133,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
                 }
                 var pause = dispatcher.dispatchNew() ? POLL_INTERVAL : FULL_QUEUE_PAUSE;
                 wakeAll();
-                await(somethingWaits, pause);
+                await(dispatcherWakeUp, pause);
             } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
@@ -152,16 +152,16 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     }
 
     private void wakeAll() {
-        synchronized (wakeUps) {
-            wakeUps.forEach(Semaphore::release);
+        synchronized (senderWakeUps) {
+            senderWakeUps.forEach(Semaphore::release);
         }
     }
 
-    private void sendLoop(Supplier<Instant> turn, Semaphore wakeUp) {
+    private void sendLoop(Supplier<Instant> sendNext, Semaphore wakeUp) {
         while (!closed) {
             try {
-                var next = turn.get();
-                if (next.isAfter(steady.now())) {
+                var next = sendNext.get();
+                if (next.isAfter(monotonicClock.now())) {
                     await(wakeUp, waitTime(next));
                 }
             } catch (InterruptedException _) {
@@ -174,8 +174,8 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     }
 
     private Duration waitTime(Instant next) {
-        var most = steady.now().plus(POLL_INTERVAL);
-        return Duration.between(steady.now(), next.isBefore(most) ? next : most);
+        var most = monotonicClock.now().plus(POLL_INTERVAL);
+        return Duration.between(monotonicClock.now(), next.isBefore(most) ? next : most);
     }
 
     private static void await(Semaphore wakeUp, Duration atMost) throws InterruptedException {

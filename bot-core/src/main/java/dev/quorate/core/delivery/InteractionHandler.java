@@ -14,9 +14,10 @@ import org.slf4j.LoggerFactory;
 public record InteractionHandler<M>(
         MessageHandler handler, ChatClient<M> client, ChatRenderer<M> rendering, ChatDialect dialect)
         implements MessageHandler {
-    public static final String NOT_KEPT = "I could not keep this: my store failed. Ask `status`, then say it again.";
+    public static final String STORE_FAILED_REPLY =
+            "I could not keep this: my store failed. Ask `status`, then say it again.";
     private static final Logger LOG = LoggerFactory.getLogger(InteractionHandler.class);
-    static final Duration TIMEOUT = Duration.ofSeconds(1);
+    static final Duration HANDLER_TIMEOUT = Duration.ofSeconds(1);
 
     @Override
     public void handle(IncomingMessage incoming) {
@@ -26,7 +27,7 @@ public record InteractionHandler<M>(
         }
         try {
             var keeping = Thread.ofVirtual().name("keeping").start(() -> handleBlocking(incoming));
-            keeping.join(TIMEOUT);
+            keeping.join(HANDLER_TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -42,7 +43,7 @@ public record InteractionHandler<M>(
                     incoming.place().channel(),
                     incoming.account().id(),
                     dialect.originOf(incoming.place()).flatMap(ChatDialect.CommandOrigin::cardIn),
-                    rendering.renderText(NOT_KEPT));
+                    rendering.renderText(STORE_FAILED_REPLY));
         }
     }
 }

@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 
 /// Hands each waiting outbox entry of a chat to the sender of its channel, exactly once.
 final class OutboxDispatcher<M> {
-    private static final int PAGE = 500;
-    private static final int RECENT = 200;
+    private static final int PAGE_SIZE = 500;
+    private static final int MAX_RECENT_RUNS = 200;
 
     /// A placeholder. A reminder lists no commands, so the endpoint that they would use does not matter.
-    private static final Url NOWHERE = new Url("http", "127.0.0.1", 2379);
+    private static final Url DUMMY_ENDPOINT = new Url("http", "127.0.0.1", 2379);
 
     private final DeliveryContext<M> context;
     private final Consumer<ChannelSender<M>> onNewSender;
@@ -39,12 +39,12 @@ final class OutboxDispatcher<M> {
     void dispatchBacklog() {
         for (var waiting = nextPage(); !waiting.isEmpty(); waiting = nextPage()) {
             for (var entry : waiting) {
-                senderFor(entry.outgoing().place()).addFromEarlierStart(entry);
+                senderFor(entry.outgoing().place()).addBacklogEntry(entry);
                 lastDispatched = entry.number();
             }
         }
         context.auditRecord().openRuns().forEach(this::restoreOpenCard);
-        context.auditRecord().runs().stream().limit(RECENT).forEach(this::restorePendingPicture);
+        context.auditRecord().runs().stream().limit(MAX_RECENT_RUNS).forEach(this::restorePendingPicture);
         senders.values().forEach(onNewSender);
     }
 
@@ -73,7 +73,7 @@ final class OutboxDispatcher<M> {
     }
 
     private List<OutboxEntry> nextPage() {
-        return context.outbox().pending(context.dialect().chat(), lastDispatched, PAGE);
+        return context.outbox().pending(context.dialect().chat(), lastDispatched, PAGE_SIZE);
     }
 
     private ChannelSender<M> senderFor(Place place) {
@@ -82,12 +82,12 @@ final class OutboxDispatcher<M> {
 
     private void restoreOpenCard(RunId run) {
         var progress = loadProgress(run);
-        senderOfRun(progress).ifPresent(sender -> sender.trackOpenCard(Card.of(progress, NOWHERE)));
+        senderOfRun(progress).ifPresent(sender -> sender.trackOpenCard(Card.of(progress, DUMMY_ENDPOINT)));
     }
 
     private void restorePendingPicture(RunId run) {
         var picture = context.outbox().metadata(context.dialect().chat(), QuorumPictureSender.metadataKey(run));
-        if (picture.equals(Optional.of(QuorumPictureSender.OWED))) {
+        if (picture.equals(Optional.of(QuorumPictureSender.PENDING))) {
             senderOfRun(loadProgress(run)).ifPresent(sender -> sender.queuePicture(run));
         }
     }

@@ -29,47 +29,47 @@ import org.slf4j.LoggerFactory;
 public final class PostedPlanChecker {
     private static final Logger LOG = LoggerFactory.getLogger(PostedPlanChecker.class);
 
-    private static final Optional<String> MISSING = Optional.of("it is gone, and I am posting it again");
+    private static final Optional<String> REPOSTING_REASON = Optional.of("it is gone, and I am posting it again");
 
     /// Votes within this time share one check, because chats limit the rate of requests.
-    private static final Duration SHARED = Duration.ofSeconds(10);
+    private static final Duration CHECK_TTL = Duration.ofSeconds(10);
 
     /// How long a failed check is shared.
-    private static final Duration FAILURE_SHARED = Duration.ofSeconds(1);
+    private static final Duration FAILED_CHECK_TTL = Duration.ofSeconds(1);
 
     /// How long to wait for a repost before requesting another.
     private static final Duration REPOST_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final int MOST = 10_000;
+    private static final int MAX_CACHED_CHECKS = 10_000;
 
     private final ChatClient<?> api;
     private final Store store;
     private final ChatDialect dialect;
-    private final Function<RunProgress, Url> via;
+    private final Function<RunProgress, Url> endpointOfRun;
     private final Runnable wakeSender;
     private final Clock clock;
     private final Map<RunId, LastCheck> lastChecks = new ConcurrentHashMap<>();
 
     /// The result of the latest check of a plan. Its monitor serializes the checks of that plan.
     private static final class LastCheck {
-        private Optional<String> unread = Optional.empty();
+        private Optional<String> whyUnreadable = Optional.empty();
         private Optional<Duration> at = Optional.empty();
-        private Optional<Duration> askedFor = Optional.empty();
+        private Optional<Duration> repostRequestedAt = Optional.empty();
     }
 
-    /// - `via`: the endpoint that the listed commands of a run point at
+    /// - `endpointOfRun`: the endpoint that the listed commands of a run point at
     /// - `wakeSender`: signals that something waits to be sent
     public PostedPlanChecker(
             ChatClient<?> api,
             Store store,
             ChatDialect dialect,
-            Function<RunProgress, Url> via,
+            Function<RunProgress, Url> endpointOfRun,
             Runnable wakeSender,
             Clock clock) {
         this.api = api;
         this.store = store;
         this.dialect = dialect;
-        this.via = via;
+        this.endpointOfRun = endpointOfRun;
         this.wakeSender = wakeSender;
         this.clock = clock;
     }
@@ -101,35 +101,35 @@ public final class PostedPlanChecker {
 
     private Optional<String> checkMessages(RunId run, MessageIndex.CardLocation card, List<String> ids) {
         trimCache();
-        var known = lastCheckOf(run);
-        synchronized (known) {
-            if (isWithin(known.at, known.unread.isEmpty() ? SHARED : FAILURE_SHARED)) {
-                return known.unread;
+        var lastCheck = lastCheckOf(run);
+        synchronized (lastCheck) {
+            if (isWithin(lastCheck.at, lastCheck.whyUnreadable.isEmpty() ? CHECK_TTL : FAILED_CHECK_TTL)) {
+                return lastCheck.whyUnreadable;
             }
             var thread = ChannelMetadata.findMessage(store.outbox(), dialect.chat(), ChannelMetadata.rootKey(run))
                     .map(MessageIndex.CardLocation::id);
-            known.at = Optional.empty();
-            known.unread = switch (api.messagesExist(card.channel(), thread, ids)) {
+            lastCheck.at = Optional.empty();
+            lastCheck.whyUnreadable = switch (api.messagesExist(card.channel(), thread, ids)) {
                 case Result.Done<Boolean>(var exists) ->
-                    exists ? recordCheck(known, Optional.empty()) : requestRepost(run, known);
+                    exists ? recordCheck(lastCheck, Optional.empty()) : requestRepost(run, lastCheck);
                 case Result.Later<Boolean>(var pause) ->
-                    recordCheck(known, reportNoAnswer(run, "asked to wait for " + pause));
-                case Result.Unreached<Boolean>(var why) -> recordCheck(known, reportNoAnswer(run, why));
-                case Result.Unknown<Boolean>(var why) -> recordCheck(known, reportNoAnswer(run, why));
+                    recordCheck(lastCheck, reportNoAnswer(run, "asked to wait for " + pause));
+                case Result.Unreached<Boolean>(var why) -> recordCheck(lastCheck, reportNoAnswer(run, why));
+                case Result.Unknown<Boolean>(var why) -> recordCheck(lastCheck, reportNoAnswer(run, why));
                 case Result.Refused<Boolean>(var error, var whatToDo, _) -> {
                     reportNoAnswer(run, error + ". " + whatToDo);
                     yield recordCheck(
-                            known,
+                            lastCheck,
                             Optional.of(dialect.name() + " does not let me see whether it is still there, " + error));
                 }
             };
-            return known.unread;
+            return lastCheck.whyUnreadable;
         }
     }
 
-    private Optional<String> recordCheck(LastCheck known, Optional<String> unread) {
-        known.at = Optional.of(clock.elapsed());
-        return unread;
+    private Optional<String> recordCheck(LastCheck lastCheck, Optional<String> whyUnreadable) {
+        lastCheck.at = Optional.of(clock.elapsed());
+        return whyUnreadable;
     }
 
     private boolean isWithin(Optional<Duration> since, Duration time) {
@@ -138,7 +138,7 @@ public final class PostedPlanChecker {
 
     /// Bounds the cache. The entries of decided plans are never needed again.
     private void trimCache() {
-        if (lastChecks.size() > MOST) {
+        if (lastChecks.size() > MAX_CACHED_CHECKS) {
             lastChecks.clear();
         }
     }
@@ -149,22 +149,24 @@ public final class PostedPlanChecker {
     }
 
     /// Waits for a requested repost, or requests it again: the request may have been lost in a restart.
-    private Optional<String> awaitRepost(RunId run, LastCheck known) {
-        synchronized (known) {
-            return isWithin(known.askedFor, REPOST_TIMEOUT) ? MISSING : requestRepost(run, known);
+    private Optional<String> awaitRepost(RunId run, LastCheck lastCheck) {
+        synchronized (lastCheck) {
+            return isWithin(lastCheck.repostRequestedAt, REPOST_TIMEOUT)
+                    ? REPOSTING_REASON
+                    : requestRepost(run, lastCheck);
         }
     }
 
     /// Queues the card again. The sender then finds that it cannot be edited, and posts a new one.
-    private Optional<String> requestRepost(RunId run, LastCheck known) {
+    private Optional<String> requestRepost(RunId run, LastCheck lastCheck) {
         var progress = RunProgress.of(store.auditRecord().entries(run));
         progress.placeIn(dialect.chat()).ifPresent(place -> {
-            var card = new Notice.CardShown(Card.of(progress, via.apply(progress)));
+            var card = new Notice.CardShown(Card.of(progress, endpointOfRun.apply(progress)));
             store.outbox().markDelivered(dialect.chat(), List.of(), new PlanVisibility.Missing().toMetadata(run));
             store.outbox().put(clock.now(), List.of(new Outgoing(place, card)));
             wakeSender.run();
         });
-        known.askedFor = Optional.of(clock.elapsed());
-        return MISSING;
+        lastCheck.repostRequestedAt = Optional.of(clock.elapsed());
+        return REPOSTING_REASON;
     }
 }

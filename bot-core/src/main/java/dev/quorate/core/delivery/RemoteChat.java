@@ -28,7 +28,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     protected final MessageIndex index;
     protected final PostedCards cards;
     protected final DeliveryLoop<M> deliveryLoop;
-    private final PostedPlanChecker plans;
+    private final PostedPlanChecker planChecker;
     private final SecretLinkSender<M> links;
     private final Function<MessageHandler, InteractionHandler<M>> interactionHandlers;
 
@@ -55,7 +55,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
         links = new SecretLinkSender<>(client, rendering, dialect);
         index = MessageIndex.of(bot.store().outbox(), dialect.chat());
         deliveryLoop = new DeliveryLoop<>(client, bot.store(), rendering, bot.approvers(), dialect, clock);
-        plans = new PostedPlanChecker(client, bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
+        planChecker = new PostedPlanChecker(client, bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
         cards = new PostedCards(bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
         interactionHandlers = handler -> new InteractionHandler<>(handler, client, rendering, dialect);
     }
@@ -86,7 +86,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
 
     @Override
     public final Optional<String> whyPlanUnreadable(RunId run) {
-        return plans.whyUnreadable(run);
+        return planChecker.whyUnreadable(run);
     }
 
     @Override
@@ -101,7 +101,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
 
     @Override
     public final void tellUnstored(Place place, Notice.Incident incident) {
-        deliveryLoop.sendUnstored(place, incident);
+        deliveryLoop.sendWithoutStore(place, incident);
     }
 
     @Override

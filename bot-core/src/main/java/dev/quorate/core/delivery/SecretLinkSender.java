@@ -13,7 +13,7 @@ import java.util.Optional;
 /// Sends a secret link to one person. It is tried once, because a retry would have to store it.
 record SecretLinkSender<M>(ChatClient<M> client, ChatRenderer<M> rendering, ChatDialect dialect) {
 
-    private static final String AGAIN = "Say `page` again in a minute.";
+    private static final String RETRY_HINT = "Say `page` again in a minute.";
 
     /// Returns what is left to tell at the place.
     Optional<Notice> send(Place place, String words, MessageLayout.Link link) {
@@ -31,9 +31,9 @@ record SecretLinkSender<M>(ChatClient<M> client, ChatRenderer<M> rendering, Chat
                 failureNotice(
                         "refused a private message to you (" + no.error() + ").",
                         "Allow direct messages from me, then say `page` again.");
-            case Result.Later<ChatClient.SecretDelivery> _ -> failureNotice("limits my messages.", AGAIN);
+            case Result.Later<ChatClient.SecretDelivery> _ -> failureNotice("limits my messages.", RETRY_HINT);
             case Result.Unreached<ChatClient.SecretDelivery> _, Result.Unknown<ChatClient.SecretDelivery> _ ->
-                failureNotice("did not answer.", AGAIN);
+                failureNotice("did not answer.", RETRY_HINT);
         };
     }
 

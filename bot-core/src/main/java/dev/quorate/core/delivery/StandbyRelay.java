@@ -10,15 +10,15 @@ import java.util.List;
 /// and keeps its position in memory, so a bot that goes away leaves nothing behind.
 public final class StandbyRelay {
     /// This many of the newest entries are kept for readers: several runs, and twice what a room shows to newcomers.
-    static final int KEPT = 1_000;
+    static final int MAX_KEPT_ENTRIES = 1_000;
 
-    private static final int PAGE = 200;
+    private static final int PAGE_SIZE = 200;
 
     private final Outbox outbox;
     private final String chat;
     private final Screen screen;
-    private long seen;
-    private boolean begun;
+    private long lastShownEntry;
+    private boolean hasReadBefore;
 
     /// Displays the notices to people.
     public interface Screen {
@@ -33,8 +33,8 @@ public final class StandbyRelay {
     }
 
     /// Drops old entries, which are never marked delivered and would pile up. The leader calls it about once a minute.
-    public static void trim(Outbox outbox, String chat) {
-        outbox.keepNewest(chat, KEPT);
+    public static void dropOldEntries(Outbox outbox, String chat) {
+        outbox.keepNewest(chat, MAX_KEPT_ENTRIES);
     }
 
     /// Shows the entries since the last call; on the first call, all that are kept. Returns true if earlier lines may
@@ -44,16 +44,16 @@ public final class StandbyRelay {
         for (var page = nextPage(); !page.isEmpty(); page = nextPage()) {
             for (var entry : page) {
                 screen.show(entry.outgoing().place(), entry.outgoing().notice(), entry.at());
-                seen = entry.number();
+                lastShownEntry = entry.number();
             }
             count += page.size();
         }
-        var isMissing = begun && count >= KEPT;
-        begun = true;
+        var isMissing = hasReadBefore && count >= MAX_KEPT_ENTRIES;
+        hasReadBefore = true;
         return isMissing;
     }
 
     private List<Outbox.OutboxEntry> nextPage() {
-        return outbox.pending(chat, seen, PAGE);
+        return outbox.pending(chat, lastShownEntry, PAGE_SIZE);
     }
 }

@@ -15,16 +15,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The order of advice. Findings are sorted by their [Priority], and [#findNext] picks the one to act on.
+/// The order of advice. Findings are sorted by their [Priority], and [#findFirstToCure] picks the one to act on.
 public final class AdviceOrder {
     private static final List<Code> DATA_AT_STAKE = List.of(
-            DataLossDetector.AHEAD,
-            DataLossDetector.LOST,
-            QuorumLoss.LOST,
-            QuorumLoss.HOSTS_AWAY,
-            QuorumLoss.ALL_MOVED,
+            DataLossDetector.DATA_AHEAD,
+            DataLossDetector.REVISION_WENT_BACK,
+            QuorumLoss.MAJORITY_LOST,
+            QuorumLoss.MAJORITY_UNREACHABLE,
+            QuorumLoss.ALL_PEER_URLS_WRONG,
             SplitClusterDetector.SPLIT,
-            UnexplainedFaults.UNCLEAR);
+            UnexplainedFaults.ENDPOINTS_DISAGREE);
 
     private AdviceOrder() {}
 
@@ -66,7 +66,7 @@ public final class AdviceOrder {
         if (DATA_AT_STAKE.contains(finding.code())) {
             return Priority.DATA_AT_STAKE;
         }
-        if (finding.code().equals(QuorumLoss.WAITING)) {
+        if (finding.code().equals(QuorumLoss.NO_QUORUM)) {
             return finding.cures().isEmpty() ? Priority.WAITING_FOR_MEMBERS : Priority.LOST_QUORUM;
         }
         return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHostDetector.CODE)
@@ -81,16 +81,16 @@ public final class AdviceOrder {
     /// 3. or else the first of all. Slow and unexplained members only get their turn here.
     ///
     /// Snapshots wait until nothing else matters.
-    public static Optional<Finding> findNext(
+    public static Optional<Finding> findFirstToCure(
             List<Finding> sorted, Predicate<Finding> hasCure, Predicate<Finding> worksNow) {
-        var needsRepair = sorted.stream().anyMatch(finding -> isBefore(finding, Priority.SNAPSHOTS));
+        var needsRepair = sorted.stream().anyMatch(finding -> ranksAbove(finding, Priority.SNAPSHOTS));
         var curable = sorted.stream()
-                .filter(finding -> isBefore(finding, needsRepair ? Priority.SNAPSHOTS : Priority.NOTE))
+                .filter(finding -> ranksAbove(finding, needsRepair ? Priority.SNAPSHOTS : Priority.NOTE))
                 .filter(hasCure)
                 .toList();
         var deferred = List.of(Layer.UNKNOWN, Layer.LOAD);
         return curable.stream()
-                .filter(finding -> isBefore(finding, Priority.KNOWN_CAUSE)
+                .filter(finding -> ranksAbove(finding, Priority.KNOWN_CAUSE)
                         || (worksNow.test(finding) && !deferred.contains(finding.layer())))
                 .findFirst()
                 .or(() -> curable.stream().findFirst());
@@ -99,10 +99,10 @@ public final class AdviceOrder {
     /// For somebody who asks about one host: the findings of other hosts wait, unless they put data at stake.
     public static List<Finding> preferHost(Address host, List<Finding> sorted) {
         Function<Finding, Priority> priority =
-                finding -> isBefore(finding, Priority.SNAPSHOTS) ? Priority.KNOWN_CAUSE : priorityOf(finding);
+                finding -> ranksAbove(finding, Priority.SNAPSHOTS) ? Priority.KNOWN_CAUSE : priorityOf(finding);
         Predicate<Finding> waits = finding -> finding.subject() instanceof Subject.Host
                 && !finding.isOn(host)
-                && !isBefore(finding, Priority.KNOWN_CAUSE);
+                && !ranksAbove(finding, Priority.KNOWN_CAUSE);
         return sorted.stream()
                 .sorted(Comparator.comparing(priority).thenComparing(waits::test))
                 .toList();
@@ -112,7 +112,7 @@ public final class AdviceOrder {
         return Comparator.comparing(AdviceOrder::priorityOf).thenComparing(Finding::severity);
     }
 
-    private static boolean isBefore(Finding finding, Priority other) {
+    private static boolean ranksAbove(Finding finding, Priority other) {
         return priorityOf(finding).compareTo(other) < 0;
     }
 }

@@ -30,11 +30,11 @@ public final class BlockingFindings {
 
     /// What keeps etcd from working on this host would stop a new member too, after the old one is gone.
     public static Optional<Finding> findHostBlocker(Address host, ClusterState seen) {
-        return findDefrag(host, seen).or(() -> findHostFault(host, seen));
+        return findRunningDefrag(host, seen).or(() -> findHostFault(host, seen));
     }
 
     /// A member that is silent for this reason is not dead, and comes back by itself.
-    public static Optional<Finding> findDefrag(Address host, ClusterState seen) {
+    public static Optional<Finding> findRunningDefrag(Address host, ClusterState seen) {
         return new BacklogDetector()
                 .in(seen).stream()
                         .filter(finding -> finding.isOn(host) && !finding.matters())
@@ -65,8 +65,9 @@ public final class BlockingFindings {
                         new LowDiskDetector(),
                         new PeerSchemeDetector())
                 .flatMap(detector -> detector.in(seen).stream())
-                .filter(finding -> finding.isOn(host) || finding.code().equals(UnmountedDiskDetector.MOST))
-                .filter(finding -> finding.matters() || finding.code().equals(RestartRiskDetector.UNLOADED));
+                .filter(finding ->
+                        finding.isOn(host) || finding.code().equals(UnmountedDiskDetector.MAJORITY_UNMOUNTED))
+                .filter(finding -> finding.matters() || finding.code().equals(RestartRiskDetector.UNIT_NOT_RELOADED));
         var certificates = Stream.of(new CertificateExpiryDetector(), new CertificateMismatchDetector())
                 .flatMap(detector -> detector.in(seen).stream())
                 .filter(finding -> finding.subject() instanceof Subject.Bot
@@ -88,7 +89,7 @@ public final class BlockingFindings {
     public static Optional<Finding> findClusterBlocker(ClusterState seen) {
         return Stream.of(new UnmountedDiskDetector(), new QuotaDetector())
                 .flatMap(detector -> detector.in(seen).stream())
-                .filter(finding -> List.of(UnmountedDiskDetector.MOST, QuotaDetector.EXCEEDED)
+                .filter(finding -> List.of(UnmountedDiskDetector.MAJORITY_UNMOUNTED, QuotaDetector.QUOTA_EXCEEDED)
                         .contains(finding.code()))
                 .findFirst();
     }
@@ -101,7 +102,7 @@ public final class BlockingFindings {
     /// Whether etcd cannot run on this host beside a peer whose log has another history, or has removed it. No joint
     /// start cures that.
     public static boolean isRejectedByPeer(Address host, ClusterState seen) {
-        return findByCode(host, seen, ForeignDataCause.FORKED, ForeignDataCause.OF_REMOVED)
+        return findByCode(host, seen, ForeignDataCause.DATA_FORKED, ForeignDataCause.REMOVED_MEMBER_DATA)
                 .isPresent();
     }
 

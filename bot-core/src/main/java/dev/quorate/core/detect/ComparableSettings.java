@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 record ComparableSettings(SortedMap<String, String> values, List<String> ownNames) {
 
     /// What each member has for itself, or reads only when it first joins.
-    private static final Pattern OWN = Pattern.compile("name|initial-cluster.*|discovery.*|config-file");
+    private static final Pattern PER_MEMBER_SETTING = Pattern.compile("name|initial-cluster.*|discovery.*|config-file");
     /// A value is shown only if both its name and its form are known. Any other may be a secret.
-    private static final Pattern PLAIN =
+    private static final Pattern SAFE_TO_SHOW =
             Pattern.compile("([\\w.-]*-(interval|timeout|count|bytes|limit|check|tls|auth|ticks|ops|retention)"
                     + "|(experimental-)?(max|enable|force|pre|strict)-[\\w-]*)=(true|false|-?\\d{1,13}(ms|s|m|h)?)"
                     + "|(log-level|logger|auto-compaction-mode|v2-deprecation|proxy)=[a-z-]{1,20}"
@@ -47,7 +47,7 @@ record ComparableSettings(SortedMap<String, String> values, List<String> ownName
                 values.put(name, value);
             }
         });
-        values.keySet().removeIf(OWN.asMatchPredicate());
+        values.keySet().removeIf(PER_MEMBER_SETTING.asMatchPredicate());
         var ownNames = Stream.of(host.value(), facts.hostName(), unit.memberName());
         return new ComparableSettings(
                 values, ownNames.filter(name -> !name.isEmpty()).toList());
@@ -74,6 +74,8 @@ record ComparableSettings(SortedMap<String, String> values, List<String> ownName
         if (value == null) {
             return Optional.of("unset");
         }
-        return PLAIN.matcher(name + "=" + value).matches() ? Optional.of(Formats.printable(value)) : Optional.empty();
+        return SAFE_TO_SHOW.matcher(name + "=" + value).matches()
+                ? Optional.of(Formats.sanitizeName(value))
+                : Optional.empty();
     }
 }

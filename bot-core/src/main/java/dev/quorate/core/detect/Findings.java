@@ -35,8 +35,15 @@ public final class Findings {
         var codes = new ArrayList<Code>();
         Detectors.all().forEach(detector -> codes.addAll(detector.codes()));
         Detectors.forSnapshots().forEach(detector -> codes.addAll(detector.codes()));
-        codes.addAll(List.of(QuorumLoss.HIDDEN, QuorumLoss.WAITING, QuorumLoss.HOSTS_AWAY, QuorumLoss.LOST));
-        codes.addAll(List.of(QuorumLoss.ALL_MOVED, UnexplainedFaults.DOWN, UnexplainedFaults.UNCLEAR));
+        codes.addAll(List.of(
+                QuorumLoss.QUORUM_HIDDEN,
+                QuorumLoss.NO_QUORUM,
+                QuorumLoss.MAJORITY_UNREACHABLE,
+                QuorumLoss.MAJORITY_LOST));
+        codes.addAll(List.of(
+                QuorumLoss.ALL_PEER_URLS_WRONG,
+                UnexplainedFaults.DOWN_CAUSE_UNKNOWN,
+                UnexplainedFaults.ENDPOINTS_DISAGREE));
         return List.copyOf(codes);
     }
 
@@ -45,13 +52,13 @@ public final class Findings {
         var found = new ArrayList<>(Detectors.runAll(seen));
         found.addAll(new UnexplainedFaults(seen, List.copyOf(found)).detect());
         var all = List.copyOf(found);
-        found.removeIf(finding ->
-                BacklogDetector.isCausedByDefrag(finding, all) || new QuorumLoss(seen, all).explains(finding));
+        found.removeIf(finding -> BacklogDetector.isCausedByDefrag(finding, all)
+                || new QuorumLoss(seen, all).explainsDownMember(finding));
         var quorum = new QuorumLoss(seen, List.copyOf(found)).diagnose().filter(_ -> !isPausedByDefrag(seen, all));
         quorum.ifPresent(found::add);
         var weighed = seen.exam()
                 .underWay()
-                .map(run -> weighAgainstRun(run, found, seen))
+                .map(run -> adjustForOpenRun(run, found, seen))
                 .orElseGet(() -> mergeReplacements(found));
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
         return weighed.stream()
@@ -122,27 +129,33 @@ public final class Findings {
 
     /// Whether the finding says that the cluster itself has no quorum.
     public static boolean isLostQuorum(Finding finding) {
-        return List.of(QuorumLoss.WAITING, QuorumLoss.HOSTS_AWAY, QuorumLoss.LOST, QuorumLoss.ALL_MOVED)
+        return List.of(
+                        QuorumLoss.NO_QUORUM,
+                        QuorumLoss.MAJORITY_UNREACHABLE,
+                        QuorumLoss.MAJORITY_LOST,
+                        QuorumLoss.ALL_PEER_URLS_WRONG)
                 .contains(finding.code());
     }
 
     /// Whether the cluster serves an older state than it once had, or than a stopped member holds.
     public static boolean isLostData(Finding finding) {
-        return List.of(DataLossDetector.AHEAD, DataLossDetector.LOST).contains(finding.code());
+        return List.of(DataLossDetector.DATA_AHEAD, DataLossDetector.REVISION_WENT_BACK)
+                .contains(finding.code());
     }
 
-    public static boolean isOwnRun(Finding finding) {
-        return List.of(OpenRunDetector.HALTED, OpenRunDetector.RUNNING).contains(finding.code());
+    public static boolean isAboutOpenRun(Finding finding) {
+        return List.of(OpenRunDetector.RUN_HALTED, OpenRunDetector.RUN_UNDER_WAY)
+                .contains(finding.code());
     }
 
     /// What a run has stopped, emptied or added is no fault, and no other plan can run beside it. Only a cause on a
     /// host or with the bot still counts, since it may be why the run has halted.
-    private static List<Finding> weighAgainstRun(OpenRun run, List<Finding> found, ClusterState seen) {
+    private static List<Finding> adjustForOpenRun(OpenRun run, List<Finding> found, ClusterState seen) {
         var causes = found.stream()
                 .filter(finding -> run.hosts().isEmpty() || !isCausedByRun(run, finding, seen))
                 .toList();
         return causes.stream()
-                .map(finding -> finding.code().equals(OpenRunDetector.HALTED)
+                .map(finding -> finding.code().equals(OpenRunDetector.RUN_HALTED)
                         ? finding.withCures(new HaltedRunCures(run, causes, seen).advise())
                         : finding.withCures(keepManualCures(finding.cures())))
                 .toList();
@@ -177,7 +190,7 @@ public final class Findings {
     private static Optional<Address> findHostToReplace(Finding finding) {
         return finding.subject() instanceof Subject.Host(var host)
                         && finding.matters()
-                        && !finding.code().equals(InconsistencyDetector.DIFFERS)
+                        && !finding.code().equals(InconsistencyDetector.DATA_DIFFERS)
                         && finding.isCuredOnlyBy(BotCommand.replace(host))
                         && finding.layer() == Layer.DATA
                 ? Optional.of(host)
@@ -191,7 +204,7 @@ public final class Findings {
             case HOST -> isOurs && run.state() == OpenRun.State.RUNNING;
             case PROCESS, DATA -> isOurs && !isDownSinceItsStart(run, finding, seen);
             case UNKNOWN -> isOurs;
-            case CLUSTER -> isOurs || finding.code().equals(MissingMembersDetector.FEW);
+            case CLUSTER -> isOurs || finding.code().equals(MissingMembersDetector.FEW_MEMBERS);
         };
     }
 
@@ -203,6 +216,7 @@ public final class Findings {
     }
 
     private static boolean forbidsReplacing(Finding finding) {
-        return finding.code().equals(DataLossDetector.AHEAD) || (finding.layer() == Layer.BOT && finding.matters());
+        return finding.code().equals(DataLossDetector.DATA_AHEAD)
+                || (finding.layer() == Layer.BOT && finding.matters());
     }
 }

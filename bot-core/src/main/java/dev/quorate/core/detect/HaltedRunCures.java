@@ -74,11 +74,11 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
     private Optional<List<Cure>> adviseOnAbsentHosts(List<Finding> causes) {
         var away = seen.hosts().stream()
                 .map(HostView::address)
-                .filter(host -> AbsentHostCures.isAway(host, seen))
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .filter(host -> run.hosts().contains(host) || causes.stream().anyMatch(cause -> cause.isOn(host)))
                 .toList();
         if (away.isEmpty()
-                || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isOwnRun(cause))) {
+                || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isAboutOpenRun(cause))) {
             return Optional.empty();
         }
         var yes = appendContinue(AbsentHostCures.adviseBringBack(away, seen));

@@ -33,35 +33,35 @@ import java.util.stream.Stream;
 /// Decides what a missing quorum calls for. A recovery by force is advised only when a majority's data is seen to be
 /// gone. While a majority may still have its data, bringing those members back loses nothing.
 record QuorumLoss(ClusterState seen, List<Finding> found) {
-    static final Code WAITING = new Code(
+    static final Code NO_QUORUM = new Code(
             "no-quorum",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "`etcdserver: no leader`, and requests time out.",
             "Most members are down or cut off, but may still have their data.",
             "Cure those members. No recovery by force is needed.");
-    static final Code HOSTS_AWAY = new Code(
+    static final Code MAJORITY_UNREACHABLE = new Code(
             "majority-unreachable",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "There is no quorum, and most hosts do not answer.",
             "The hosts are off or cut off, or gone for good.",
             "Bring them back. Only if they are gone for good, `recover cluster from X`.");
-    static final Code LOST = new Code(
+    static final Code MAJORITY_LOST = new Code(
             "majority-lost",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "There is no quorum, and most members cannot start.",
             "The data of a majority is gone or damaged.",
             "`recover cluster from X`, or `restore cluster from latest` if no member has data.");
-    static final Code ALL_MOVED = new Code(
+    static final Code ALL_PEER_URLS_WRONG = new Code(
             "all-peer-urls-wrong",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "There is no leader since all members got other addresses.",
             "The member list in the data still has the old peer URLs.",
             "Let the members listen at the old URLs too, or `recover cluster from X`.");
-    static final Code HIDDEN = new Code(
+    static final Code QUORUM_HIDDEN = new Code(
             "quorum-hidden",
             Layer.BOT,
             Severity.CRITICAL,
@@ -69,10 +69,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             "Quorate cannot reach the client ports.",
             "Stop nothing. Repair the way to the client ports.");
 
-    private static final String MOVED_DATA =
+    private static final String MOVED_DATA_HINT =
             "If somebody has changed the data-dir, the data may lie at the old place: search each host with `find /"
                     + " -path '*/member/snap/db' -not -path '/proc/*'`.";
-    private static final String EFFECT = "Reads and writes fail.";
+    private static final String IMPACT = "Reads and writes fail.";
 
     Optional<Finding> diagnose() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)
@@ -81,7 +81,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         }
         var growing = Copies.growing(seen);
         if (!growing.isEmpty()) {
-            return Optional.of(HIDDEN.at(new Subject.Bot(), "The cluster has a quorum, and only I cannot reach it.")
+            return Optional.of(QUORUM_HIDDEN
+                    .at(new Subject.Bot(), "The cluster has a quorum, and only I cannot reach it.")
                     .shownBy(Clue.read(seen.at(), "the data on " + growing.getFirst() + " grows"))
                     .curedBy(new Cure.ByHand("Stop nothing. Check the network from my host to etcd's client ports.")));
         }
@@ -97,19 +98,21 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         if (members.size() - withoutData.size() < majority) {
             return Optional.of(majorityLostFinding(withoutData, away));
         }
-        var moved = Whereabouts.ofAllMoved(seen);
+        var moved = Whereabouts.ofVotersIfAllMoved(seen);
         if (moved.size() >= majority
-                && found.stream().noneMatch(one -> one.code().equals(PeerSchemeDetector.DIFFERS))) {
+                && found.stream().noneMatch(one -> one.code().equals(PeerSchemeDetector.SCHEME_DIFFERS))) {
             return Optional.of(allMovedFinding(moved, away));
         }
         var reachesAnyHost = seen.hosts().stream().anyMatch(host -> host.seen().isPresent());
-        return Optional.of(others.size() < majority && reachesAnyHost ? hostsAwayFinding(away) : noQuorumFinding(away));
+        return Optional.of(
+                others.size() < majority && reachesAnyHost ? unreachableFinding(away) : noQuorumFinding(away));
     }
 
     /// A member that has started without a quorum answers no client. It only waits, if too few others could vote. And
     /// who has no vote is not why the quorum is missing.
-    boolean explains(Finding finding) {
-        if (!finding.code().equals(UnexplainedFaults.DOWN) || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
+    boolean explainsDownMember(Finding finding) {
+        if (!finding.code().equals(UnexplainedFaults.DOWN_CAUSE_UNKNOWN)
+                || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
             return false;
         }
         var voters = seen.voterHosts();
@@ -132,12 +135,12 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     private Finding noQuorumFinding(List<Address> away) {
-        var finding = WAITING.inCluster("The cluster has no quorum.").shownBy(describeCopies());
+        var finding = NO_QUORUM.inCluster("The cluster has no quorum.").shownBy(describeCopies());
         if (found.stream().anyMatch(Finding::matters)) {
             if (isStartBlocked()) {
-                return addRebuildCures(finding.meaning(EFFECT + " A start of single members could lose writes."), away);
+                return addRebuildCures(finding.meaning(IMPACT + " A start of single members could lose writes."), away);
             }
-            var returns = finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
+            var returns = finding.meaning(IMPACT + " The quorum returns when a majority of the members is back.");
             var reachesNoHost =
                     seen.hosts().stream().allMatch(host -> host.seen().isEmpty());
             return away.isEmpty() || reachesNoHost ? returns : addRebuildCures(returns, away);
@@ -147,7 +150,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .map(view -> view.endpoint().address())
                 .map(host -> new Cure.Command("Read what a member says:", BotCommand.logs(host)));
         return finding.meaning(
-                        EFFECT + " The members run, and I do not know why they elect no leader. The usual causes are"
+                        IMPACT + " The members run, and I do not know why they elect no leader. The usual causes are"
                                 + " a blocked peer port and a slow disk.")
                 .curedBy(readLog.toList());
     }
@@ -161,24 +164,25 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 && stopped.stream().allMatch(one -> one.cures().isEmpty());
     }
 
-    private Finding hostsAwayFinding(List<Address> away) {
-        var isSilent = away.stream().allMatch(host -> AbsentHostCures.isAway(host, seen));
+    private Finding unreachableFinding(List<Address> away) {
+        var isSilent = away.stream().allMatch(host -> AbsentHostCures.isUnreachable(host, seen));
         var hosts = Formats.joinWithAnd(away);
         var summary = isSilent
                 ? "There is no quorum, because I reach neither etcd nor SSH on " + hosts + "."
                 : "There is no quorum without " + hosts + ", where etcd does not run.";
         var meaning = isSilent
-                ? EFFECT + " Either the hosts are down, or the network is split and they still serve clients."
+                ? IMPACT + " Either the hosts are down, or the network is split and they still serve clients."
                         + " Their console tells which."
-                : EFFECT;
-        return addRebuildCures(HOSTS_AWAY.inCluster(summary).meaning(meaning).shownBy(describeCopies()), away);
+                : IMPACT;
+        return addRebuildCures(
+                MAJORITY_UNREACHABLE.inCluster(summary).meaning(meaning).shownBy(describeCopies()), away);
     }
 
     private Finding allMovedFinding(List<Whereabouts> moved, List<Address> away) {
-        var finding = ALL_MOVED
+        var finding = ALL_PEER_URLS_WRONG
                 .inCluster("There is no quorum, because the member list has the old peer URL of every member.")
                 .shownBy(describeCopies())
-                .meaning(EFFECT + " The data is intact, but the list cannot be changed without a quorum.");
+                .meaning(IMPACT + " The data is intact, but the list cannot be changed without a quorum.");
         var fix = new Cure.Command(
                 "Restart etcd on each. When the quorum is back, correct one entry after the other:",
                 BotCommand.fixPeerUrl(moved.getFirst().host()));
@@ -192,7 +196,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private Finding majorityLostFinding(List<Address> withoutData, List<Address> away) {
         var summary = "The quorum cannot return by itself: the data on " + Formats.joinWithAnd(withoutData)
                 + " is gone or damaged.";
-        return addRebuildCures(LOST.inCluster(summary).shownBy(describeCopies()).meaning(EFFECT), away);
+        return addRebuildCures(
+                MAJORITY_LOST.inCluster(summary).shownBy(describeCopies()).meaning(IMPACT), away);
     }
 
     /// Adds the recovery or the restore. A host that is away may have more than either, so it is asked for first.
@@ -205,8 +210,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     private List<Cure> adviseBringBack(List<Address> away) {
-        var silent =
-                away.stream().filter(host -> AbsentHostCures.isAway(host, seen)).toList();
+        var silent = away.stream()
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
+                .toList();
         if (!silent.isEmpty()) {
             return AbsentHostCures.adviseBringBack(silent, seen);
         }
@@ -247,12 +253,13 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
         var restore = snapshot.<Cure>map(one -> new Cure.Command(
-                        (survivor.isEmpty() ? MOVED_DATA + " Otherwise restore" : "Restore") + " the snapshot of "
+                        (survivor.isEmpty() ? MOVED_DATA_HINT + " Otherwise restore" : "Restore") + " the snapshot of "
                                 + Utc.day(one.at())
                                 + ". Writes since then will be lost, and what is on the hosts is set aside.",
                         source.restoreCommand(one)))
-                .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Delete nothing. " + MOVED_DATA
-                        + " Otherwise restore a backup of your own with `etcdutl snapshot restore`."));
+                .orElseGet(
+                        () -> new Cure.ByHand("I have no snapshot of this cluster. Delete nothing. " + MOVED_DATA_HINT
+                                + " Otherwise restore a backup of your own with `etcdutl snapshot restore`."));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
@@ -266,7 +273,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     /// set aside may have more.
     private Optional<List<Cure>> adviseStopToCompare(Address survivor, Copy known) {
         var rivals = Stream.concat(
-                new SetAsideData(seen).candidates().map(aside -> Copy.of(aside, seen.lineage())),
+                new SetAsideData(seen).recoverableCopies().map(aside -> Copy.of(aside, seen.lineage())),
                 seen.catalog().bestToRestore().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
         var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
         var words = "A snapshot or a backup may have more data than " + survivor

@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 /// Where no cause is known, says how a member differs from its own past, and from the members that work.
 record SetupChanges(ObservedMember member) {
     /// How far back a change counts if the log does not tell when etcd was last ready.
-    private static final Duration WITHOUT_LOG = Duration.ofDays(7);
-    private static final int MOST_FILES = 4;
+    private static final Duration DEFAULT_LOOKBACK = Duration.ofDays(7);
+    private static final int MAX_FILES = 4;
 
     /// etcd may say that it is ready, and fail over a setting of its client port a moment later.
-    private static final Duration SAME_START = Duration.ofSeconds(2);
+    private static final Duration SAME_START_MARGIN = Duration.ofSeconds(2);
 
-    private static final Pattern OWN_ERROR = Pattern.compile("\"level\":\"fatal\"| C \\| ");
+    private static final Pattern FATAL_LINE = Pattern.compile("\"level\":\"fatal\"| C \\| ");
 
     /// A finding that only asks for a start is not the whole truth if etcd has ended with an error, and nothing shows
     /// that its cause is gone.
@@ -59,7 +59,7 @@ record SetupChanges(ObservedMember member) {
         if (newest.isPresent() && lastReadyAt().isPresent()) {
             return Optional.of(addDifferences(finding));
         }
-        if (!OWN_ERROR.matcher(fatal.text()).find()) {
+        if (!FATAL_LINE.matcher(fatal.text()).find()) {
             return Optional.empty();
         }
         return Optional.of(addDifferences(finding.curedBy(new Cure.ByHand("On " + member.host()
@@ -79,7 +79,7 @@ record SetupChanges(ObservedMember member) {
         var found = finding.shownBy(describeChanges(files).stream().toList()).shownBy(differing);
         if (!files.isEmpty()) {
             return found.curedBy(new Cure.ByHand("On " + member.host() + ", check the last change to "
-                    + Formats.printable(files.getFirst().getKey()) + ", and take it back if it was a mistake."));
+                    + Formats.sanitizeName(files.getFirst().getKey()) + ", and take it back if it was a mistake."));
         }
         if (!differing.isEmpty()) {
             return found.curedBy(new Cure.ByHand("On " + member.host() + ", correct what differs from "
@@ -93,14 +93,14 @@ record SetupChanges(ObservedMember member) {
 
     private Optional<Clue> describeChanges(List<Map.Entry<String, Instant>> files) {
         var booted =
-                hostTimes().booted().filter(periodStart()::isBefore).map(at -> "the host booted at " + Utc.day(at));
+                hostTimes().booted().filter(lookbackStart()::isBefore).map(at -> "the host booted at " + Utc.day(at));
         var changed = files.stream()
-                .limit(MOST_FILES)
-                .map(file -> Formats.printable(file.getKey()) + " changed at " + Utc.day(file.getValue()));
+                .limit(MAX_FILES)
+                .map(file -> Formats.sanitizeName(file.getKey()) + " changed at " + Utc.day(file.getValue()));
         var clauses = Stream.concat(changed, booted.stream()).toList();
         var period = lastReadyAt()
                 .map(at -> "Since etcd was last ready, at " + Utc.day(at))
-                .orElse("In the last " + WITHOUT_LOG.toDays() + " days");
+                .orElse("In the last " + DEFAULT_LOOKBACK.toDays() + " days");
         var changes = clauses.isEmpty() ? "no file of its setup changed" : String.join("; ", clauses);
         return hostTimes().files().isEmpty()
                 ? Optional.empty()
@@ -111,26 +111,26 @@ record SetupChanges(ObservedMember member) {
     private List<Map.Entry<String, Instant>> changedFiles() {
         return hostTimes().files().entrySet().stream()
                 .map(file -> Map.entry(file.getKey(), file.getValue().changed()))
-                .filter(file -> file.getValue().isAfter(periodStart()))
+                .filter(file -> file.getValue().isAfter(lookbackStart()))
                 .sorted(Map.Entry.<String, Instant>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
                 .toList();
     }
 
-    private Instant periodStart() {
-        return lastReadyAt().orElse(member.hostTime().minus(WITHOUT_LOG));
+    private Instant lookbackStart() {
+        return lastReadyAt().orElse(member.hostTime().minus(DEFAULT_LOOKBACK));
     }
 
     private Optional<Instant> lastReadyAt() {
         var log = member.seen().exam().log(member.host());
         var failures = log.stream()
-                .filter(line -> OWN_ERROR.matcher(line.text()).find())
+                .filter(line -> FATAL_LINE.matcher(line.text()).find())
                 .map(LogLine::at)
                 .toList();
         return log.reversed().stream()
-                .filter(line -> StartLog.READY.matcher(line.text()).find())
+                .filter(line -> StartLog.READY_LINE.matcher(line.text()).find())
                 .map(LogLine::at)
-                .filter(at ->
-                        failures.stream().noneMatch(end -> !end.isBefore(at) && end.isBefore(at.plus(SAME_START))))
+                .filter(at -> failures.stream()
+                        .noneMatch(end -> !end.isBefore(at) && end.isBefore(at.plus(SAME_START_MARGIN))))
                 .findFirst()
                 .or(hostTimes()::ready);
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /// How the setup of a member differs from that of the members that work. Only what all of those have in common counts.
 record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
-    private static final int MOST_SETTINGS = 6;
+    private static final int MAX_SETTINGS = 6;
 
     /// Without a quorum, the members that still answer are the best there are.
     static SetupDifferences of(ObservedMember member) {
@@ -76,13 +76,13 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                 .filter(name -> !own.comparableValue(name).equals(model.comparableValue(name)))
                 .filter(name -> theirs.stream()
                         .allMatch(other -> other.comparableValue(name).equals(model.comparableValue(name))))
-                .map(name -> Formats.printable(name) + describeValues(name, own, model))
+                .map(name -> Formats.sanitizeName(name) + describeValues(name, own, model))
                 .toList();
-        if (all.size() <= MOST_SETTINGS) {
+        if (all.size() <= MAX_SETTINGS) {
             return all;
         }
-        var rest = all.size() - MOST_SETTINGS + " more differ";
-        return Stream.concat(all.stream().limit(MOST_SETTINGS), Stream.of(rest)).toList();
+        var rest = all.size() - MAX_SETTINGS + " more differ";
+        return Stream.concat(all.stream().limit(MAX_SETTINGS), Stream.of(rest)).toList();
     }
 
     private static String describeValues(String name, ComparableSettings settings, ComparableSettings model) {
@@ -125,15 +125,15 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
         return member.unit()
                 .flatMap(HostView.UnitFacts::container)
                 .map(Container::image)
-                .map(Formats::printable);
+                .map(Formats::sanitizeName);
     }
 
     private static Optional<String> findUser(ObservedMember member) {
-        return member.unit().map(unit -> unit.user().isEmpty() ? "root" : Formats.printable(unit.user()));
+        return member.unit().map(unit -> unit.user().isEmpty() ? "root" : Formats.sanitizeName(unit.user()));
     }
 
     private static Optional<String> findIssuer(ObservedMember member, Role role) {
-        return MemberCertificate.findChain(member, role).map(chain -> Formats.printable(chain.issuer()));
+        return MemberCertificate.findChain(member, role).map(chain -> Formats.sanitizeName(chain.issuer()));
     }
 
     private static Optional<String> findProgramSize(ObservedMember member) {
@@ -142,7 +142,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
                 .flatMap(EtcdCommand::of)
                 .flatMap(command -> member.inspection()
                         .flatMap(inspection -> inspection.timeline().of(command.program())))
-                .map(file -> Formats.thousands(file.bytes()) + " bytes");
+                .map(file -> Formats.groupThousands(file.bytes()) + " bytes");
     }
 
     private static ComparableSettings readSettings(ObservedMember member) {

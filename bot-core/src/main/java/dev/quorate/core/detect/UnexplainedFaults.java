@@ -28,14 +28,14 @@ import java.util.function.Predicate;
 /// Says what is wrong where no detector knows why. It never advises a plan: one that is chosen without a cause may
 /// destroy data and cure nothing.
 record UnexplainedFaults(ClusterState seen, List<Finding> found) {
-    static final Code DOWN = new Code(
+    static final Code DOWN_CAUSE_UNKNOWN = new Code(
             "down-cause-unknown",
             Layer.UNKNOWN,
             Severity.WARNING,
             "A member is down.",
             "Quorate does not know.",
             "Read the line that it quotes, and check what it names as changed or different.");
-    static final Code UNCLEAR = new Code(
+    static final Code ENDPOINTS_DISAGREE = new Code(
             "endpoints-disagree",
             Layer.UNKNOWN,
             Severity.CRITICAL,
@@ -43,7 +43,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
             "Quorate does not know.",
             "Check the endpoints in the configuration.");
 
-    private static final int LAST_ERRORS = 2;
+    private static final int MAX_QUOTED_ERRORS = 2;
 
     List<Finding> detect() {
         return switch (seen.health()) {
@@ -89,9 +89,9 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         var state = isApart
                 ? " answers, but does not follow the leader. Either an election is going on, or it is cut off."
                 : " is down, and I do not know why.";
-        var finding = DOWN.on(host, name + state).shownBy(Clue.read(seen.at(), why));
+        var finding = DOWN_CAUSE_UNKNOWN.on(host, name + state).shownBy(Clue.read(seen.at(), why));
         if (seen.unit(host).isEmpty()) {
-            return finding.meaning(explainWithoutLogin(host))
+            return finding.meaning(explainWithoutSsh(host))
                     .curedBy(new Cure.ByHand(
                             "Read etcd's log on " + host + ". Under systemd, it is in the journal:",
                             "journalctl -u 'etcd*' -n 100"));
@@ -100,7 +100,8 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         var member = ObservedMember.at(host, seen);
         var stuck = member.flatMap(UnexplainedFaults::detectStuckFollower);
         if (stuck.isPresent()) {
-            return DOWN.on(host, name + " hears the leader, but takes no writes from it.")
+            return DOWN_CAUSE_UNKNOWN
+                    .on(host, name + " hears the leader, but takes no writes from it.")
                     .shownBy(stuck.get())
                     .meaning("If the others came back with older disks, only " + host
                             + " has the later writes. Do not replace it. I can compare its data only while"
@@ -143,12 +144,12 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                         .isEmpty())
                 .toList();
         var ready = new StartLog(log)
-                .find(StartLog.READY)
+                .find(StartLog.READY_LINE)
                 .map(found -> found.line().at())
                 .orElse(Instant.MIN);
         var fatal = FatalLine.in(log.stream()
                 .filter(line -> !line.at().isBefore(ready)
-                        || line.at().isAfter(member.hostTime().minus(ObservedMember.LATELY)))
+                        || line.at().isAfter(member.hostTime().minus(ObservedMember.RECENT_LOG_WINDOW)))
                 .toList());
         if (fatal.isPresent()) {
             return List.of(Clue.logged(fatal.get()));
@@ -159,14 +160,14 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         return (errors.isEmpty() ? log : errors)
                 .reversed().stream()
                         .filter(line -> known.add(line.gist()))
-                        .limit(LAST_ERRORS)
+                        .limit(MAX_QUOTED_ERRORS)
                         .map(Clue::logged)
                         .toList()
                         .reversed();
     }
 
     /// What the kind of silence says by itself.
-    private String explainWithoutLogin(Address host) {
+    private String explainWithoutSsh(Address host) {
         var silence = ObservedMember.all(seen).stream()
                 .filter(member -> member.host().equals(host))
                 .flatMap(member -> member.silence().stream())
@@ -181,7 +182,8 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
     }
 
     private Finding disagreementFinding(List<String> reasons) {
-        return UNCLEAR.inCluster("I cannot judge the cluster. " + String.join(" ", reasons))
+        return ENDPOINTS_DISAGREE
+                .inCluster("I cannot judge the cluster. " + String.join(" ", reasons))
                 .curedBy(new Cure.ByHand(
                         "Check that all endpoints in my configuration belong to this cluster, and that my"
                                 + " login works at each."));

@@ -83,10 +83,10 @@ import org.slf4j.LoggerFactory;
 /// that questions are answered while a run is under way.
 public final class Engine implements MessageHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
-    private static final Duration CUT_SHORT_WITHIN = Duration.ofSeconds(2);
+    private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(2);
 
     private final Grammar grammar;
-    private final Autocompleter completion;
+    private final Autocompleter autocompleter;
     private final EndpointChooser endpointChooser;
     private final Notifier notifier;
     private final RunRecorder recorder;
@@ -96,24 +96,24 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final People people;
     private final CommandDispatcher dispatch;
     private final MessageThrottle throttle;
-    private final InboxTracker deliveries;
+    private final InboxTracker inboxTracker;
     private final RunResumer runResumer;
     private final Watch watch;
-    private final WatchSettings watching;
+    private final WatchSettings watchSettings;
     private final PageLinkHandler page;
     private final Clock clock;
-    private final AtomicBoolean goingDown = new AtomicBoolean();
+    private final AtomicBoolean shuttingDown = new AtomicBoolean();
     /// True while the messages left over from before the start are being answered in order.
-    private final AtomicBoolean catchingUp = new AtomicBoolean();
+    private final AtomicBoolean answeringBacklog = new AtomicBoolean();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile SnapshotProvider snapshots = SnapshotProvider.NONE;
 
-    public Engine(EngineParts parts, WatchSettings watching) {
-        this(parts, watching, PagingTargets.OFF);
+    public Engine(EngineParts parts, WatchSettings watchSettings) {
+        this(parts, watchSettings, PagingTargets.OFF);
     }
 
-    public Engine(EngineParts parts, WatchSettings watching, PagingTargets paging) {
-        this.watching = watching;
+    public Engine(EngineParts parts, WatchSettings watchSettings, PagingTargets paging) {
+        this.watchSettings = watchSettings;
         clock = parts.clock();
         people = parts.people();
         var store = parts.store();
@@ -124,14 +124,15 @@ public final class Engine implements MessageHandler, AutoCloseable {
         recorder = new RunRecorder(
                 store.auditRecord(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
         throttle = new MessageThrottle(parts.rateLimit(), people, clock);
-        deliveries = new InboxTracker(store.inbox(), notifier, clock);
+        inboxTracker = new InboxTracker(store.inbox(), notifier, clock);
         var approvers = new ApproverVerifier(people, notifier);
         var planning = new PlanFactory(parts.runbooks());
-        var context = new RunContext(recorder, approvers, store, planning::plannerWithoutReads, clock, goingDown::get);
+        var context =
+                new RunContext(recorder, approvers, store, planning::plannerWithoutReads, clock, shuttingDown::get);
         rooms = new RoomDirectory(parts.clusters().stream()
                 .map(cluster -> new RunQueue(cluster, context))
                 .toList());
-        completion = new Autocompleter(grammar, rooms, recorder);
+        autocompleter = new Autocompleter(grammar, rooms, recorder);
         var expiry = new PlanExpiry(clock);
         var duplicates = new DuplicateClusterGuard(rooms, recorder, clock);
         votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, expiry, clock);
@@ -139,7 +140,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         UnaryOperator<ClusterState> remembering = seen -> {
             var inventory = rooms.findQueue(seen.name()).orElseThrow().inventory();
             var scheduled = seen.with(snapshots.scheduleState(seen.name()));
-            return OpenRuns.addTo(context.revisionTracker().addPastAndSave(scheduled, inventory), recorder);
+            return OpenRuns.addTo(context.revisionTracker().addHistoryAndSave(scheduled, inventory), recorder);
         };
         var watchStore = new WatchStore(store.outbox());
         var quiets = new QuietPeriods(watchStore, clock);
@@ -159,7 +160,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 watchStore,
                 people,
                 clock);
-        watch = new Watch(clusters(), watching, environment, quiets, incidents, paging);
+        watch = new Watch(clusters(), watchSettings, environment, quiets, incidents, paging);
         UnaryOperator<ClusterState> withHistory =
                 seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))));
         page = new PageLinkHandler(rooms, people, approvers, notifier);
@@ -213,19 +214,19 @@ public final class Engine implements MessageHandler, AutoCloseable {
         watch.resumeIncidents();
         var left = new ArrayList<IncomingMessage>();
         runResumer.resumeAll(continuity, () -> {
-            left.addAll(deliveries.recoverUnfinished(
+            left.addAll(inboxTracker.recoverUnfinished(
                     incoming -> dispatch.replayPolicy(incoming, continuity), dispatch::isMissedStop));
             left.stream().filter(dispatch::stopsRun).forEach(this::answer);
         });
         if (left.isEmpty()) {
             return;
         }
-        catchingUp.set(true);
+        answeringBacklog.set(true);
         threads.execute(() -> {
             try {
                 left.forEach(this::answer);
             } finally {
-                catchingUp.set(false);
+                answeringBacklog.set(false);
             }
         });
     }
@@ -241,7 +242,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Adds a warning about the bot itself to `status`, for as long as there is one.
-    public void warnInStatus(Supplier<Optional<String>> warning) {
+    public void addStatusWarning(Supplier<Optional<String>> warning) {
         notifier.addWarning(warning);
     }
 
@@ -254,7 +255,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     /// Closes expired plans, and resumes runs that stalled because the store failed. Call it about once a second. A
     /// late call cannot allow a late approval, because each vote checks the time itself.
-    public void tick() {
+    public void runPeriodicTasks() {
         votes.closeExpiredPlans();
         votes.applyRecordedVotes();
         runResumer.resumeAbandoned();
@@ -267,7 +268,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
             case MessageThrottle.Throttled(var word) -> word.ifPresent(refusal -> refuseThrottled(incoming, refusal));
             case MessageThrottle.Admitted _
-            when deliveries.storeIfNew(incoming) -> threads.execute(() -> answer(incoming));
+            when inboxTracker.storeIfNew(incoming) -> threads.execute(() -> answer(incoming));
             case MessageThrottle.Admitted _ -> {}
         }
     }
@@ -275,8 +276,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Answers messages that were stored but not started: another bot on the same store received them, or our store
     /// failed as we were about to start. With several bots, call it several times a second.
     public void handleStoredMessages() {
-        if (!catchingUp.get()) {
-            deliveries
+        if (!answeringBacklog.get()) {
+            inboxTracker
                     .takeUnclaimed(dispatch::replayPolicy)
                     .forEach(incoming -> threads.execute(() -> answer(incoming)));
         }
@@ -304,19 +305,19 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     /// All commands, for chats that have forms for them.
     public List<CommandForm> listCommands() {
-        return grammar.forms();
+        return grammar.listCommandForms();
     }
 
     /// Suggests values for a form field of this kind, from what is known, without an observation.
     ///
     /// - `cluster`: the cluster filled in on the same form
     public List<CompletionItem> suggestValues(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
-        return completion.suggest(kind, room, cluster, typed);
+        return autocompleter.suggest(kind, room, cluster, typed);
     }
 
     /// Returns the clusters with a room in this account's chat, with their open plans and runs; none for an unknown
     /// account.
-    public SequencedMap<String, List<Card>> overview(People.Account account) {
+    public SequencedMap<String, List<Card>> openCardsByCluster(People.Account account) {
         var clusters = new LinkedHashMap<String, List<Card>>();
         for (var queue : rooms.queues()) {
             if (people.findByAccount(account).isPresent()
@@ -329,12 +330,12 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Creates the scheduler of snapshots, and lets observations and restores use it.
-    public SnapshotScheduler attachSnapshots(Function<SnapshotScheduler.Context, SnapshotScheduler> making) {
-        var snapshotScheduler = making.apply(new SnapshotScheduler.Context(
+    public SnapshotScheduler attachSnapshots(Function<SnapshotScheduler.Context, SnapshotScheduler> factory) {
+        var snapshotScheduler = factory.apply(new SnapshotScheduler.Context(
                 recorder::openRuns,
                 cluster -> recorder.lineages()
                         .read(rooms.findQueue(cluster).orElseThrow().inventory()),
-                watching::notifiesAbout,
+                watchSettings::notifiesAbout,
                 (cluster, text) -> rooms.findQueue(cluster)
                         .ifPresent(queue -> announce(queue.inventory().rooms(), text))));
         snapshots = snapshotScheduler;
@@ -351,8 +352,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Lets each run finish its current action and park. Returns false if one did not in time.
-    public boolean parkRuns(Duration within) {
-        goingDown.set(true);
+    public boolean parkRunsForShutdown(Duration within) {
+        shuttingDown.set(true);
         var deadline = clock.elapsed().plus(within);
         try {
             for (var queue : rooms.queues()) {
@@ -369,14 +370,14 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Interrupts all answers in progress and waits for them, so that none is using the store when it is closed next.
-    /// `parkRuns` waits for running runs.
+    /// `parkRunsForShutdown` waits for running runs.
     @Override
     public void close() {
-        goingDown.set(true);
+        shuttingDown.set(true);
         watch.close();
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(CUT_SHORT_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(TERMINATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("something is still being answered while I close");
             }
         } catch (InterruptedException e) {
@@ -386,19 +387,19 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     private void answer(IncomingMessage incoming) {
         try {
-            if (goingDown.get()) {
+            if (shuttingDown.get()) {
                 deferUntilRestart(incoming);
                 return;
             }
-            if (deliveries.claim(incoming)) {
+            if (inboxTracker.claim(incoming)) {
                 dispatch.answer(incoming);
-                deliveries.markDone(incoming);
+                inboxTracker.markDone(incoming);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (AuditRecord.StoreException e) {
             LOG.error("the record failed while answering", e);
-            deliveries.markFailed(incoming);
+            inboxTracker.markFailed(incoming);
             var text = "My own database (not etcd's) failed while I answered this: " + e.getMessage()
                     + ". Check its disk. Then ask `status` to see whether this was recorded.";
             notifier.reportFailure(incoming.place(), "", text);

@@ -28,22 +28,22 @@ public final class StandbyConsoleHandler implements MessageHandler {
     private final ChatPort.Live chat;
     private final Grammar grammar;
     private final Inbox inbox;
-    private final Supplier<Optional<String>> leader;
+    private final Supplier<Optional<String>> leadingBot;
     private final MessageThrottle throttle;
     private final Clock clock;
 
-    /// - `leader`: who leads; empty if nobody does
+    /// - `leadingBot`: who leads; empty if nobody does
     public StandbyConsoleHandler(
             ChatPort.Live chat,
             Grammar grammar,
             Inbox inbox,
-            Supplier<Optional<String>> leader,
+            Supplier<Optional<String>> leadingBot,
             People people,
             Clock clock) {
         this.chat = chat;
         this.grammar = grammar;
         this.inbox = inbox;
-        this.leader = leader;
+        this.leadingBot = leadingBot;
         this.throttle = new MessageThrottle(RateLimit.standard(), people, clock);
         this.clock = clock;
     }
@@ -52,7 +52,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
     public void handle(IncomingMessage incoming) {
         switch (throttle.admit(incoming, true)) {
             case MessageThrottle.Throttled(var word) -> word.ifPresent(refusal -> refuse(incoming, refusal));
-            case MessageThrottle.Admitted _ when leader.get().isPresent() -> storeForLeader(incoming);
+            case MessageThrottle.Admitted _ when leadingBot.get().isPresent() -> storeForLeader(incoming);
             case MessageThrottle.Admitted _
             when ReplayPolicy.of(grammar, incoming) == ReplayPolicy.ALWAYS -> storeForNextLeader(incoming);
             case MessageThrottle.Admitted _ -> refuse(incoming, refuseWithoutLeader());

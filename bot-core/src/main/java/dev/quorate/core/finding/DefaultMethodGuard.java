@@ -8,15 +8,15 @@ import java.util.function.Supplier;
 final class DefaultMethodGuard {
     private record Call(Question question, String method) {}
 
-    private static final ScopedValue<Call> UNDER_WAY = ScopedValue.newInstance();
+    private static final ScopedValue<Call> CURRENT_CALL = ScopedValue.newInstance();
 
     private DefaultMethodGuard() {}
 
     /// Returns the result of the other form, or nothing if that form has led back here.
-    static <T> Optional<T> callOnce(Question question, String method, Supplier<T> otherForm) {
+    static <T> Optional<T> callUnlessRecursive(Question question, String method, Supplier<T> otherForm) {
         var call = new Call(question, method);
-        return UNDER_WAY.isBound() && UNDER_WAY.get().equals(call)
+        return CURRENT_CALL.isBound() && CURRENT_CALL.get().equals(call)
                 ? Optional.empty()
-                : Optional.of(ScopedValue.where(UNDER_WAY, call).call(otherForm::get));
+                : Optional.of(ScopedValue.where(CURRENT_CALL, call).call(otherForm::get));
     }
 }

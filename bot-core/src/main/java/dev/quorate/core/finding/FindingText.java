@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /// Puts findings into words, in the same way wherever they are shown.
 public final class FindingText {
-    private static final int MOST_EVIDENCE = 5;
+    private static final int MAX_EVIDENCE_ROWS = 5;
 
     private FindingText() {}
 
@@ -30,7 +30,10 @@ public final class FindingText {
     /// Cause, evidence and meaning.
     public static List<Report.Row> cause(Finding finding) {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.text(finding.summary())));
-        finding.evidence().stream().limit(MOST_EVIDENCE).map(FindingText::toRow).forEach(rows::add);
+        finding.evidence().stream()
+                .limit(MAX_EVIDENCE_ROWS)
+                .map(FindingText::toRow)
+                .forEach(rows::add);
         if (!finding.meaning().isEmpty()) {
             rows.add(Report.Row.text(finding.meaning()));
         }

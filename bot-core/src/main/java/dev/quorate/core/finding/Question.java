@@ -24,7 +24,7 @@ public interface Question {
     /// Implement this one. `planner` is for an answer that advises. The default serves a question that implements
     /// only the form without a planner.
     default Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        return DefaultMethodGuard.callOnce(this, "answer", () -> answer(member, seen))
+        return DefaultMethodGuard.callUnlessRecursive(this, "answer", () -> answer(member, seen))
                 .orElseThrow(() -> new UnsupportedOperationException(getClass().getName() + " must implement answer"));
     }
 
@@ -54,7 +54,8 @@ public interface Question {
     /// @deprecated Implement and call the form with a planner.
     @Deprecated
     default Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second) {
-        return DefaultMethodGuard.callOnce(this, "followUp", () -> followUp(member, first, second, Planner.NONE))
+        return DefaultMethodGuard.callUnlessRecursive(
+                        this, "followUp", () -> followUp(member, first, second, Planner.NONE))
                 .flatMap(report -> report);
     }
 }

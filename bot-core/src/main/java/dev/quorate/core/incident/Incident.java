@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record Incident(List<IncidentEntry> entries) {
 
     /// From a call to its first reminder. Each further one waits twice as long, so that a weekend fills no room.
-    public static final Duration REMINDER = Duration.ofMinutes(5);
+    public static final Duration FIRST_REMINDER_DELAY = Duration.ofMinutes(5);
 
     /// An event of a known kind, with the time at which it was recorded.
     public record TimedEvent<E>(Instant at, E event) {}
@@ -102,7 +102,7 @@ public record Incident(List<IncidentEntry> entries) {
     }
 
     /// Whoever said `ack` last.
-    public Optional<TimedEvent<Acknowledged>> owner() {
+    public Optional<TimedEvent<Acknowledged>> lastAcknowledgement() {
         return lastEventOf(Acknowledged.class);
     }
 
@@ -113,7 +113,7 @@ public record Incident(List<IncidentEntry> entries) {
     }
 
     /// The calls since it began, or since it last returned.
-    public List<TimedEvent<Called>> calls() {
+    public List<TimedEvent<Called>> callsSinceRecurrence() {
         return eventsOf(entriesAfter(Returned.class), Called.class);
     }
 
@@ -127,22 +127,22 @@ public record Incident(List<IncidentEntry> entries) {
 
     /// The reminders of the last call.
     public List<TimedEvent<Reminded>> reminders() {
-        return calls().isEmpty() ? List.of() : eventsOf(entriesAfter(Called.class), Reminded.class);
+        return callsSinceRecurrence().isEmpty() ? List.of() : eventsOf(entriesAfter(Called.class), Reminded.class);
     }
 
     /// Whether people must be called again for a fault that is now this urgent.
     public boolean isReminderDue(Urgency urgency, Instant now) {
-        var calls = calls();
+        var calls = callsSinceRecurrence();
         var reminders = reminders();
         if (!isOpen() || calls.isEmpty() || isAcknowledged() || reminders.size() >= urgency.maxReminders()) {
             return false;
         }
         var last =
                 reminders.isEmpty() ? calls.getLast().at() : reminders.getLast().at();
-        return !now.isBefore(last.plus(REMINDER.multipliedBy(1L << reminders.size())));
+        return !now.isBefore(last.plus(FIRST_REMINDER_DELAY.multipliedBy(1L << reminders.size())));
     }
 
-    public List<PlanAsked> plans() {
+    public List<PlanAsked> requestedPlans() {
         return eventsOf(PlanAsked.class).stream().map(TimedEvent::event).toList();
     }
 

@@ -11,15 +11,15 @@ public record IncidentId(String value) {
     /// No id of a run begins like this.
     public static final String PREFIX = "incident-";
 
-    private static final int BRIEF = 8;
-    private static final int SHORTEST = 4;
-    private static final DateTimeFormatter STAMP =
+    private static final int SHORT_ID_LENGTH = 8;
+    private static final int MIN_PREFIX_LENGTH = 4;
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /// `unique` tells apart the incidents that begin in the same second.
     public static IncidentId of(Instant began, String unique) {
-        return new IncidentId(
-                PREFIX + STAMP.format(began) + "-" + Fingerprint.sha256(unique).substring(0, BRIEF));
+        return new IncidentId(PREFIX + TIMESTAMP_FORMAT.format(began) + "-"
+                + Fingerprint.sha256(unique).substring(0, SHORT_ID_LENGTH));
     }
 
     public String shortId() {
@@ -29,7 +29,7 @@ public record IncidentId(String value) {
     /// Whether the word is the whole id, or at least four of the characters with which its last part begins.
     public boolean matches(String word) {
         return value.equalsIgnoreCase(word)
-                || (word.length() >= SHORTEST && shortId().startsWith(word.toLowerCase(Locale.ROOT)));
+                || (word.length() >= MIN_PREFIX_LENGTH && shortId().startsWith(word.toLowerCase(Locale.ROOT)));
     }
 
     @Override

@@ -10,14 +10,14 @@ public enum Urgency {
     /// The cluster does not serve, refuses writes or has lost data.
     OUTAGE(Integer.MAX_VALUE);
 
-    private final int reminders;
+    private final int maxReminders;
 
-    Urgency(int reminders) {
-        this.reminders = reminders;
+    Urgency(int maxReminders) {
+        this.maxReminders = maxReminders;
     }
 
     /// How often people are called again while nobody says `ack`.
     int maxReminders() {
-        return reminders;
+        return maxReminders;
     }
 }

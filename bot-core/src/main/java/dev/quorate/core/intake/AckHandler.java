@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /// Handles `ack`, with which somebody takes an incident. It changes no cluster, so one listed person is enough.
 public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, Watch watch) {
-    private static final int MOST_OFFERED = 5;
+    private static final int MAX_CHOICES = 5;
 
     void answer(IncomingMessage incoming, ParsedCommand.Ack ack) {
         var meant = findIncidents(incoming, ack);
@@ -57,11 +57,11 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     }
 
     private static boolean waitsForAck(Incident incident) {
-        return !incident.calls().isEmpty() && !incident.isAcknowledged();
+        return !incident.callsSinceRecurrence().isEmpty() && !incident.isAcknowledged();
     }
 
     private void askWhichIncident(IncomingMessage incoming, List<Incident> several) {
-        var offered = several.reversed().stream().limit(MOST_OFFERED).toList();
+        var offered = several.reversed().stream().limit(MAX_CHOICES).toList();
         var lines = offered.stream()
                 .map(incident -> "Say `" + ackCommand(incident) + "` for: " + incident.latestHeadline())
                 .collect(Collectors.joining("\n"));
@@ -107,7 +107,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     }
 
     private static Stream<String> ownerOf(Incident incident) {
-        return incident.owner().map(ack -> ack.event().person()).stream();
+        return incident.lastAcknowledgement().map(ack -> ack.event().person()).stream();
     }
 
     private static String describeAck(String person, Incident before) {

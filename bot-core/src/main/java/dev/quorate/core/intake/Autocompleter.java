@@ -21,21 +21,21 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
 
     /// Returns candidates only from this room's clusters, or from the one that is filled in on the same form.
     public List<CompletionItem> suggest(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
-        var here = rooms.queuesInRoom(room).stream()
+        var roomQueues = rooms.queuesInRoom(room).stream()
                 .filter(queue -> cluster.isEmpty()
                         || queue.name().value().equals(cluster.get().strip()))
                 .toList();
         return switch (kind) {
-            case MEMBER -> filterByTyped(here.stream().flatMap(Autocompleter::memberCandidates), typed);
-            case MEMBERS -> completeList(here, typed);
-            case ADDRESS -> filterByTyped(here.stream().flatMap(Autocompleter::hostCandidates), typed);
+            case MEMBER -> filterByTyped(roomQueues.stream().flatMap(Autocompleter::memberCandidates), typed);
+            case MEMBERS -> completeCommaList(roomQueues, typed);
+            case ADDRESS -> filterByTyped(roomQueues.stream().flatMap(Autocompleter::hostCandidates), typed);
             case CLUSTER ->
                 filterByTyped(
                         rooms.queuesInRoom(room).stream()
                                 .map(queue -> CompletionItem.of(queue.name().value())),
                         typed);
-            case PLAN, RUN -> filterByTyped(here.stream().flatMap(this::openRuns), typed);
-            case SNAPSHOT -> filterByTyped(here.stream().flatMap(Autocompleter::snapshotCandidates), typed);
+            case PLAN, RUN -> filterByTyped(roomQueues.stream().flatMap(this::openRuns), typed);
+            case SNAPSHOT -> filterByTyped(roomQueues.stream().flatMap(Autocompleter::snapshotCandidates), typed);
             case COMMAND ->
                 grammar.complete(typed).stream().map(CompletionItem::of).toList();
             case VERSION -> filterByTyped(knownVersions(), typed);
@@ -54,11 +54,11 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
     }
 
     /// Completes the word after the last comma. Lists are for members, and for hosts that are to join.
-    private static List<CompletionItem> completeList(List<RunQueue> here, String typed) {
+    private static List<CompletionItem> completeCommaList(List<RunQueue> roomQueues, String typed) {
         var comma = typed.lastIndexOf(',');
         var before = typed.substring(0, comma + 1);
-        var members = here.stream().flatMap(Autocompleter::memberCandidates);
-        var spares = here.stream().flatMap(Autocompleter::spareHosts);
+        var members = roomQueues.stream().flatMap(Autocompleter::memberCandidates);
+        var spares = roomQueues.stream().flatMap(Autocompleter::spareHosts);
         return filterByTyped(Stream.concat(members, spares), typed.substring(comma + 1)).stream()
                 .filter(item -> !List.of(before.split(",", -1)).contains(item.value()))
                 .map(item -> new CompletionItem(before + item.value(), before + item.label()))
@@ -92,16 +92,18 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
         var hosts = queue.inventory().hosts();
         return Stream.concat(
                 spareHosts(queue),
-                hosts.stream().filter(host -> !isFree(queue, host)).map(host -> CompletionItem.of(host.value())));
+                hosts.stream()
+                        .filter(host -> !hostsNoMember(queue, host))
+                        .map(host -> CompletionItem.of(host.value())));
     }
 
     private static Stream<CompletionItem> spareHosts(RunQueue queue) {
         return queue.inventory().hosts().stream()
-                .filter(host -> isFree(queue, host))
+                .filter(host -> hostsNoMember(queue, host))
                 .map(host -> CompletionItem.of(host.value()));
     }
 
-    private static boolean isFree(RunQueue queue, Address host) {
+    private static boolean hostsNoMember(RunQueue queue, Address host) {
         return queue.lastMembers().stream().noneMatch(member -> member.isAt(host));
     }
 

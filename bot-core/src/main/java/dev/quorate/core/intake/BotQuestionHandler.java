@@ -76,18 +76,21 @@ public record BotQuestionHandler(
             notifier.refuseInRoom(incoming, refusal);
             return;
         }
-        var here = rooms.queuesFor(incoming, question.cluster());
+        var roomQueues = rooms.queuesFor(incoming, question.cluster());
         var word = question.word();
-        var runs = runsOfClusters(here, word.isEmpty() ? recorder.openRuns() : findRuns(word));
+        var runs = runsOfClusters(roomQueues, word.isEmpty() ? recorder.openRuns() : findRuns(word));
         if (runs.isEmpty() && !word.isEmpty()) {
             var unknown = "I know no plan or run `" + word + "` in this room. `history` lists the last ones.";
             var briefing = incidents.findById(incoming, word).map(IncidentSummary::briefingText);
             notifier.answerInRoom(incoming, briefing.orElse(unknown));
         } else if (question.kind() == ParsedCommand.QuestionKind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
-            tellRoom(incoming, describeRuns(runs, here) + (word.isEmpty() ? statusRemarks(here) : ""), times);
+            tellRoom(
+                    incoming,
+                    describeRuns(runs, roomQueues) + (word.isEmpty() ? statusRemarks(roomQueues) : ""),
+                    times);
         } else {
-            answerBrief(incoming, runs, here);
+            answerWithBriefing(incoming, runs, roomQueues);
         }
     }
 
@@ -99,7 +102,7 @@ public record BotQuestionHandler(
             case RoomDirectory.Found(var queue) -> {
                 var all = recorder.auditRecord().runs(queue.name());
                 var newest = all.stream()
-                        .limit(HistoryText.MOST)
+                        .limit(HistoryText.MAX_RUNS)
                         .map(recorder::progress)
                         .toList();
                 var past = incidents.listNewest(incoming, queue.name());
@@ -141,49 +144,50 @@ public record BotQuestionHandler(
     }
 
     private String describeClusters(IncomingMessage incoming) {
-        var here = rooms.queuesFor(incoming);
+        var roomQueues = rooms.queuesFor(incoming);
         var lines = new StringJoiner("\n")
                 .setEmptyValue("No cluster is bound to this room. Add `"
                         + incoming.place().room() + "` to a cluster's `rooms`, or go to its room.");
-        for (var queue : here) {
+        for (var queue : roomQueues) {
             var endpoints = queue.inventory().endpoints().stream().map(Object::toString);
             lines.add(queue.name() + ": " + endpoints.collect(Collectors.joining(", ")));
         }
         return lines.toString();
     }
 
-    private String describeRuns(List<RunProgress> runs, List<RunQueue> here) {
+    private String describeRuns(List<RunProgress> runs, List<RunQueue> roomQueues) {
         if (!runs.isEmpty()) {
             return runs.stream().map(EventNotices::statusLine).collect(Collectors.joining("\n"));
         }
-        return here.stream().allMatch(queue -> watch.statusRemarks(queue.name()).isEmpty())
+        return roomQueues.stream()
+                        .allMatch(queue -> watch.statusRemarks(queue.name()).isEmpty())
                 ? "Nothing is open in this room."
                 : "No plan is open in this room.";
     }
 
     /// Returns what `status` says besides the runs.
-    private String statusRemarks(List<RunQueue> here) throws InterruptedException {
-        var left = findRepairLeftovers(here);
-        return watchRemarks(here)
+    private String statusRemarks(List<RunQueue> roomQueues) throws InterruptedException {
+        var left = findRepairLeftovers(roomQueues);
+        return watchRemarks(roomQueues)
                 + (left.isEmpty()
                         ? ""
                         : "\nA repair has left these on the hosts. `diagnose` says how to remove them.\n"
                                 + String.join("\n", left))
-                + describeShortage(here)
+                + describeDiskShortage(roomQueues)
                 + Stream.concat(notifier.listWarnings().stream(), watch.pagingFailures().stream())
                         .map("\n"::concat)
                         .collect(Collectors.joining());
     }
 
-    private String watchRemarks(List<RunQueue> here) {
-        return here.stream()
+    private String watchRemarks(List<RunQueue> roomQueues) {
+        return roomQueues.stream()
                 .flatMap(queue -> watch.statusRemarks(queue.name()).stream())
                 .map("\n"::concat)
                 .collect(Collectors.joining());
     }
 
-    private static String describeShortage(List<RunQueue> here) {
-        return here.stream()
+    private static String describeDiskShortage(List<RunQueue> roomQueues) {
+        return roomQueues.stream()
                 .flatMap(queue -> queue.findDiskShortage().stream())
                 .findFirst()
                 .map(why -> "\nNo new run is started: " + why + ".")
@@ -192,22 +196,22 @@ public record BotQuestionHandler(
 
     /// Asks the hosts for leftover drop-ins and settings of repairs, no matter who left them. Skips a cluster with a
     /// run under way, because that run has its own files there.
-    private synchronized List<String> findRepairLeftovers(List<RunQueue> here) throws InterruptedException {
-        var free = here.stream()
+    private synchronized List<String> findRepairLeftovers(List<RunQueue> roomQueues) throws InterruptedException {
+        var free = roomQueues.stream()
                 .filter(queue -> queue.whyBusy().isEmpty())
                 .map(RunQueue::cluster)
                 .toList();
         var observer = new Observer(clock);
-        return BatchRunner.map(free, cluster -> observer.observe(cluster, Purpose.DECISION)).stream()
+        return BatchRunner.mapThrottled(free, cluster -> observer.observe(cluster, Purpose.DECISION)).stream()
                 .flatMap(seen -> Repairs.leftIn(seen).stream())
                 .toList();
     }
 
     /// Summarizes this room's open runs, or the named run, for somebody who joins late.
-    private void answerBrief(IncomingMessage incoming, List<RunProgress> runs, List<RunQueue> here) {
-        var remarks = watchRemarks(here);
+    private void answerWithBriefing(IncomingMessage incoming, List<RunProgress> runs, List<RunQueue> roomQueues) {
+        var remarks = watchRemarks(roomQueues);
         var texts = new StringJoiner("\n\n")
-                .setEmptyValue(describeRuns(List.of(), here) + (remarks.isEmpty() ? " " : remarks + "\n")
+                .setEmptyValue(describeRuns(List.of(), roomQueues) + (remarks.isEmpty() ? " " : remarks + "\n")
                         + "Say `diagnose` to see how the cluster is.");
         var times = new ArrayList<Instant>();
         for (var run : runs) {
@@ -219,8 +223,8 @@ public record BotQuestionHandler(
         tellRoom(incoming, texts.toString(), times);
     }
 
-    private static List<RunProgress> runsOfClusters(List<RunQueue> here, List<RunProgress> runs) {
-        var clusters = here.stream().map(RunQueue::name).toList();
+    private static List<RunProgress> runsOfClusters(List<RunQueue> roomQueues, List<RunProgress> runs) {
+        var clusters = roomQueues.stream().map(RunQueue::name).toList();
         return runs.stream()
                 .filter(run -> clusters.contains(run.plan().ask().cluster()))
                 .toList();

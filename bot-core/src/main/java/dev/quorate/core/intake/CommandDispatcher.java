@@ -66,7 +66,7 @@ public record CommandDispatcher(
                 return;
             }
             var parsed = meant.get();
-            var objection = filter.findObjection(incoming, parsed).or(() -> refusalFor(incoming, parsed));
+            var objection = filter.findRefusal(incoming, parsed).or(() -> refusalFor(incoming, parsed));
             if (objection.isPresent()) {
                 notifier.refuseToAsker(incoming, objection.get());
             } else {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /// Finds out what a message means, and advises people who do not know the commands. It starts nothing.
 public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder recorder, Notifier notifier) {
-    private static final int FEW = 3;
+    private static final int MAX_BUTTONS = 3;
 
     /// Parses a message. One that is only overheard must use the exact grammar.
     static ParsedCommand parse(Grammar grammar, IncomingMessage incoming) {
@@ -49,7 +49,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         var freeTextParser = new FreeTextParser(grammar, knownNames(incoming));
         if (incoming.manner() == IncomingMessage.Addressing.OVERHEARD) {
             return freeTextParser
-                    .findOverheardObjection(parsed, incoming.text())
+                    .findUnaddressedObjection(parsed, incoming.text())
                     .filter(objection ->
                             findConcernedRuns(incoming, objection).findAny().isPresent())
                     .map(ParsedCommand.class::cast)
@@ -274,7 +274,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                 : Stream.of("diagnose", "health");
         return CommandButton.forCommands(Stream.of(ofRuns, questions, Stream.of("status"))
                 .flatMap(commands -> commands)
-                .limit(FEW)
+                .limit(MAX_BUTTONS)
                 .toList());
     }
 

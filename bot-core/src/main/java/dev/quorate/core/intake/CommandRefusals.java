@@ -5,8 +5,8 @@ import dev.quorate.core.port.People;
 
 /// The refusals that several commands share.
 final class CommandRefusals {
-    private static final int WHOLE_DIGEST = 64;
-    private static final int BRIEF_DIGEST = 8;
+    private static final int DIGEST_LENGTH = 64;
+    private static final int SHORT_DIGEST_LENGTH = 8;
 
     private CommandRefusals() {}
 
@@ -24,7 +24,7 @@ final class CommandRefusals {
 
     /// A button sends the whole digest. People know the plan by its beginning.
     static String shortenDigest(String digest) {
-        return digest.length() == WHOLE_DIGEST ? digest.substring(0, BRIEF_DIGEST) : digest;
+        return digest.length() == DIGEST_LENGTH ? digest.substring(0, SHORT_DIGEST_LENGTH) : digest;
     }
 
     static Refusal unknownAccount(People.Account account) {

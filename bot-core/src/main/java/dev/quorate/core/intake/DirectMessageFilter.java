@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 public record DirectMessageFilter(RoomDirectory rooms, People people) {
 
     /// Returns why this message is not answered here.
-    Optional<Refusal> findObjection(IncomingMessage incoming, ParsedCommand parsed) {
-        if (incoming.manner() != IncomingMessage.Addressing.PRIVATE || isForEverybody(parsed)) {
+    Optional<Refusal> findRefusal(IncomingMessage incoming, ParsedCommand parsed) {
+        if (incoming.manner() != IncomingMessage.Addressing.PRIVATE || needsNoAccount(parsed)) {
             return Optional.empty();
         }
         if (people.findByAccount(incoming.account()).isEmpty()) {
@@ -21,7 +21,7 @@ public record DirectMessageFilter(RoomDirectory rooms, People people) {
         return isQuestion(parsed) ? Optional.empty() : Optional.of(redirectToRoom(incoming));
     }
 
-    private static boolean isForEverybody(ParsedCommand parsed) {
+    private static boolean needsNoAccount(ParsedCommand parsed) {
         return parsed instanceof ParsedCommand.BotQuestion question
                 && (question.kind() == ParsedCommand.QuestionKind.HELP
                         || question.kind() == ParsedCommand.QuestionKind.WHOAMI);

@@ -26,29 +26,29 @@ import java.util.stream.Collectors;
 public final class DuplicateClusterGuard {
     private final RoomDirectory rooms;
     private final RunRecorder recorder;
-    private final OverlapFinder overlaps;
-    private final Map<Set<ClusterName>, ClusterOverlap> known = new ConcurrentHashMap<>();
+    private final OverlapFinder overlapFinder;
+    private final Map<Set<ClusterName>, ClusterOverlap> knownOverlaps = new ConcurrentHashMap<>();
 
     public DuplicateClusterGuard(RoomDirectory rooms, RunRecorder recorder, Clock clock) {
         this.rooms = rooms;
         this.recorder = recorder;
-        this.overlaps = new OverlapFinder(clock);
+        this.overlapFinder = new OverlapFinder(clock);
     }
 
     /// Compares this entry with each one whose open plan may be for the same etcd. A plan that still waits counts,
     /// because it may be approved in the same second. It observes clusters, so call it outside of any lock.
     void compareWithOthers(RunQueue queue, Fingerprint seen) throws InterruptedException {
         var others = findSimilarRuns(queue, seen).stream()
-                .filter(run -> run.state().isUnderWay() || !known.containsKey(clusterPair(queue, run)))
+                .filter(run -> run.state().isUnderWay() || !knownOverlaps.containsKey(clusterPair(queue, run)))
                 .map(DuplicateClusterGuard::clusterOf)
                 .distinct()
                 .flatMap(name -> rooms.findQueue(name).stream())
                 .toList();
-        var _ = BatchRunner.map(
+        var _ = BatchRunner.mapThrottled(
                 others,
-                other -> known.merge(
+                other -> knownOverlaps.merge(
                         Set.of(queue.name(), other.name()),
-                        overlaps.compare(queue.cluster(), other.cluster()),
+                        overlapFinder.compare(queue.cluster(), other.cluster()),
                         (old, found) -> found instanceof ClusterOverlap.Unsure ? old : found));
     }
 
@@ -66,10 +66,10 @@ public final class DuplicateClusterGuard {
         if (rooms.findQueue(other).isEmpty()) {
             var same = other + " had the same hosts as " + queue.name() + ", and has left my configuration.";
             return Optional.of(refuseAsBusy(queue, run, same, "Put " + other + " back, reload me, and end that run."))
-                    .filter(_ -> shareFact("boot", seen, run.plan().fingerprint()));
+                    .filter(_ -> haveCommonFact("boot", seen, run.plan().fingerprint()));
         }
         var instead = "Wait until it ends, or ask `status` in a room of " + other + ".";
-        return switch (known.getOrDefault(clusterPair(queue, run), new ClusterOverlap.Unsure())) {
+        return switch (knownOverlaps.getOrDefault(clusterPair(queue, run), new ClusterOverlap.Unsure())) {
             case ClusterOverlap.Distinct _ -> Optional.empty();
             case ClusterOverlap.Same(var why) ->
                 Optional.of(refuseAsBusy(
@@ -105,20 +105,20 @@ public final class DuplicateClusterGuard {
                 && !clusterId(seen).equals(clusterId(planned))) {
             return false;
         }
-        return shareFact("machine", seen, planned)
-                || (clusterId(seen).map(plan.clusterId()::equals).orElseGet(() -> holdsLogOf(plan, seen))
+        return haveCommonFact("machine", seen, planned)
+                || (clusterId(seen).map(plan.clusterId()::equals).orElseGet(() -> hasWalOfPlanMember(plan, seen))
                         && Collections.disjoint(
                                 factsOfKind("machine", seen).keySet(),
                                 factsOfKind("machine", planned).keySet()));
     }
 
-    private static boolean holdsLogOf(Plan plan, Fingerprint seen) {
+    private static boolean hasWalOfPlanMember(Plan plan, Fingerprint seen) {
         return plan.start().seats().stream()
                 .anyMatch(seat -> factsOfKind("data", seen).values().stream()
                         .anyMatch(data -> data.endsWith(" of " + seat.id())));
     }
 
-    private static boolean shareFact(String kind, Fingerprint one, Fingerprint other) {
+    private static boolean haveCommonFact(String kind, Fingerprint one, Fingerprint other) {
         return !Collections.disjoint(
                 factsOfKind(kind, one).values(), factsOfKind(kind, other).values());
     }

@@ -19,9 +19,9 @@ public final class InboxTracker {
     private final Inbox inbox;
     private final Notifier notifier;
     private final Clock clock;
-    private final Set<IncomingMessage> failed = ConcurrentHashMap.newKeySet();
+    private final Set<IncomingMessage> failedMessages = ConcurrentHashMap.newKeySet();
     /// Messages that were started once and must be started again.
-    private final Set<IncomingMessage> again = ConcurrentHashMap.newKeySet();
+    private final Set<IncomingMessage> messagesToRetry = ConcurrentHashMap.newKeySet();
 
     public InboxTracker(Inbox inbox, Notifier notifier, Clock clock) {
         this.inbox = inbox;
@@ -36,7 +36,7 @@ public final class InboxTracker {
 
     /// Claims the message. Returns true if no bot has started it, or if it must be answered again.
     public boolean claim(IncomingMessage incoming) {
-        return incoming.delivery().isEmpty() || again.remove(incoming) || inbox.claim(incoming);
+        return incoming.delivery().isEmpty() || messagesToRetry.remove(incoming) || inbox.claim(incoming);
     }
 
     public void markDone(IncomingMessage incoming) {
@@ -48,7 +48,7 @@ public final class InboxTracker {
     /// Notes that the store failed during this message. Its sender has been notified.
     public void markFailed(IncomingMessage incoming) {
         if (incoming.delivery().isPresent()) {
-            failed.add(incoming);
+            failedMessages.add(incoming);
         }
     }
 
@@ -57,33 +57,34 @@ public final class InboxTracker {
     /// not report them.
     public synchronized List<IncomingMessage> takeUnclaimed(Function<IncomingMessage, ReplayPolicy> policy) {
         var kept = new ArrayList<>(inbox.unclaimed());
-        for (var one : List.copyOf(failed)) {
+        for (var one : List.copyOf(failedMessages)) {
             if (!kept.contains(one) || policy.apply(one) == ReplayPolicy.AT_ONCE_ONLY) {
                 inbox.markDone(one);
                 kept.remove(one);
             }
-            failed.remove(one);
+            failedMessages.remove(one);
         }
         return kept;
     }
 
     /// After a restart, reports interrupted messages and returns those that were stored but never started. It drops
     /// AT_ONCE_ONLY messages, and commands that a user typed and waited for: that user has moved on and would be
-    /// surprised. Every `stop` is returned, even an interrupted one if it was `missed`.
+    /// surprised. Every `stop` is returned, even an interrupted one if it was `isMissedStop`.
     ///
-    /// - `missed`: whether the message is a stop for a run that continues unaware of it
+    /// - `isMissedStop`: whether the message is a stop for a run that continues unaware of it
     public List<IncomingMessage> recoverUnfinished(
-            Function<IncomingMessage, ReplayPolicy> policy, Predicate<IncomingMessage> missed) {
+            Function<IncomingMessage, ReplayPolicy> policy, Predicate<IncomingMessage> isMissedStop) {
         var back = new ArrayList<IncomingMessage>();
         for (var one : inbox.unfinished(clock.now())) {
             var incoming = one.incoming();
             var still = policy.apply(incoming);
-            if (one.begun() && missed.test(incoming)) {
-                again.add(incoming);
+            if (one.begun() && isMissedStop.test(incoming)) {
+                messagesToRetry.add(incoming);
                 back.add(incoming);
             } else if (one.begun()) {
                 reportInterrupted(incoming);
-            } else if (still == ReplayPolicy.AT_ONCE_ONLY || (still == ReplayPolicy.ONCE && isShared(incoming))) {
+            } else if (still == ReplayPolicy.AT_ONCE_ONLY
+                    || (still == ReplayPolicy.ONCE && isSharedAmongBots(incoming))) {
                 reject(incoming);
             } else {
                 back.add(incoming);
@@ -92,7 +93,7 @@ public final class InboxTracker {
         return back;
     }
 
-    private boolean isShared(IncomingMessage incoming) {
+    private boolean isSharedAmongBots(IncomingMessage incoming) {
         return notifier.isShared(incoming.place());
     }
 
@@ -100,7 +101,8 @@ public final class InboxTracker {
     private void reportInterrupted(IncomingMessage incoming) {
         var words = "I was interrupted while I answered `" + TextEscaper.escapeLine(incoming.text())
                 + "`. Ask `status`, and say it again if it is not listed.";
-        finishWith(incoming, isShared(incoming) ? new Notice.Broken("", words) : new Notice.Answered(words));
+        replyAndMarkDone(
+                incoming, isSharedAmongBots(incoming) ? new Notice.Broken("", words) : new Notice.Answered(words));
     }
 
     /// Marks the message as started first, so that a crash here does not cause a second refusal.
@@ -108,12 +110,12 @@ public final class InboxTracker {
         if (inbox.claim(incoming)) {
             var why = "The active bot stopped before it handled `" + TextEscaper.escapeLine(incoming.text()) + "`.";
             var refusal = CommandRefusals.nothingDone(why, "Say it again if you still mean it.");
-            finishWith(incoming, new Notice.Refused(refusal));
+            replyAndMarkDone(incoming, new Notice.Refused(refusal));
         }
     }
 
-    private void finishWith(IncomingMessage incoming, Notice word) {
-        notifier.tell(incoming.place(), word);
+    private void replyAndMarkDone(IncomingMessage incoming, Notice reply) {
+        notifier.tell(incoming.place(), reply);
         inbox.markDone(incoming);
     }
 }

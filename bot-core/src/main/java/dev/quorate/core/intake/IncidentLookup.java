@@ -19,13 +19,13 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
     /// The newest of a cluster, with those in which the bot could not reach the room's clusters.
     List<IncidentSummary> listNewest(IncomingMessage incoming, ClusterName cluster) {
         return Stream.of(cluster.value(), "")
-                .flatMap(name -> incidents.ofCluster(name).stream().limit(HistoryText.MOST_INCIDENTS))
+                .flatMap(name -> incidents.ofCluster(name).stream().limit(HistoryText.MAX_INCIDENTS))
                 .map(this::read)
                 .filter(incident -> rooms.mayShow(incoming, incident))
                 .sorted(Comparator.comparing(
                                 (Incident incident) -> incident.opened().since())
                         .reversed())
-                .limit(HistoryText.MOST_INCIDENTS)
+                .limit(HistoryText.MAX_INCIDENTS)
                 .map(incident -> new IncidentSummary(incident, List.of()))
                 .toList();
     }
@@ -40,7 +40,7 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
     }
 
     private IncidentSummary summarizeWithRuns(Incident incident) {
-        var runs = incident.plans().stream().map(plan -> recorder.progress(plan.run()));
+        var runs = incident.requestedPlans().stream().map(plan -> recorder.progress(plan.run()));
         return new IncidentSummary(incident, runs.toList());
     }
 

@@ -15,9 +15,9 @@ import java.util.Optional;
 /// not stored or answered and have no effect. It is checked before any write, because all users share the store.
 public final class MessageThrottle {
     /// Unknown accounts are counted too, and there may be any number of them.
-    private static final int MOST = 10_000;
+    private static final int MAX_TRACKED_ACCOUNTS = 10_000;
 
-    private static final Duration BETWEEN_WORDS = Duration.ofMinutes(1);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
     private final RateLimit rateLimit;
     private final People people;
@@ -27,7 +27,7 @@ public final class MessageThrottle {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Used> eldest) {
-            return size() > MOST;
+            return size() > MAX_TRACKED_ACCOUNTS;
         }
     };
 
@@ -58,10 +58,10 @@ public final class MessageThrottle {
         var now = clock.monotonic().now();
         var before = used.computeIfAbsent(
                 who, _ -> new Used(new RateLimiter(rateLimit.each(), rateLimit.atOnce()), Optional.empty()));
-        if (before.limiter().tryTake(now)) {
+        if (before.limiter().tryTakeToken(now)) {
             return new Admitted();
         }
-        var toldLately = before.told().filter(at -> now.isBefore(at.plus(BETWEEN_WORDS)));
+        var toldLately = before.told().filter(at -> now.isBefore(at.plus(WARNING_INTERVAL)));
         if (!waits && toldLately.isPresent()) {
             return new Throttled(Optional.empty());
         }

@@ -15,31 +15,31 @@ public final class PageLinkHandler {
 
     private final RoomDirectory rooms;
     private final People people;
-    private final ApproverVerifier accounts;
+    private final ApproverVerifier verifier;
     private final Notifier notifier;
-    private volatile Optional<SignInLinks> entrance = Optional.empty();
+    private volatile Optional<SignInLinks> signInLinks = Optional.empty();
 
-    public PageLinkHandler(RoomDirectory rooms, People people, ApproverVerifier accounts, Notifier notifier) {
+    public PageLinkHandler(RoomDirectory rooms, People people, ApproverVerifier verifier, Notifier notifier) {
         this.rooms = rooms;
         this.people = people;
-        this.accounts = accounts;
+        this.verifier = verifier;
         this.notifier = notifier;
     }
 
     public void enable(SignInLinks page) {
-        entrance = Optional.of(page);
+        signInLinks = Optional.of(page);
     }
 
     void answer(IncomingMessage incoming) {
-        var reply = findObjection(incoming).<Notice>map(Notice.Refused::new).or(() -> sendLink(incoming));
+        var reply = findRefusal(incoming).<Notice>map(Notice.Refused::new).or(() -> sendLink(incoming));
         reply.ifPresent(notice -> notifier.tell(incoming.place(), notice));
     }
 
-    private Optional<Refusal> findObjection(IncomingMessage incoming) {
+    private Optional<Refusal> findRefusal(IncomingMessage incoming) {
         if (people.findByAccount(incoming.account()).isEmpty()) {
             return Optional.of(CommandRefusals.unknownAccount(incoming.account()));
         }
-        if (entrance.isEmpty()) {
+        if (signInLinks.isEmpty()) {
             return refusal(
                     "My web page is off.",
                     "Whoever runs me can switch it on with `http.listen`. Beyond loopback it also needs `http.url`.");
@@ -49,15 +49,16 @@ public final class PageLinkHandler {
                     "A link opens the clusters of the room in which you ask for it. No cluster is bound to this room.",
                     "Say `page` in a cluster's room. Only you will see the link.");
         }
-        return accounts.refusalForAsker(incoming.account(), incoming.place());
+        return verifier.refusalForAsker(incoming.account(), incoming.place());
     }
 
     /// Returns what is left to say where the person asked.
     private Optional<Notice> sendLink(IncomingMessage incoming) {
-        var url = entrance.orElseThrow()
+        var url = signInLinks
+                .orElseThrow()
                 .createLink(incoming.account(), incoming.place().room());
         var words = "This link shows you the clusters of this room. It works once, within "
-                + SignInLinks.VALID.toMinutes() + " minutes. Do not pass it on.";
+                + SignInLinks.LINK_LIFETIME.toMinutes() + " minutes. Do not pass it on.";
         return notifier.chatAt(incoming.place())
                 .flatMap(chat ->
                         chat.sendPrivateLink(incoming.place(), words, new MessageLayout.Link("Open the page", url)));

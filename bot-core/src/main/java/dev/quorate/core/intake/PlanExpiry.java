@@ -13,10 +13,10 @@ import java.util.Map;
 /// Decides when a plan expires: at the time on its card, or earlier if its time has really elapsed since it was
 /// posted. Neither setting the wall clock back nor a restart extends it. A plan posted in the future is expired.
 public final class PlanExpiry {
-    private static final Duration JUMP = Duration.ofSeconds(5);
+    private static final Duration MIN_CLOCK_JUMP = Duration.ofSeconds(5);
 
     private final Clock clock;
-    private final Map<RunId, Duration> ends = new HashMap<>();
+    private final Map<RunId, Duration> deadlines = new HashMap<>();
 
     /// The time of day from which `elapsed` counts. It moves only if the wall clock is set.
     private volatile Instant origin;
@@ -30,7 +30,7 @@ public final class PlanExpiry {
     /// being put back with its machine's memory. If `work` throws, the next call runs it again.
     void ifClockJumped(Runnable work) {
         var now = clockOrigin();
-        if (Duration.between(origin, now).abs().compareTo(JUMP) > 0) {
+        if (Duration.between(origin, now).abs().compareTo(MIN_CLOCK_JUMP) > 0) {
             work.run();
         }
         origin = now;
@@ -42,8 +42,8 @@ public final class PlanExpiry {
 
     /// Forgets all other runs and pins the deadline of each of these, so that setting the clock back later gives a
     /// paused run no extra time.
-    synchronized void trackOnly(Collection<RunProgress> open) {
-        ends.keySet().retainAll(open.stream().map(RunProgress::run).toList());
+    synchronized void pinDeadlines(Collection<RunProgress> open) {
+        deadlines.keySet().retainAll(open.stream().map(RunProgress::run).toList());
         open.forEach(this::deadline);
     }
 
@@ -52,7 +52,7 @@ public final class PlanExpiry {
     }
 
     private Duration deadline(RunProgress plan) {
-        return ends.computeIfAbsent(plan.run(), _ -> deadline(plan.request()));
+        return deadlines.computeIfAbsent(plan.run(), _ -> deadline(plan.request()));
     }
 
     /// Uses elapsed time if the machine has not rebooted since the plan was posted. Otherwise only the wall clock is

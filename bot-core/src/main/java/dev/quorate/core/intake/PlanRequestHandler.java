@@ -132,7 +132,7 @@ public record PlanRequestHandler(
                 .filter(Finding::matters)
                 .map(finding -> mayReadLogs ? finding : finding.withoutLogs())
                 .toList();
-        var completed = advisor.completeRefusal(refusal, advice);
+        var completed = advisor.addNextStep(refusal, advice);
         notifier.tell(incoming.place(), new Notice.Refused(completed, Notice.Audience.ROOM, findings));
     }
 
@@ -148,7 +148,7 @@ public record PlanRequestHandler(
             }
         }
         var withPast = new RevisionTracker(store.revisions(), recorder.lineages())
-                .addPastAndSave(seen.with(snapshots.get().scheduleState(queue.name())), queue.inventory());
+                .addHistoryAndSave(seen.with(snapshots.get().scheduleState(queue.name())), queue.inventory());
         return planner.plan(planRequest, asker, seen, withPast);
     }
 

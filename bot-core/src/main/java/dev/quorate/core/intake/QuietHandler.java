@@ -53,22 +53,22 @@ public record QuietHandler(
         switch (rooms.findCluster(incoming, quiet.cluster())) {
             case RoomDirectory.NotFound(var refusal) -> notifier.refuse(incoming, refusal);
             case RoomDirectory.Found(var queue) ->
-                findObjection(queue.name(), quiet.time())
+                whyCannotSilence(queue.name(), quiet.time())
                         .ifPresentOrElse(
                                 refusal -> notifier.refuse(incoming, refusal),
                                 () -> setQuiet(incoming, person.get().name(), queue, quiet));
         }
     }
 
-    private Optional<Refusal> findObjection(ClusterName cluster, Duration time) {
+    private Optional<Refusal> whyCannotSilence(ClusterName cluster, Duration time) {
         if (watch.cluster(cluster).isEmpty()) {
             return refusal(
                     "I do not watch " + cluster + ", so I never call about it.",
                     "`watch: true` in its configuration switches the watch on.");
         }
-        if (time.compareTo(QuietPeriods.LONGEST) > 0) {
+        if (time.compareTo(QuietPeriods.MAX_DURATION) > 0) {
             return refusal(
-                    "I keep quiet for " + QuietPeriods.LONGEST.toDays() + " days at most.",
+                    "I keep quiet for " + QuietPeriods.MAX_DURATION.toDays() + " days at most.",
                     "For longer, write `watch: false` into the configuration of " + cluster + ".");
         }
         return time.isZero() && quiets.quietUntil(cluster).isEmpty()

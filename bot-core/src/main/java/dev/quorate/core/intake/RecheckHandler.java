@@ -34,7 +34,7 @@ public record RecheckHandler(RoomDirectory rooms, RunRecorder recorder, Notifier
     }
 
     private ClusterState awaitNoDrift(RunProgress run, ClusterReader cluster) throws InterruptedException {
-        var wait = new PollTimer(clock, StepRunner.SETTLE);
+        var wait = new PollTimer(clock, StepRunner.DRIFT_GRACE);
         var observer = new Observer(clock);
         var purpose = new Purpose.ForDecision(run.plan().focus());
         var seen = observer.observe(cluster, purpose);

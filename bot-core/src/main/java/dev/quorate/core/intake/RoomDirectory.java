@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /// Resolves which cluster is meant in a room. A cluster that is not bound to the room does not exist there.
 public final class RoomDirectory {
-    private static final int MOST_BUTTONS = 5;
+    private static final int MAX_BUTTONS = 5;
 
     private final Map<ClusterName, RunQueue> queues = new LinkedHashMap<>();
 
@@ -100,7 +100,7 @@ public final class RoomDirectory {
     /// The same question for each cluster of the room, as far as a row of buttons goes.
     List<CommandButton> buttonsPerCluster(IncomingMessage incoming, String question) {
         return CommandButton.forCommands(clusters(incoming).stream()
-                .limit(MOST_BUTTONS)
+                .limit(MAX_BUTTONS)
                 .map(name -> question + " on " + name)
                 .toList());
     }

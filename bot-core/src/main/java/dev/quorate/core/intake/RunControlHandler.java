@@ -40,7 +40,7 @@ public final class RunControlHandler {
     /// Numbers the commands as they arrive.
     private final AtomicLong received = new AtomicLong();
     /// The number of each open run's latest stop.
-    private final Map<RunId, Long> stops = new HashMap<>();
+    private final Map<RunId, Long> latestStopNumbers = new HashMap<>();
 
     public RunControlHandler(
             RoomDirectory rooms,
@@ -60,8 +60,8 @@ public final class RunControlHandler {
     }
 
     void handle(IncomingMessage incoming, ParsedCommand.RunControl control) throws InterruptedException {
-        var number = received.incrementAndGet();
-        handle(incoming, control, number, refusalFor(incoming, control));
+        var commandNumber = received.incrementAndGet();
+        handle(incoming, control, commandNumber, refusalFor(incoming, control));
     }
 
     /// Looks up the account, outside of the lock. A stop needs no lookup: it must be quick, and does no harm.
@@ -91,7 +91,7 @@ public final class RunControlHandler {
     }
 
     private synchronized void handle(
-            IncomingMessage incoming, ParsedCommand.RunControl control, long number, Optional<Refusal> doubt)
+            IncomingMessage incoming, ParsedCommand.RunControl control, long commandNumber, Optional<Refusal> doubt)
             throws InterruptedException {
         // A stop does no harm and must not wait until somebody has left their sudo shell.
         var person = people.findByAccount(
@@ -106,15 +106,15 @@ public final class RunControlHandler {
                 var holder = queue.activeRun();
                 var refusal = holder.isEmpty()
                         ? Optional.of(refuseNoRun(queue))
-                        : findObjection(holder.get(), control.order(), person.get(), number)
-                                .or(() -> refuseAskerAlone(holder.get(), control.order(), person.get()))
+                        : whyNotAllowed(holder.get(), control.order(), person.get(), commandNumber)
+                                .or(() -> refuseSelfApproval(holder.get(), control.order(), person.get()))
                                 .or(() -> refuseSharedLogin(holder.get(), control.order(), person.get(), incoming))
                                 .or(() -> doubt)
-                                .or(() -> refuseIfOvertaken(holder.get(), control.order(), number));
+                                .or(() -> refuseIfStoppedSince(holder.get(), control.order(), commandNumber));
                 if (refusal.isPresent()) {
                     notifier.refuse(incoming, refusal.get());
                 } else {
-                    carryOut(incoming, queue, holder.orElseThrow(), control.order(), person.get());
+                    applyRunAction(incoming, queue, holder.orElseThrow(), control.order(), person.get());
                 }
             }
         }
@@ -174,7 +174,7 @@ public final class RunControlHandler {
                 .toList();
     }
 
-    private Optional<Refusal> findObjection(RunProgress run, RunAction action, Person person, long number) {
+    private Optional<Refusal> whyNotAllowed(RunProgress run, RunAction action, Person person, long commandNumber) {
         if (!run.request().rule().allows(person)
                 && !person.name().equals(run.request().asker())) {
             return Optional.of(CommandRefusals.nothingDone(
@@ -184,8 +184,8 @@ public final class RunControlHandler {
         // Remember even a stop that comes too late to stop anything: it is still the latest command.
         if (action == RunAction.STOP) {
             var open = recorder.openRuns().stream().map(RunProgress::run).toList();
-            stops.keySet().retainAll(open);
-            stops.put(run.run(), number);
+            latestStopNumbers.keySet().retainAll(open);
+            latestStopNumbers.put(run.run(), commandNumber);
         }
         var fits = switch (action) {
             // A supporter can withdraw their support even while the run is paused.
@@ -206,7 +206,7 @@ public final class RunControlHandler {
     }
 
     /// Refuses the command if it must come from somebody other than the asker.
-    private Optional<Refusal> refuseAskerAlone(RunProgress run, RunAction action, Person person) {
+    private Optional<Refusal> refuseSelfApproval(RunProgress run, RunAction action, Person person) {
         if (!isConsent(action) || !person.name().equals(run.request().asker())) {
             return Optional.empty();
         }
@@ -228,15 +228,16 @@ public final class RunControlHandler {
     }
 
     /// Refuses a command that a later stop overtook during a slow account lookup. The run must stay stopped.
-    private Optional<Refusal> refuseIfOvertaken(RunProgress run, RunAction action, long number) {
-        return action != RunAction.STOP && stops.getOrDefault(run.run(), number) > number
+    private Optional<Refusal> refuseIfStoppedSince(RunProgress run, RunAction action, long commandNumber) {
+        return action != RunAction.STOP && latestStopNumbers.getOrDefault(run.run(), commandNumber) > commandNumber
                 ? Optional.of(CommandRefusals.nothingDone(
                         "Somebody said `stop` in the meantime.",
                         "Say `" + commandWord(action) + "` again if you still mean it."))
                 : Optional.empty();
     }
 
-    private void carryOut(IncomingMessage incoming, RunQueue queue, RunProgress run, RunAction action, Person person)
+    private void applyRunAction(
+            IncomingMessage incoming, RunQueue queue, RunProgress run, RunAction action, Person person)
             throws InterruptedException {
         var account = incoming.account().toString();
         var event = switch (action) {
@@ -263,7 +264,7 @@ public final class RunControlHandler {
             notifier.refuse(incoming, CommandRefusals.nothingDone(why, "Ask for a new plan."));
             return;
         }
-        if (!notifier.showsRun(run, incoming.place())) {
+        if (!notifier.isRunVisibleAt(run, incoming.place())) {
             var heard = new Notice.RunChanged(run.run(), run.digest().brief(), state, "heard: " + commandWord(action));
             notifier.tell(incoming.place(), heard);
         }

@@ -23,8 +23,8 @@ public record RunResumer(
         ApprovalPolicy policy,
         PlanExpiry expiry,
         Clock clock) {
-    private static final String AWAY = "I was away. ";
-    private static final String UNWRITTEN = "My record could not be written. ";
+    private static final String AFTER_RESTART_TEXT = "I was away. ";
+    private static final String WRITE_FAILED_TEXT = "My record could not be written. ";
 
     /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
     public void resumeAll(RecordContinuity continuity, Runnable handleStops) {
@@ -54,7 +54,7 @@ public record RunResumer(
                 : " It may lack a later denial, `stop` or step of this plan. Say `diagnose`, and ask again if the plan"
                         + " is still needed.";
         var state = found.hasChangedAnything() ? RunState.FAILED : RunState.VOID;
-        recorder.append(found.run(), new RunEvent.Closed(state, Card.OLDER_COPY + consequence));
+        recorder.append(found.run(), new RunEvent.Closed(state, Card.OLDER_RECORD_PREFIX + consequence));
     }
 
     /// Resumes runs that are recorded as running but that nothing has executed since a write failed. Synchronized, so
@@ -62,8 +62,9 @@ public record RunResumer(
     public synchronized void resumeAbandoned() {
         for (var queue : rooms.queues()) {
             queue.findAbandonedRun()
-                    .ifPresent(found -> permitOrClose(found)
-                            .ifPresent(permit -> queue.execute(permit, found.run(), recoveredEvent(found, UNWRITTEN))));
+                    .ifPresent(found -> permitOrCloseRun(found)
+                            .ifPresent(permit ->
+                                    queue.execute(permit, found.run(), recoveredEvent(found, WRITE_FAILED_TEXT))));
         }
     }
 
@@ -75,24 +76,27 @@ public record RunResumer(
             var why = "The plan was approved until " + Utc.day(found.request().expires())
                     + ", and nothing had been changed by then. To continue, somebody other than "
                     + found.request().asker() + " must agree.";
-            askPerson(recorder.append(found.run(), recoveredEvent(found, AWAY)), why, List.of("retry", "abort"));
+            markNeedsPerson(
+                    recorder.append(found.run(), recoveredEvent(found, AFTER_RESTART_TEXT)),
+                    why,
+                    List.of("retry", "abort"));
             return Optional.empty();
         }
         if (queue.isPresent() && resumable) {
-            return permitOrClose(found).map(permit -> {
-                recorder.append(found.run(), recoveredEvent(found, AWAY));
+            return permitOrCloseRun(found).map(permit -> {
+                recorder.append(found.run(), recoveredEvent(found, AFTER_RESTART_TEXT));
                 return () -> queue.get().execute(permit, found.run());
             });
         }
-        var now = recorder.append(found.run(), recoveredEvent(found, AWAY));
+        var now = recorder.append(found.run(), recoveredEvent(found, AFTER_RESTART_TEXT));
         if (now.state() == RunState.WAITING) {
             reviewWaitingPlan(now);
         } else if (queue.isEmpty()) {
             var why = "Its cluster is not in my configuration. Put it back and reload me (`systemctl reload quorate`).";
-            askPerson(now, why, List.of());
+            markNeedsPerson(now, why, List.of());
         } else if (now.choices().isEmpty()) {
             var why = "Its cluster is in my configuration again." + HaltedRunText.describeAbort(now);
-            askPerson(now, why, List.of("retry", "abort"));
+            markNeedsPerson(now, why, List.of("retry", "abort"));
         }
         return Optional.empty();
     }
@@ -102,7 +106,7 @@ public record RunResumer(
     }
 
     /// Closes a run that its votes do not permit. Nobody could act on it, so it must not hold the cluster.
-    private Optional<Permit> permitOrClose(RunProgress found) {
+    private Optional<Permit> permitOrCloseRun(RunProgress found) {
         if (ApprovalDecision.of(found.request(), found.votes(), clock.now())
                 instanceof ApprovalDecision.Permitted(var permit)) {
             return Optional.of(permit);
@@ -121,11 +125,11 @@ public record RunResumer(
                     + " changed. Ask again for a plan under the current rule.";
             recorder.append(waiting.run(), new RunEvent.Closed(RunState.VOID, why));
         } else {
-            votes.reviewVotes(waiting);
+            votes.revalidateVotes(waiting);
         }
     }
 
-    private void askPerson(RunProgress progress, String why, List<String> choices) {
+    private void markNeedsPerson(RunProgress progress, String why, List<String> choices) {
         recorder.append(progress.run(), new RunEvent.NeedsPerson(why, choices));
     }
 }

@@ -54,7 +54,7 @@ public record VoteHandler(
     }
 
     private synchronized void approve(IncomingMessage incoming, ParsedCommand.Approve said, ConsentFacts facts) {
-        if (answerIfCounted(incoming, said.plan())) {
+        if (answerIfRepeatVote(incoming, said.plan())) {
             return;
         }
         withWaitingPlan(incoming, said.plan(), facts, (progress, person) -> {
@@ -95,7 +95,7 @@ public record VoteHandler(
                 refuse(incoming, progress, person.name(), refusal);
             } else {
                 closePlan(progress, RunState.DENIED, person.name() + " withdrew the plan.");
-                if (!notifier.showsRun(progress, incoming.place())) {
+                if (!notifier.isRunVisibleAt(progress, incoming.place())) {
                     notifier.answerAsker(incoming, "Plan " + progress.digest() + " is withdrawn.");
                 }
             }
@@ -105,7 +105,7 @@ public record VoteHandler(
     /// Closes the plans that were not decided in time.
     public synchronized void closeExpiredPlans() {
         var open = recorder.openRuns();
-        expiry.trackOnly(open);
+        expiry.pinDeadlines(open);
         for (var run : open) {
             if (run.state() == RunState.WAITING && expiry.isExpired(run)) {
                 closePlan(run, RunState.EXPIRED, describeExpiry(run) + ". Ask again for a new plan.");
@@ -140,7 +140,7 @@ public record VoteHandler(
     }
 
     /// Rechecks a plan after startup: the configured people may have changed since the plan was asked for.
-    synchronized void reviewVotes(RunProgress found) {
+    synchronized void revalidateVotes(RunProgress found) {
         var facts = approvers.configuredFacts(found);
         ApprovalEligibility.explainUnknownAsker(found.request(), facts.asker().person())
                 .ifPresentOrElse(why -> voidPlan(found, why), () -> {
@@ -205,7 +205,7 @@ public record VoteHandler(
             IncomingMessage incoming, String digest, ConsentFacts facts, BiConsumer<RunProgress, Person> decision) {
         closeExpiredPlans();
         var here = recorder.findOpenRuns(digest, rooms.clusters(incoming));
-        if (here.isEmpty() && answerIfOver(incoming, digest)) {
+        if (here.isEmpty() && answerIfRunEnded(incoming, digest)) {
             return;
         }
         if (here.size() != 1) {
@@ -215,7 +215,7 @@ public record VoteHandler(
         }
         var progress = here.getFirst();
         var person = people.findByAccount(incoming.account());
-        var doubt = facts.voter(incoming.account().toString()).doubt();
+        var doubt = facts.voterStatus(incoming.account().toString()).doubt();
         if (person.isEmpty()) {
             var refusal = CommandRefusals.unknownAccount(ApprovalEligibility.NOT_COUNTED, incoming.account());
             refuse(incoming, progress, "", refusal);
@@ -230,7 +230,7 @@ public record VoteHandler(
         }
     }
 
-    private boolean answerIfOver(IncomingMessage incoming, String digest) {
+    private boolean answerIfRunEnded(IncomingMessage incoming, String digest) {
         var over = recorder.findNewestRun(digest, rooms.clusters(incoming))
                 .filter(run -> run.state().isOver());
         over.ifPresent(run -> {
@@ -247,7 +247,7 @@ public record VoteHandler(
     }
 
     /// A double click, which may come after the end of a quick run. It changes nothing and is no event.
-    private boolean answerIfCounted(IncomingMessage incoming, String digest) {
+    private boolean answerIfRepeatVote(IncomingMessage incoming, String digest) {
         if (notifier.isLive(incoming.place())) {
             return false;
         }
@@ -285,11 +285,12 @@ public record VoteHandler(
                 closeAsDenied(progress, no);
                 confirmVote(incoming, progress, vote);
             }
-            case ApprovalDecision.Permitted(var permit) -> startIfFree(incoming, progress, person, vote, permit);
+            case ApprovalDecision.Permitted(var permit) -> startIfClusterFree(incoming, progress, person, vote, permit);
         }
     }
 
-    private void startIfFree(IncomingMessage incoming, RunProgress progress, Person person, Vote vote, Permit permit) {
+    private void startIfClusterFree(
+            IncomingMessage incoming, RunProgress progress, Person person, Vote vote, Permit permit) {
         var queue = rooms.findQueue(permit.plan().ask().cluster()).orElseThrow();
         var closed = whyCannotStart(queue, permit);
         if (closed.isPresent()) {
@@ -308,7 +309,7 @@ public record VoteHandler(
 
     /// Confirms the vote. This comes last, so that the vote takes effect even if the confirmation fails.
     private void confirmVote(IncomingMessage incoming, RunProgress progress, Vote vote) {
-        if (!notifier.showsRun(progress, incoming.place())) {
+        if (!notifier.isRunVisibleAt(progress, incoming.place())) {
             var text = "The vote of " + vote.person() + " on " + progress.digest() + " counts.";
             var plan = progress.digest().brief();
             var notice = new Notice.VoteCast(progress.run(), plan, vote.person(), true, text, Notice.Audience.ASKER);

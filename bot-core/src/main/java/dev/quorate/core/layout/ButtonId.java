@@ -23,10 +23,10 @@ public enum ButtonId {
     ABORT("abort");
 
     /// The id prefix of a button that belongs to no card. The rest of the id is the command that it sends.
-    public static final String SAY = "say:";
+    public static final String COMMAND_PREFIX = "say:";
 
     /// The answer to a click on a copy of a card, or on one that was posted again.
-    public static final String NOT_ON_CARD =
+    public static final String NOT_ON_CARD_TEXT =
             "I did nothing. This button is not on the current card of a plan. Look for the newest card, or"
                     + " type the command.";
 
@@ -44,8 +44,8 @@ public enum ButtonId {
     /// Returns the command of a `SAY` button, or empty for any other button.
     public static Optional<String> parseCommand(String id) {
         return Optional.of(id)
-                .filter(one -> one.startsWith(SAY))
-                .map(one -> one.substring(SAY.length()))
+                .filter(one -> one.startsWith(COMMAND_PREFIX))
+                .map(one -> one.substring(COMMAND_PREFIX.length()))
                 .flatMap(CommandButton::of)
                 .map(CommandButton::command);
     }
@@ -55,7 +55,7 @@ public enum ButtonId {
     }
 
     /// What a form says, in the words of the grammar. An empty field is left out, and a cluster's name stays one word.
-    public static String formCommand(String word, String digest, String cluster, String reason) {
+    public static String commandFromForm(String word, String digest, String cluster, String reason) {
         return word + " " + digest + (cluster.isEmpty() ? "" : " on " + cluster.replace(' ', '_'))
                 + (reason.isEmpty() ? "" : " because " + reason);
     }

@@ -18,27 +18,27 @@ public final class CardButtons {
 
     private CardButtons() {}
 
-    /// - `whole`: whether the card shows every step
-    public static List<CardButton> of(Card card, boolean whole) {
+    /// - `showsEveryStep`: whether the card shows every step
+    public static List<CardButton> of(Card card, boolean showsEveryStep) {
         return switch (card.state()) {
             case WAITING ->
                 List.of(
-                        new CardButton(chooseApproveButton(card, whole), "Approve", Emphasis.PRIMARY),
+                        new CardButton(chooseApproveButton(card, showsEveryStep), "Approve", Emphasis.PRIMARY),
                         new CardButton(ButtonId.DENY, "Deny", Emphasis.DANGER),
                         new CardButton(ButtonId.PLAN, "Show commands", Emphasis.PLAIN),
                         new CardButton(ButtonId.RECHECK, "Re-check cluster", Emphasis.PLAIN));
             case RUNNING ->
                 card.now().stopping() ? List.of() : List.of(new CardButton(ButtonId.STOP, "Stop run", Emphasis.DANGER));
-            case STOPPED -> List.of(new CardButton(ButtonId.RESUME, "Resume run", Emphasis.PRIMARY), ABORT);
-            case NEEDS_PERSON -> List.of(new CardButton(ButtonId.RETRY, "Retry step", Emphasis.PRIMARY), ABORT);
+            case STOPPED -> List.of(new CardButton(ButtonId.RESUME, "Resume run", Emphasis.PRIMARY), ABORT_BUTTON);
+            case NEEDS_PERSON -> List.of(new CardButton(ButtonId.RETRY, "Retry step", Emphasis.PRIMARY), ABORT_BUTTON);
             case PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID -> List.of();
         };
     }
 
-    private static final CardButton ABORT = new CardButton(ButtonId.ABORT, "Abort run", Emphasis.DANGER);
+    private static final CardButton ABORT_BUTTON = new CardButton(ButtonId.ABORT, "Abort run", Emphasis.DANGER);
 
-    private static ButtonId chooseApproveButton(Card card, boolean whole) {
-        if (!whole) {
+    private static ButtonId chooseApproveButton(Card card, boolean showsEveryStep) {
+        if (!showsEveryStep) {
             return ButtonId.APPROVE_AFTER_READING;
         }
         return needsConfirmation(card) ? ButtonId.APPROVE_IN_WORDS : ButtonId.APPROVE;
@@ -55,16 +55,16 @@ public final class CardButtons {
 
     /// Returns the text of the confirmation dialog. The title is cut, so that it cannot push out what is at stake.
     public static String confirmationText(Card card, ButtonId id) {
-        return identifyPlan(card) + TextEscaper.truncate(CardHeadline.titleWithoutCluster(card), 70) + ". "
+        return clusterAndPlanPrefix(card) + TextEscaper.truncate(CardHeadline.titleWithoutCluster(card), 70) + ". "
                 + describeConsequence(card, id);
     }
 
     /// Names the plan above a form that shows what is at stake.
-    public static String formHeading(Card card) {
-        return identifyPlan(card) + CardHeadline.titleWithoutCluster(card) + ".";
+    public static String dialogHeading(Card card) {
+        return clusterAndPlanPrefix(card) + CardHeadline.titleWithoutCluster(card) + ".";
     }
 
-    private static String identifyPlan(Card card) {
+    private static String clusterAndPlanPrefix(Card card) {
         var plan = card.plan();
         return "Cluster " + TextEscaper.truncate(plan.ask().cluster().value(), 80) + ", plan "
                 + plan.digest().brief() + ": ";

@@ -11,12 +11,12 @@ public final class CardFooter {
 
     /// Offers the approval command only if the whole plan was shown.
     ///
-    /// - `whole`: whether the card shows every step
-    public static String of(Card card, boolean whole) {
+    /// - `showsEveryStep`: whether the card shows every step
+    public static String of(Card card, boolean showsEveryStep) {
         var plan = card.plan();
         return "Run " + card.run() + ". Cluster seen at " + Utc.clock(plan.observedAt()) + ". Digest "
                 + plan.digest().hex() + "."
-                + (card.state() == RunState.WAITING && whole ? describeTypedCommand(card) : "");
+                + (card.state() == RunState.WAITING && showsEveryStep ? describeTypedCommand(card) : "");
     }
 
     private static String describeTypedCommand(Card card) {

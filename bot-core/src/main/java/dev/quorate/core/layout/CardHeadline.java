@@ -7,7 +7,7 @@ import dev.quorate.core.run.RunState;
 
 /// A card in a few words, the state first.
 public final class CardHeadline {
-    private static final int CLUSTER = 24;
+    private static final int MAX_CLUSTER_CHARS = 24;
 
     private CardHeadline() {}
 
@@ -19,7 +19,7 @@ public final class CardHeadline {
     /// Returns the text for a phone's lock screen: cluster, state and action within the first 60 characters.
     public static String notificationText(Card card) {
         var cluster = card.plan().ask().cluster().value();
-        return TextEscaper.truncate(cluster, CLUSTER) + " "
+        return TextEscaper.truncate(cluster, MAX_CLUSTER_CHARS) + " "
                 + (card.state().isOver() ? card.stateLabel() : stateLabel(card.state())) + ": "
                 + titleWithoutCluster(card) + ".";
     }

@@ -14,7 +14,7 @@ public record CardRow(String label, List<Line> parts) {
 
     /// Returns the row for a chat without columns.
     public Line toLine() {
-        return Line.bold(label + ":").and(" ").and(joinParts(CardSymbols.BETWEEN));
+        return Line.bold(label + ":").and(" ").and(joinParts(CardSymbols.SEPARATOR));
     }
 
     Line joinParts(String between) {
@@ -24,6 +24,6 @@ public record CardRow(String label, List<Line> parts) {
     }
 
     CardRow truncate(int most) {
-        return new CardRow(label, joinParts(CardSymbols.BETWEEN).truncate(most));
+        return new CardRow(label, joinParts(CardSymbols.SEPARATOR).truncate(most));
     }
 }

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 /// The rows at the top of a card, from which people decide.
 record CardSummaryRows(Card card) {
 
-    static final String WHO = "Who";
-    static final String WHY = "Why";
-    static final String MILDER = "Milder cure";
-    static final String LOSS = "Data loss";
+    static final String WHO_LABEL = "Who";
+    static final String WHY_LABEL = "Why";
+    static final String MILDER_CURE_LABEL = "Milder cure";
+    static final String DATA_LOSS_LABEL = "Data loss";
 
-    private static final int MOST_VOTES = 6;
-    private static final Pattern IN_RISK =
+    private static final int MAX_VOTES = 6;
+    private static final Pattern REPEATED_RISK_TEXT =
             Pattern.compile(" (After the last step|Step \\d+ cannot be undone): .{1,120}?\\.(?= |$)");
 
     List<CardRow> rows() {
@@ -51,12 +51,12 @@ record CardSummaryRows(Card card) {
                     + (card.mark().isUndo() ? "Undoing phase " : "Phase ") + (phases.indexOf(phase) + 1) + " of "
                     + phases.size() + ": " + phase.title());
         }
-        if (card.last().startsWith(Card.OLDER_COPY)) {
+        if (card.last().startsWith(Card.OLDER_RECORD_PREFIX)) {
             return Line.of("I cannot tell how much of the plan ran.");
         }
         return Line.of(
                 switch (card.state()) {
-                    case DONE -> CardSymbols.DONE + " All " + steps + " steps are done.";
+                    case DONE -> CardSymbols.DONE_ICON + " All " + steps + " steps are done.";
                     case FAILED -> "The plan did not finish.";
                     case EXPIRED -> "The time to approve it is over. Nothing was changed.";
                     case VOID -> "The plan is no longer valid. Nothing was changed.";
@@ -95,7 +95,8 @@ record CardSummaryRows(Card card) {
     private List<CardRow> rowsWhileWaiting() {
         var rows = new ArrayList<CardRow>();
         plan().denials().forEach(denial -> rows.add(new CardRow("Denied before", Line.of(denial))));
-        findRemark(Remark.Kind.MILDER).ifPresent(cure -> rows.add(new CardRow(MILDER, Line.fromProse(cure))));
+        findRemark(Remark.Kind.MILDER)
+                .ifPresent(cure -> rows.add(new CardRow(MILDER_CURE_LABEL, Line.fromProse(cure))));
         lossRow("will be").ifPresent(rows::add);
         rows.add(reasonRow(findRemark(Remark.Kind.CAUSE)));
         rows.addAll(riskRows());
@@ -130,7 +131,7 @@ record CardSummaryRows(Card card) {
                 "Risk",
                 Line.of((isFragile ? "One more failure stops the cluster. " : "")
                         + new PlanRiskText(plan()).describeIrreversible())));
-        latestRow().ifPresent(rows::add);
+        latestStatusRow().ifPresent(rows::add);
         if (card.state() == RunState.PAUSED) {
             rows.add(new CardRow("Next", Line.of("I am shutting down. When I am started again, I go on by myself.")));
         }
@@ -157,7 +158,7 @@ record CardSummaryRows(Card card) {
         if (card.state() != RunState.DONE
                 && card.state() != RunState.EXPIRED
                 && Vote.findDenial(card.votes()).isEmpty()) {
-            latestRow().ifPresent(rows::add);
+            latestStatusRow().ifPresent(rows::add);
         }
         rows.add(reasonRow(Optional.empty()));
         rows.addAll(voteRows());
@@ -169,12 +170,12 @@ record CardSummaryRows(Card card) {
     }
 
     /// Returns who may decide now, and what they will be asked for. Empty if there is nothing to decide.
-    Optional<CardRow> decidersRow() {
+    Optional<CardRow> whoMayDecideRow() {
         var request = card.request();
 
         if (card.state() == RunState.WAITING) {
             return Optional.of(new CardRow(
-                    WHO,
+                    WHO_LABEL,
                     Line.of("Anybody in " + approverGroups() + " may approve, except " + request.asker() + "."
                             + (CardButtons.needsReason(card) ? " Give a reason." : "")
                             + (request.rule().typeClusterName() ? " Type the cluster's name." : ""))));
@@ -185,7 +186,8 @@ record CardSummaryRows(Card card) {
         }
         var goesOn = card.state() == RunState.RUNNING || card.state() == RunState.PAUSED;
         var power = goesOn ? " can stop it." : " can decide how it goes on.";
-        return Optional.of(new CardRow(WHO, Line.of(request.asker() + " and anybody in " + approverGroups() + power)));
+        return Optional.of(
+                new CardRow(WHO_LABEL, Line.of(request.asker() + " and anybody in " + approverGroups() + power)));
     }
 
     /// From here on an abort does not bring back what the plan gives up.
@@ -194,14 +196,14 @@ record CardSummaryRows(Card card) {
     }
 
     private Optional<CardRow> lossRow(String verb) {
-        return new PlanRiskText(plan()).describeLoss(verb).map(loss -> new CardRow(LOSS, Line.of(loss)));
+        return new PlanRiskText(plan()).describeLoss(verb).map(loss -> new CardRow(DATA_LOSS_LABEL, Line.of(loss)));
     }
 
     private CardRow reasonRow(Optional<String> cause) {
         var asker = card.request().asker();
         var lead = cause.map(text -> text + (text.endsWith(".") ? " " : ". ")).orElse("");
         var reason = plan().ask().reason().map(why -> asker + ": \"" + why + "\"");
-        return new CardRow(WHY, Line.fromProse(lead).and(reason.orElse(asker + " gave no reason.")));
+        return new CardRow(WHY_LABEL, Line.fromProse(lead).and(reason.orElse(asker + " gave no reason.")));
     }
 
     /// Only the numbers of the last observation are stored. Where they are as expected, the plan knows the members'
@@ -216,7 +218,7 @@ record CardSummaryRows(Card card) {
                 .map(words -> new CardRow(card.state().isOver() ? "At the end" : "Now", Line.of(words)));
     }
 
-    private Optional<CardRow> latestRow() {
+    private Optional<CardRow> latestStatusRow() {
         return card.last().isBlank()
                 ? Optional.empty()
                 : Optional.of(new CardRow(
@@ -226,18 +228,18 @@ record CardSummaryRows(Card card) {
     /// Returns the run's last status, without the sentences that other rows have.
     private String latestStatus() {
         var words = card.last().replace(card.now().abort(), "");
-        return (card.state().isUnderWay() ? IN_RISK.matcher(words).replaceAll("") : words)
+        return (card.state().isUnderWay() ? REPEATED_RISK_TEXT.matcher(words).replaceAll("") : words)
                 .replace(" Nothing was changed. Ask again for a new plan.", "")
                 .strip();
     }
 
     private List<CardRow> voteRows() {
         var rows = new ArrayList<>(card.votes().stream()
-                .limit(MOST_VOTES)
+                .limit(MAX_VOTES)
                 .map(CardSummaryRows::voteRow)
                 .toList());
-        if (card.votes().size() > MOST_VOTES) {
-            rows.add(new CardRow("Votes", Line.of((card.votes().size() - MOST_VOTES) + " more are in the thread.")));
+        if (card.votes().size() > MAX_VOTES) {
+            rows.add(new CardRow("Votes", Line.of((card.votes().size() - MAX_VOTES) + " more are in the thread.")));
         }
         return rows;
     }

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 /// - `missing`: says which steps and remarks did not fit. Such a plan can be approved only after reading its file.
 public record CardView(String title, Line status, List<CardRow> facts, List<CardRow> details, Optional<Line> missing) {
     /// Nobody reads more steps than these on a card.
-    private static final int MOST_STEPS = 100;
+    private static final int MAX_STEPS = 100;
 
     private static final int LONGEST_FACT = 900;
     private static final int SHORTEST_FACT = 20;
     private static final int LONGEST_STATUS = 150;
 
-    private static final Pattern DOWN = Pattern.compile("(\\S+) is down: ");
+    private static final Pattern MEMBER_DOWN_REMARK = Pattern.compile("(\\S+) is down: ");
 
     private static final Set<Remark.Kind> KINDS_IN_FACTS = Set.of(
             Remark.Kind.DENIED,
@@ -39,13 +39,13 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
             Remark.Kind.READY);
 
     /// Reserved for `missing`.
-    private static final int REST = 250;
+    private static final int HIDDEN_NOTE_CHARS = 250;
 
     /// What a chat has room for, besides the title.
     ///
     /// - `all`: all lines together; `line`: each line; `length`: what a line takes there, with its markup
     public record SizeLimits(int all, int line, ToIntFunction<Line> length) {
-        private int measure(List<CardRow> rows) {
+        private int totalLength(List<CardRow> rows) {
             return rows.stream()
                     .mapToInt(row -> length.applyAsInt(row.toLine()) + 1)
                     .sum();
@@ -63,7 +63,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     /// Returns the card for a terminal, which has room for everything.
     public static CardView unabridged(Card card) {
         var facts = new CardSummaryRows(card);
-        var rows = Stream.concat(facts.rows().stream(), facts.decidersRow().stream())
+        var rows = Stream.concat(facts.rows().stream(), facts.whoMayDecideRow().stream())
                 .toList();
         var details = buildDetails(card, rows).stream().map(DetailRow::row).toList();
         return new CardView(title(card), facts.statusLine(), rows, details, Optional.empty());
@@ -74,14 +74,14 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         var about = new CardSummaryRows(card);
         var status = about.statusLine().truncate(LONGEST_STATUS);
         var facts = shortenToFit(
-                Stream.concat(about.rows().stream(), about.decidersRow().stream())
+                Stream.concat(about.rows().stream(), about.whoMayDecideRow().stream())
                         .toList(),
                 limits);
-        var remaining = limits.all() - limits.length().applyAsInt(status) - 1 - limits.measure(facts);
+        var remaining = limits.all() - limits.length().applyAsInt(status) - 1 - limits.totalLength(facts);
         var all = buildDetails(card, facts);
         var shown = countFitting(all, limits, remaining) == all.size()
                 ? all.size()
-                : countFitting(all, limits, remaining - REST);
+                : countFitting(all, limits, remaining - HIDDEN_NOTE_CHARS);
         return new CardView(
                 title(card),
                 status,
@@ -89,7 +89,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
                 all.stream().limit(shown).map(DetailRow::row).toList(),
                 shown == all.size()
                         ? Optional.empty()
-                        : Optional.of(describeHidden(card, all.subList(shown, all.size()))));
+                        : Optional.of(describeHiddenRows(card, all.subList(shown, all.size()))));
     }
 
     /// Returns what can be lost and the members now and after, for the form of a vote.
@@ -103,7 +103,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     /// Returns the same card for a plan that nobody is asked to approve.
     public CardView asPreview() {
         var rest = facts.stream()
-                .filter(row -> !row.label().equals(CardSummaryRows.WHO))
+                .filter(row -> !row.label().equals(CardSummaryRows.WHO_LABEL))
                 .toList();
         return new CardView(title, Line.of("This only shows the plan. Nothing runs."), rest, details, missing);
     }
@@ -154,7 +154,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         for (var most = LONGEST_FACT; ; most = most * 3 / 4) {
             var each = most;
             var cut = facts.stream().map(row -> row.truncate(each)).toList();
-            if (limits.measure(cut) <= limits.all() / 2 || most <= SHORTEST_FACT) {
+            if (limits.totalLength(cut) <= limits.all() / 2 || most <= SHORTEST_FACT) {
                 return cut;
             }
         }
@@ -166,7 +166,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         }
         var plan = card.plan();
         var remarks = plan.typedRemarks().all().stream()
-                .filter(remark -> isUnchanged(card) && !isShownInFacts(facts, remark))
+                .filter(remark -> isBeforeFirstChange(card) && !isShownInFacts(facts, remark))
                 .toList();
         var details = new ArrayList<DetailRow>();
         remarks.stream().filter(Remark::isWarning).forEach(remark -> details.add(remarkRow("Warning", remark.words())));
@@ -182,11 +182,11 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
 
     /// A runbook says that its member is down. The diagnosis at the top also says why.
     private static boolean repeatsCause(List<CardRow> facts, String remark) {
-        var down = DOWN.matcher(remark);
+        var down = MEMBER_DOWN_REMARK.matcher(remark);
         return down.lookingAt()
                 && facts.stream()
-                        .filter(row -> row.label().equals(CardSummaryRows.WHY)
-                                || row.label().equals(CardSummaryRows.MILDER))
+                        .filter(row -> row.label().equals(CardSummaryRows.WHY_LABEL)
+                                || row.label().equals(CardSummaryRows.MILDER_CURE_LABEL))
                         .map(row -> row.toLine().toPlainText().split(": \"", 2)[0])
                         .anyMatch(cause -> cause.contains(" " + down.group(1) + " "));
     }
@@ -195,7 +195,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     private static String dropRepeatedLoss(List<CardRow> facts, String remark) {
         var parts = remark.split("(?<= lost\\.) ", 2);
         var isSaid = facts.stream()
-                .anyMatch(row -> row.label().equals(CardSummaryRows.LOSS)
+                .anyMatch(row -> row.label().equals(CardSummaryRows.DATA_LOSS_LABEL)
                         && row.toLine().toPlainText().contains(parts[0]));
         return isSaid && parts.length > 1 ? parts[1] : remark;
     }
@@ -212,7 +212,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     }
 
     /// The remarks describe the cluster before the first change. Until then `resume` and `retry` count as approvals.
-    private static boolean isUnchanged(Card card) {
+    private static boolean isBeforeFirstChange(Card card) {
         return card.plan().steps().stream().limit(card.verified()).allMatch(step -> step.risk() == Risk.READ_ONLY);
     }
 
@@ -224,14 +224,14 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
             var taken = limits.length().applyAsInt(details.get(at).row().toLine());
             left -= taken + 1;
             steps += details.get(at).steps().size();
-            if (left < 0 || taken > limits.line() || steps > MOST_STEPS) {
+            if (left < 0 || taken > limits.line() || steps > MAX_STEPS) {
                 return at;
             }
         }
         return details.size();
     }
 
-    private static Line describeHidden(Card card, List<DetailRow> hidden) {
+    private static Line describeHiddenRows(Card card, List<DetailRow> hidden) {
         var steps = hidden.stream().flatMap(detail -> detail.steps().stream()).toList();
         var notes = hidden.stream().filter(detail -> detail.steps().isEmpty()).count();
         var what = new ArrayList<String>();

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /// A plan with every command of it and the content of every file that it writes.
 public final class FullPlanLayout {
     /// Each part reserves this much for its heading.
-    private static final int HEADING = 60;
+    private static final int HEADING_CHARS = 60;
 
     private FullPlanLayout() {}
 
@@ -38,7 +38,7 @@ public final class FullPlanLayout {
     /// Splits the plan into numbered parts of at most `most` characters, for a chat that does not show the file. A
     /// line that is too long for one part continues in the next.
     public static List<String> splitIntoMessages(Card card, int most) {
-        var remaining = most - HEADING;
+        var remaining = most - HEADING_CHARS;
         var parts = new ArrayList<StringBuilder>();
         parts.add(new StringBuilder());
         for (var line : toAttachment(card).text().stripTrailing().split("\n", -1)) {

@@ -17,15 +17,15 @@ import java.util.stream.Collectors;
 ///
 /// `about` names the run, the step, the host and the unit; the lines in `about` are ignored.
 public final class HostOutputLayout {
-    static final int LINE = 240;
-    private static final int LIVE = 15;
-    private static final int MOST_ERRORS = 6;
-    private static final Pattern ERROR =
+    static final int MAX_LINE_CHARS = 240;
+    private static final int MAX_LIVE_LINES = 15;
+    private static final int MAX_ERRORS = 6;
+    private static final Pattern ERROR_PATTERN =
             Pattern.compile("\"level\":\"(error|fatal|panic)\"| [EC] \\| |^panic: |Failed (to|with) |status=[1-9]");
-    private static final int TAIL = 4;
-    private static final int LIVE_ROOM = 2_600;
-    private static final int OMITTED = 60;
-    private static final int MOST_REMARKS = 3;
+    private static final int TAIL_LINES = 4;
+    private static final int MAX_LIVE_CHARS = 2_600;
+    private static final int OMISSION_NOTE_CHARS = 60;
+    private static final int MAX_REMARKS = 3;
 
     private HostOutputLayout() {}
 
@@ -34,7 +34,9 @@ public final class HostOutputLayout {
     public static MessageLayout liveMessage(
             Notice.HostLines about, List<String> last, long total, MessageSizeLimits limits) {
         var shown = takeLast(
-                last.stream().map(HostOutputLayout::withGutter).toList(), LIVE, Math.min(LIVE_ROOM, limits.output()));
+                last.stream().map(HostOutputLayout::withGutter).toList(),
+                MAX_LIVE_LINES,
+                Math.min(MAX_LIVE_CHARS, limits.output()));
         var omitted = Math.max(0, total - shown.size());
         var heading = heading(about) + ": the last " + shown.size() + " of " + total + " lines"
                 + (omitted > 0 ? "; all of them come as a file when the step ends" : "") + ".";
@@ -44,23 +46,23 @@ public final class HostOutputLayout {
     /// Returns the final message of a step: the errors, the last lines, and a file with every line.
     public static MessageLayout excerpt(Notice.HostLines about, List<String> all, MessageSizeLimits limits) {
         var layout = excerpt(about, all, all.size(), limits);
-        return new MessageLayout(layout.lines(), layout.columns(), true, Optional.of(logFile(about, all)));
+        return new MessageLayout(layout.lines(), layout.columns(), true, Optional.of(outputFile(about, all)));
     }
 
     /// Returns the excerpt for a file that is sent separately. `some` holds the first and the last of `total` lines,
     /// and errors in between.
     public static MessageLayout excerpt(
             Notice.HostLines about, List<String> some, long total, MessageSizeLimits limits) {
-        var shown = new ArrayList<>(gapMarkers(some));
+        var shown = new ArrayList<>(missingOutputNotes(some));
         var errors =
                 groupSimilar(some.stream().filter(HostOutputLayout::isError).toList());
-        shown.addAll(errors.stream().limit(MOST_ERRORS).toList());
+        shown.addAll(errors.stream().limit(MAX_ERRORS).toList());
         var others = groupSimilar(some.reversed().stream()
                         .filter(line -> !isError(line) && !OutputGapMarker.isMarker(line))
                         .toList())
                 .reversed();
         var hasErrors = !errors.isEmpty();
-        shown.addAll(takeLast(others, TAIL, limits.output()));
+        shown.addAll(takeLast(others, TAIL_LINES, limits.output()));
         var heading = heading(about) + ": " + Amounts.count(total, "line") + ", all in the file "
                 + fileName(about) + "."
                 + (hasErrors ? " Errors first:" : total > shown.size() ? " The last ones:" : "");
@@ -80,33 +82,36 @@ public final class HostOutputLayout {
 
     /// Decides by the levels of etcd's two log formats, and systemd's words for a failure.
     public static boolean isError(String line) {
-        return ERROR.matcher(line).region(0, Math.min(LINE, line.length())).find();
+        return ERROR_PATTERN
+                .matcher(line)
+                .region(0, Math.min(MAX_LINE_CHARS, line.length()))
+                .find();
     }
 
     /// Returns a key that is equal for lines that differ only in their numbers.
     public static String similarityKey(String line) {
-        return TextEscaper.truncate(line, LINE).replaceAll("\\d+", "");
+        return TextEscaper.truncate(line, MAX_LINE_CHARS).replaceAll("\\d+", "");
     }
 
     /// Returns the remarks about missing output, which must be visible even if the lines around them are omitted.
-    private static List<Line> gapMarkers(List<String> some) {
+    private static List<Line> missingOutputNotes(List<String> some) {
         return some.stream()
                 .filter(OutputGapMarker::isMarker)
-                .limit(MOST_REMARKS)
+                .limit(MAX_REMARKS)
                 .map(HostOutputLayout::withGutter)
                 .toList();
     }
 
     /// Returns a file with every line, followed by the checksum of all lines.
-    public static TextAttachment logFile(Notice.HostLines about, List<String> all) {
+    public static TextAttachment outputFile(Notice.HostLines about, List<String> all) {
         var text = new StringBuilder();
         all.forEach(line -> text.append(TextEscaper.escapeForChat(line)).append('\n'));
-        var end = logFileFooter(about, all.size(), Fingerprint.sha256(text.toString()));
+        var end = outputFileFooter(about, all.size(), Fingerprint.sha256(text.toString()));
         return new TextAttachment(end.fileName(), end.title(), text + end.text());
     }
 
     /// Returns the log file without the lines: its text is only the footer.
-    public static TextAttachment logFileFooter(Notice.HostLines about, long lines, String sha256) {
+    public static TextAttachment outputFileFooter(Notice.HostLines about, long lines, String sha256) {
         var text = "# " + lines + " lines of " + TextEscaper.escapeForChat(about.unit()) + " on " + about.host()
                 + "; SHA-256 of the lines above: " + sha256 + "\n";
         return new TextAttachment(fileName(about), TextEscaper.escapeLabel(heading(about)), text);
@@ -124,7 +129,7 @@ public final class HostOutputLayout {
             return lines;
         }
         var first = takeFitting(lines.subList(0, Math.min(head, lines.size())), remaining * 2 / 5);
-        var last = takeLast(lines.subList(first.size(), lines.size()), tail, remaining * 3 / 5 - OMITTED);
+        var last = takeLast(lines.subList(first.size(), lines.size()), tail, remaining * 3 / 5 - OMISSION_NOTE_CHARS);
         var shown = new ArrayList<>(first);
         shown.add(Line.of("... " + (missing + lines.size() - first.size() - last.size()) + " lines omitted, see file"));
         shown.addAll(last);
@@ -150,7 +155,7 @@ public final class HostOutputLayout {
     }
 
     private static Line withGutter(String line) {
-        return Line.of("| " + TextEscaper.truncate(TextEscaper.escapeForChat(line), LINE));
+        return Line.of("| " + TextEscaper.truncate(TextEscaper.escapeForChat(line), MAX_LINE_CHARS));
     }
 
     private static String heading(Notice.HostLines about) {

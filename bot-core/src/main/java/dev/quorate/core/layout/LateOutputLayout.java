@@ -10,8 +10,8 @@ import java.util.Optional;
 /// Lays out the journals of several steps of one run that arrive too late to be watched live: one file with a heading
 /// for each journal, and one message with the file's head and tail.
 public final class LateOutputLayout {
-    private static final int HEAD = 9;
-    private static final int TAIL = 12;
+    private static final int HEAD_LINES = 9;
+    private static final int TAIL_LINES = 12;
 
     private LateOutputLayout() {}
 
@@ -24,16 +24,20 @@ public final class LateOutputLayout {
         });
         var total =
                 journals.stream().mapToLong(journal -> journal.lines().size()).sum();
-        var textAttachment = buildLogFile(journals, lines, total);
+        var textAttachment = buildJournalFile(journals, lines, total);
         var heading = title(journals) + ", posted late: " + Amounts.count(total, "line") + " in "
                 + Amounts.count(journals.size(), "journal") + ", all in the file " + textAttachment.fileName() + ".";
         var shown = HostOutputLayout.headAndTail(
-                lines.stream().map(LateOutputLayout::truncatedLine).toList(), 0, HEAD, TAIL, sizeLimits.output());
+                lines.stream().map(LateOutputLayout::truncatedLine).toList(),
+                0,
+                HEAD_LINES,
+                TAIL_LINES,
+                sizeLimits.output());
         return MessageLayout.ofHostOutput(HostOutputLayout.heading(heading), shown, Optional.of(textAttachment));
     }
 
     private static Line truncatedLine(String text) {
-        return Line.of(TextEscaper.truncate(text, HostOutputLayout.LINE));
+        return Line.of(TextEscaper.truncate(text, HostOutputLayout.MAX_LINE_CHARS));
     }
 
     /// A host's line cannot be mistaken for a heading, because it begins with a gutter.
@@ -43,7 +47,7 @@ public final class LateOutputLayout {
                 + Amounts.count(journal.lines().size(), "line");
     }
 
-    private static TextAttachment buildLogFile(List<HostJournal> journals, List<String> lines, long total) {
+    private static TextAttachment buildJournalFile(List<HostJournal> journals, List<String> lines, long total) {
         var text = String.join("\n", lines) + "\n";
         var end = "# " + Amounts.count(total, "line") + " in " + Amounts.count(journals.size(), "journal")
                 + "; SHA-256 of everything above: " + Fingerprint.sha256(text) + "\n";

@@ -4,23 +4,23 @@ import dev.quorate.core.notice.Card;
 
 /// The texts that mention the approvers: one when the card opens, and one reminder.
 public final class MentionText {
-    private static final String DECIDE = ". Read its card, then approve or deny.";
+    private static final String VOTE_PROMPT = ". Read its card, then approve or deny.";
 
     private MentionText() {}
 
-    public static Line callApprovers(Card card) {
+    public static Line approvalRequestLine(Card card) {
         return Line.bold(CardHeadline.notificationText(card))
                 .and(" Plan " + card.plan().digest().brief() + " needs " + describeNeededVotes(card) + ", until ")
                 .andTime(card.request().expires())
-                .and(DECIDE);
+                .and(VOTE_PROMPT);
     }
 
-    public static Line reminder(Card card) {
+    public static Line reminderLine(Card card) {
         return Line.bold(CardHeadline.notificationText(card))
                 .and(" Half of the time is gone: plan " + card.plan().digest().brief() + " still needs "
                         + describeNeededVotes(card) + ". It expires at ")
                 .andTime(card.request().expires())
-                .and(DECIDE);
+                .and(VOTE_PROMPT);
     }
 
     private static String describeNeededVotes(Card card) {

@@ -22,7 +22,7 @@ public record MessageLayout(
         List<String> calls,
         List<CommandButton> buttons,
         Optional<Link> link) {
-    private static final int MOST_CALLS = 30;
+    private static final int MAX_MENTIONS = 30;
 
     public record Link(String label, String url) {}
 
@@ -36,7 +36,7 @@ public record MessageLayout(
     }
 
     public MessageLayout withMentions(List<String> accounts) {
-        var called = accounts.stream().distinct().limit(MOST_CALLS).toList();
+        var called = accounts.stream().distinct().limit(MAX_MENTIONS).toList();
         return new MessageLayout(lines, columns, isHostOutput, file, called, buttons, link);
     }
 

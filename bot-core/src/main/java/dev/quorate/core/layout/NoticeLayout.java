@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// Lays out each kind of notice for a thread. Host output is kept separate: a host's lines never share a message with
 /// a state.
 public final class NoticeLayout {
-    private static final int MOST_LINES = 4;
+    private static final int MAX_LINES = 4;
 
     private NoticeLayout() {}
 
@@ -38,7 +38,7 @@ public final class NoticeLayout {
                     || isProseWithCommands(refused.refusal().remedy()) -> ReportLayout.of(refused, limits);
             // Commands to type must never be cut.
             case Notice.Refused(var refusal, _, _)
-            when refusal.instead().contains("\n") -> layOutCommands(refusal, limits);
+            when refusal.instead().contains("\n") -> layOutMultilineRefusal(refusal, limits);
             case Notice.Refused(var refusal, _, _) ->
                 layOutLines(
                         List.of(
@@ -69,7 +69,7 @@ public final class NoticeLayout {
         return of(asked, limits).withButtons(List.of()).withLink(new MessageLayout.Link("Go to plan " + plan, url));
     }
 
-    private static MessageLayout layOutCommands(Refusal refusal, MessageSizeLimits limits) {
+    private static MessageLayout layOutMultilineRefusal(Refusal refusal, MessageSizeLimits limits) {
         var head = Line.bold("Not done: ").andWithBackticks(refusal.what() + " " + refusal.why());
         var parts = refusal.instead().lines().flatMap(line -> Stream.of(line.split("`\\.?", 0)));
         return layOutColumns(
@@ -130,7 +130,7 @@ public final class NoticeLayout {
     /// What is cut may be what somebody has to do, so all of it follows as a file.
     private static MessageLayout layOutLines(List<Line> lines, MessageSizeLimits limits) {
         var kept = lines.stream()
-                .limit(MOST_LINES)
+                .limit(MAX_LINES)
                 .map(line -> line.truncate(limits.line()))
                 .toList();
         var file = kept.equals(lines) ? Optional.<TextAttachment>empty() : Optional.of(asAttachment(lines));

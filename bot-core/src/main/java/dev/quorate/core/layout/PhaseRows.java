@@ -57,7 +57,7 @@ public record PhaseRows(Card card) {
         var label = !isAlike
                 ? phase.title()
                 : status == StepStatus.DONE
-                        ? CardSymbols.DONE + " " + phase.title()
+                        ? CardSymbols.DONE_ICON + " " + phase.title()
                         : phase.title() + " (" + status.words + ")";
         var parts = entries.stream().map(group -> formatGroup(phase, group, !isAlike));
         return new CardRow(label, parts.toList());
@@ -88,7 +88,7 @@ public record PhaseRows(Card card) {
             return line;
         }
         return group.status() == StepStatus.DONE
-                ? line.and(" " + CardSymbols.DONE)
+                ? line.and(" " + CardSymbols.DONE_ICON)
                 : line.and(" ").andBold("(" + group.status().words + ")");
     }
 

@@ -34,10 +34,10 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
         TIDY("Clean up"),
         VERIFY("Verify");
 
-        private final String words;
+        private final String title;
 
-        Purpose(String words) {
-            this.words = words;
+        Purpose(String title) {
+            this.title = title;
         }
     }
 
@@ -116,7 +116,7 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
         for (var at = 0; at < labels.size(); at++) {
             var next = labels.stream()
                     .skip(at)
-                    .filter(label -> label.part().namesPhase())
+                    .filter(label -> label.part().determinesPhase())
                     .findFirst();
             var before = at == 0 ? Optional.<StepGoal>empty() : Optional.of(goals.getLast());
             goals.add(at >= verifying ? new StepGoal(Purpose.VERIFY) : chooseGoal(labels.get(at), before, next));
@@ -180,6 +180,6 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
     private static String nameOf(Plan plan, StepGoal goal) {
         var wasMember = plan.start().seats().stream()
                 .anyMatch(seat -> goal.host().equals(Optional.of(seat.peerUrl().host())));
-        return goal.purpose() == Purpose.JOIN && wasMember ? "Rejoin" : goal.purpose().words;
+        return goal.purpose() == Purpose.JOIN && wasMember ? "Rejoin" : goal.purpose().title;
     }
 }

@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 
 /// What a plan can lose, in sentences. They follow from what its steps do, so no runbook can leave them out.
 record PlanRiskText(Plan plan) {
-    private static final int MOST_HOSTS = 3;
-    private static final Pattern STAMP = Pattern.compile("-(\\d{8}T\\d{6}Z)\\.db$");
-    private static final DateTimeFormatter STAMPED = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
+    private static final int MAX_HOSTS = 3;
+    private static final Pattern FILE_TIME_PATTERN = Pattern.compile("-(\\d{8}T\\d{6}Z)\\.db$");
+    private static final DateTimeFormatter FILE_TIME_FORMAT =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
 
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
     Optional<String> describeLoss(String verb) {
@@ -46,8 +47,8 @@ record PlanRiskText(Plan plan) {
     }
 
     private String describeRecoveryLoss(String host, String verb) {
-        if (!plan.splitSides().isEmpty()) {
-            var others = plan.splitSides().stream()
+        if (!plan.hostsBySplitSide().isEmpty()) {
+            var others = plan.hostsBySplitSide().stream()
                     .map(side -> side.stream().map(Address::value).toList())
                     .filter(side -> !side.contains(host))
                     .flatMap(List::stream)
@@ -81,7 +82,7 @@ record PlanRiskText(Plan plan) {
                         Optional.of(describeIrreversible()),
                         describeOutage(),
                         describePauses(),
-                        describeZeroTolerance(),
+                        describeFragileSteps(),
                         describeDependents())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
@@ -153,9 +154,9 @@ record PlanRiskText(Plan plan) {
     }
 
     private static Optional<Instant> parseTimestamp(String fileName) {
-        var stamp = STAMP.matcher(fileName);
+        var stamp = FILE_TIME_PATTERN.matcher(fileName);
         try {
-            return stamp.find() ? Optional.of(STAMPED.parse(stamp.group(1), Instant::from)) : Optional.empty();
+            return stamp.find() ? Optional.of(FILE_TIME_FORMAT.parse(stamp.group(1), Instant::from)) : Optional.empty();
         } catch (DateTimeException _) {
             return Optional.empty();
         }
@@ -190,7 +191,7 @@ record PlanRiskText(Plan plan) {
                 .map(millis -> who + " no client for about " + Amounts.seconds(Duration.ofMillis(millis)) + ".");
     }
 
-    private Optional<String> describeZeroTolerance() {
+    private Optional<String> describeFragileSteps() {
         var forecast = plan.forecast();
         var fragile = forecast.rows().stream()
                 .filter(row -> !row.cannotBeSpared().isEmpty() && !isBeforeRestore(row.step()))
@@ -205,7 +206,7 @@ record PlanRiskText(Plan plan) {
                 .toList();
         return Optional.of(describeStepRange(
                         forecast, fragile.getFirst().step(), fragile.getLast().step()) + ", losing "
-                + (hosts.size() > MOST_HOSTS ? "one more member" : joinWithOr(hosts)) + " stops the cluster.");
+                + (hosts.size() > MAX_HOSTS ? "one more member" : joinWithOr(hosts)) + " stops the cluster.");
     }
 
     /// The plan stops those members anyway.

@@ -37,12 +37,12 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
         TIDY,
         LOOK;
 
-        boolean namesPhase() {
+        boolean determinesPhase() {
             return compareTo(RENEW) <= 0;
         }
     }
 
-    private static final String REMOVE_SETTINGS = "Remove the settings";
+    private static final String REMOVE_SETTINGS_TEXT = "Remove the settings";
 
     static StepLabel of(Plan plan, int number) {
         var step = plan.step(number);
@@ -103,10 +103,10 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case Action.SendSnapshot on -> onHost(on, "Upload the snapshot", StepRole.RESTORE);
             case Action.RestoreData on ->
                 onHost(on, on.fromAside().isPresent() ? "Restore its database" : "Restore it", StepRole.RESTORE);
-            case Action.RemoveDropIn on -> onHost(on, REMOVE_SETTINGS, StepRole.TIDY);
-            case Action.RemoveSettings on -> onHost(on, REMOVE_SETTINGS, StepRole.TIDY);
+            case Action.RemoveDropIn on -> onHost(on, REMOVE_SETTINGS_TEXT, StepRole.TIDY);
+            case Action.RemoveSettings on -> onHost(on, REMOVE_SETTINGS_TEXT, StepRole.TIDY);
             case Action.Reload on ->
-                onHost(on, endsSettingsRemoval(plan, number) ? REMOVE_SETTINGS : "Reload systemd", StepRole.TIDY);
+                onHost(on, endsSettingsRemoval(plan, number) ? REMOVE_SETTINGS_TEXT : "Reload systemd", StepRole.TIDY);
         };
     }
 
@@ -146,7 +146,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
     private static boolean endsSettingsRemoval(Plan plan, int number) {
         return number > 1
                 && !plan.step(number).pointOfNoReturn()
-                && of(plan, number - 1).words().equals(REMOVE_SETTINGS);
+                && of(plan, number - 1).words().equals(REMOVE_SETTINGS_TEXT);
     }
 
     /// Stopping kubelet hits more than etcd, so it must not be called etcd.

@@ -7,10 +7,10 @@ import dev.quorate.core.run.RunId;
 public record WebPageAddress(String base) {
 
     /// The path of a run's page, without the run.
-    public static final String RUNS = "/runs/";
+    public static final String RUNS_PATH = "/runs/";
 
     /// The path of a cluster's page, without the cluster.
-    public static final String CLUSTERS = "/clusters/";
+    public static final String CLUSTERS_PATH = "/clusters/";
 
     public MessageLayout.Link linkTo(Notice.Incident incident) {
         return linkToCluster(incident.cluster());
@@ -20,10 +20,10 @@ public record WebPageAddress(String base) {
     public MessageLayout.Link linkToCluster(String cluster) {
         return cluster.isEmpty()
                 ? new MessageLayout.Link("Open the page", base + "/")
-                : new MessageLayout.Link("Open the cluster's page", base + CLUSTERS + cluster);
+                : new MessageLayout.Link("Open the cluster's page", base + CLUSTERS_PATH + cluster);
     }
 
     public MessageLayout.Link linkTo(RunId run) {
-        return new MessageLayout.Link("Open the run's page", base + RUNS + run);
+        return new MessageLayout.Link("Open the run's page", base + RUNS_PATH + run);
     }
 }

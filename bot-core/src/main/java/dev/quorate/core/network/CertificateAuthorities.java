@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// list, and that of a package is as old as the package.
 public final class CertificateAuthorities {
     /// Where Debian, RHEL, SUSE and Alpine keep their list. The first that exists counts.
-    static final List<Path> BUNDLES = Stream.of(
+    static final List<Path> SYSTEM_CA_BUNDLES = Stream.of(
                     "/etc/ssl/certs/ca-certificates.crt",
                     "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
                     "/etc/pki/tls/certs/ca-bundle.crt",
@@ -34,8 +34,9 @@ public final class CertificateAuthorities {
             .map(Path::of)
             .toList();
 
-    private static final Pattern PEM = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
-    private static final int LONGEST = 4 << 20;
+    private static final Pattern PEM_BLOCK =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
+    private static final int MAX_FILE_BYTES = 4 << 20;
 
     private CertificateAuthorities() {}
 
@@ -82,8 +83,9 @@ public final class CertificateAuthorities {
             return List.of();
         }
         try (var content = Files.newInputStream(file)) {
-            var bytes = content.readNBytes(LONGEST);
-            var blocks = PEM.matcher(new String(bytes, StandardCharsets.ISO_8859_1))
+            var bytes = content.readNBytes(MAX_FILE_BYTES);
+            var blocks = PEM_BLOCK
+                    .matcher(new String(bytes, StandardCharsets.ISO_8859_1))
                     .results()
                     .map(block -> block.group().getBytes(StandardCharsets.ISO_8859_1))
                     .toList();

@@ -6,15 +6,15 @@ import java.io.IOException;
 public final class ConnectionBlocked extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final String instead;
+    private final String advice;
 
-    ConnectionBlocked(String why, String instead) {
+    ConnectionBlocked(String why, String advice) {
         super(why);
-        this.instead = instead;
+        this.advice = advice;
     }
 
     /// What to do about it.
     public String advice() {
-        return instead;
+        return advice;
     }
 }

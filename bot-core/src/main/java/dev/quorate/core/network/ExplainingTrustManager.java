@@ -12,21 +12,21 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class ExplainingTrustManager extends X509ExtendedTrustManager {
     private static final int LONGEST_NAME = 200;
 
-    private final X509ExtendedTrustManager java;
+    private final X509ExtendedTrustManager delegate;
 
-    ExplainingTrustManager(X509ExtendedTrustManager java) {
-        this.java = java;
+    ExplainingTrustManager(X509ExtendedTrustManager delegate) {
+        this.delegate = delegate;
     }
 
     /// A refused certificate, and what to do about it.
     static final class CertificateRefused extends CertificateException {
         private static final long serialVersionUID = 1;
 
-        final String instead;
+        final String advice;
 
-        CertificateRefused(String why, String instead, CertificateException cause) {
+        CertificateRefused(String why, String advice, CertificateException cause) {
             super(why, cause);
-            this.instead = instead;
+            this.advice = advice;
         }
     }
 
@@ -38,11 +38,11 @@ final class ExplainingTrustManager extends X509ExtendedTrustManager {
         try {
             trustCheck.run();
         } catch (CertificateException refusal) {
-            throw explain(chain, refusal);
+            throw explainRefusal(chain, refusal);
         }
     }
 
-    private static CertificateRefused explain(X509Certificate[] chain, CertificateException refusal) {
+    private static CertificateRefused explainRefusal(X509Certificate[] chain, CertificateException refusal) {
         for (Throwable cause = refusal; cause != null; cause = cause.getCause()) {
             var reason = cause instanceof CertPathValidatorException invalid ? invalid.getReason() : null;
             if (reason == CertPathValidatorException.BasicReason.EXPIRED
@@ -76,36 +76,36 @@ final class ExplainingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-        explainIfRefused(chain, () -> java.checkServerTrusted(chain, kind));
+        explainIfRefused(chain, () -> delegate.checkServerTrusted(chain, kind));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket) throws CertificateException {
-        explainIfRefused(chain, () -> java.checkServerTrusted(chain, kind, socket));
+        explainIfRefused(chain, () -> delegate.checkServerTrusted(chain, kind, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine) throws CertificateException {
-        explainIfRefused(chain, () -> java.checkServerTrusted(chain, kind, engine));
+        explainIfRefused(chain, () -> delegate.checkServerTrusted(chain, kind, engine));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-        java.checkClientTrusted(chain, kind);
+        delegate.checkClientTrusted(chain, kind);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String kind, Socket socket) throws CertificateException {
-        java.checkClientTrusted(chain, kind, socket);
+        delegate.checkClientTrusted(chain, kind, socket);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String kind, SSLEngine engine) throws CertificateException {
-        java.checkClientTrusted(chain, kind, engine);
+        delegate.checkClientTrusted(chain, kind, engine);
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return java.getAcceptedIssuers();
+        return delegate.getAcceptedIssuers();
     }
 }

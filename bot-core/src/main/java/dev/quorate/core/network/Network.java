@@ -41,7 +41,8 @@ public final class Network {
     public static Network of(Map<String, String> environment, Optional<Path> caFile) throws ConnectionBlocked {
         return new Network(
                 WebProxySelector.of(environment),
-                CertificateAuthorities.buildTrustManager(environment, CertificateAuthorities.BUNDLES, caFile));
+                CertificateAuthorities.buildTrustManager(
+                        environment, CertificateAuthorities.SYSTEM_CA_BUNDLES, caFile));
     }
 
     /// Uses only Java's own settings.
@@ -128,7 +129,7 @@ public final class Network {
             return socket;
         } catch (SSLHandshakeException e) {
             throw e.getCause() instanceof ExplainingTrustManager.CertificateRefused refused
-                    ? new ConnectionBlocked(target + ": " + refused.getMessage(), refused.instead)
+                    ? new ConnectionBlocked(target + ": " + refused.getMessage(), refused.advice)
                     : e;
         }
     }

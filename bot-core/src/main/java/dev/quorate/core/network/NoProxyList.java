@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /// The hosts that `NO_PROXY` exempts. Nothing is looked up in DNS: a range matches only a URL that has an address.
 record NoProxyList(List<String> entries) {
-    private static final Pattern RANGE = Pattern.compile("(.+)/([0-9]{1,3})");
-    private static final Pattern WITH_PORT = Pattern.compile("(\\[.+]|[^:]+):([0-9]{1,5})");
+    private static final Pattern CIDR_RANGE = Pattern.compile("(.+)/([0-9]{1,3})");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+):([0-9]{1,5})");
 
     static NoProxyList parse(String value) {
         return new NoProxyList(Arrays.stream(value.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
@@ -24,21 +24,21 @@ record NoProxyList(List<String> entries) {
     }
 
     private static boolean matches(String entry, Destination target) {
-        var range = RANGE.matcher(entry);
+        var range = CIDR_RANGE.matcher(entry);
         if (range.matches()) {
             var network = parseAddress(range.group(1));
             var host = parseAddress(target.host());
             var bits = Integer.parseInt(range.group(2));
             return network.isPresent() && host.isPresent() && isInSubnet(host.get(), network.get(), bits);
         }
-        var withPort = WITH_PORT.matcher(entry);
+        var withPort = HOST_AND_PORT.matcher(entry);
         return withPort.matches()
-                ? Integer.parseInt(withPort.group(2)) == target.port() && covers(withPort.group(1), target.host())
-                : covers(entry, target.host());
+                ? Integer.parseInt(withPort.group(2)) == target.port() && matchesHost(withPort.group(1), target.host())
+                : matchesHost(entry, target.host());
     }
 
     /// A name covers itself and the names below it, with or without a dot or `*.` before it.
-    private static boolean covers(String pattern, String host) {
+    private static boolean matchesHost(String pattern, String host) {
         if (pattern.equals("*")) {
             return true;
         }

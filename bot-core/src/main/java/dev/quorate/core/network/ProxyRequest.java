@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /// One request to a proxy, with each way of failing in plain words.
 record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
-    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
     private static final int LONGEST_HEAD = 16 << 10;
 
     /// Connects the socket to the proxy, and has the proxy pass it on to the target.
@@ -41,14 +41,14 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
         try {
             socket.connect(new InetSocketAddress(proxy.host(), proxy.port()), Math.toIntExact(within.toMillis()));
             socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
-            head = readHead(socket);
+            head = readResponseHeaders(socket);
         } catch (IOException e) {
             var why = e instanceof UnknownHostException
                     ? " is not known to DNS"
                     : " does not answer (" + e.getMessage() + ")";
             throw new ConnectionBlocked(proxy + why, "check that the proxy runs, or correct " + proxy.setting());
         }
-        var line = STATUS.matcher(head);
+        var line = STATUS_LINE.matcher(head);
         if (!line.lookingAt()) {
             throw new ConnectionBlocked(proxy + " does not answer as a plain HTTP proxy", "correct " + proxy.setting());
         }
@@ -63,7 +63,7 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
     }
 
     /// Reads byte by byte, because what follows the head belongs to the tunnel.
-    private String readHead(Socket socket) throws IOException {
+    private String readResponseHeaders(Socket socket) throws IOException {
         var end = System.nanoTime() + within.toNanos();
         var head = new StringBuilder();
         while (head.length() < LONGEST_HEAD && head.indexOf("\r\n\r\n", head.length() - 4) < 0) {

@@ -4,40 +4,40 @@ import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
-/// A token bucket: it allows `burst` calls at once, and after that one call per `each`. All times are those of a
-/// steady clock.
+/// A token bucket: it allows `burst` calls at once, and after that one call per `refillInterval`. All times are those
+/// of a steady clock.
 public final class RateLimiter {
-    private final Duration each;
+    private final Duration refillInterval;
     private final int burst;
-    private boolean isCold;
+    private boolean startsWithoutBurst;
     /// When the whole burst is available again.
-    private Instant fullAt = Instant.MIN;
+    private Instant bucketFullAt = Instant.MIN;
 
-    private Instant heldUntil = Instant.MIN;
+    private Instant blockedUntil = Instant.MIN;
 
-    public RateLimiter(Duration each, int burst) {
-        this.each = each;
+    public RateLimiter(Duration refillInterval, int burst) {
+        this.refillInterval = refillInterval;
         this.burst = burst;
     }
 
     /// Starts with one call instead of the whole burst, which the previous process may have used.
-    public static RateLimiter withoutInitialBurst(Duration each, int burst) {
-        var limiter = new RateLimiter(each, burst);
-        limiter.isCold = true;
+    public static RateLimiter withoutInitialBurst(Duration refillInterval, int burst) {
+        var limiter = new RateLimiter(refillInterval, burst);
+        limiter.startsWithoutBurst = true;
         return limiter;
     }
 
     /// Counts a call, if it may be made now.
-    public boolean tryTake(Instant now) {
-        return tryTake(now, 0);
+    public boolean tryTakeToken(Instant now) {
+        return tryTakeToken(now, 0);
     }
 
     /// Counts a call if it may be made now, leaving `reserve` calls for more important callers.
-    public synchronized boolean tryTake(Instant now, int reserve) {
-        if (now.isBefore(freeAt(now, reserve))) {
+    public synchronized boolean tryTakeToken(Instant now, int reserve) {
+        if (now.isBefore(nextAllowedAt(now, reserve))) {
             return false;
         }
-        take(now);
+        takeToken(now);
         return true;
     }
 
@@ -46,11 +46,11 @@ public final class RateLimiter {
         Duration wait;
         synchronized (this) {
             var now = clock.monotonic().now();
-            wait = Duration.between(now, freeAt(now));
+            wait = Duration.between(now, nextAllowedAt(now));
             if (wait.compareTo(longest) > 0) {
                 return false;
             }
-            take(now);
+            takeToken(now);
         }
         if (wait.isPositive()) {
             clock.pause(wait);
@@ -58,32 +58,32 @@ public final class RateLimiter {
         return true;
     }
 
-    public Instant freeAt(Instant now) {
-        return freeAt(now, 0);
+    public Instant nextAllowedAt(Instant now) {
+        return nextAllowedAt(now, 0);
     }
 
     /// Returns when the next call may be made: `now` or later.
-    public synchronized Instant freeAt(Instant now, int reserve) {
-        if (isCold) {
-            fullAt = now.plus(each.multipliedBy(burst - 1L));
-            isCold = false;
+    public synchronized Instant nextAllowedAt(Instant now, int reserve) {
+        if (startsWithoutBurst) {
+            bucketFullAt = now.plus(refillInterval.multipliedBy(burst - 1L));
+            startsWithoutBurst = false;
         }
-        var credit = each.multipliedBy((long) burst - reserve - 1);
-        return laterOf(fullAt.isAfter(now.plus(credit)) ? fullAt.minus(credit) : now, heldUntil);
+        var credit = refillInterval.multipliedBy((long) burst - reserve - 1);
+        return laterOf(bucketFullAt.isAfter(now.plus(credit)) ? bucketFullAt.minus(credit) : now, blockedUntil);
     }
 
     /// Takes back a call that was counted and not made.
-    public synchronized void refund() {
-        fullAt = fullAt.minus(each);
+    public synchronized void refundToken() {
+        bucketFullAt = bucketFullAt.minus(refillInterval);
     }
 
     /// Blocks calls until this time, at the request of the service.
     public synchronized void blockUntil(Instant until) {
-        heldUntil = laterOf(until, heldUntil);
+        blockedUntil = laterOf(until, blockedUntil);
     }
 
-    private void take(Instant now) {
-        fullAt = laterOf(fullAt, now).plus(each);
+    private void takeToken(Instant now) {
+        bucketFullAt = laterOf(bucketFullAt, now).plus(refillInterval);
     }
 
     private static Instant laterOf(Instant one, Instant other) {

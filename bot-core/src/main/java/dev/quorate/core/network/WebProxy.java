@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /// An HTTP proxy. `setting` names where it is set, such as `HTTPS_PROXY`. Printing it shows no login.
 public record WebProxy(String host, int port, Optional<Login> login, String setting) {
     /// Not a URI, because that refuses underscores in hosts and an `@` in passwords.
-    private static final Pattern FORM = Pattern.compile(
+    private static final Pattern PROXY_URL = Pattern.compile(
             "(?:(?<scheme>\\w+)://)?(?:(?<login>.*)@)?(?:\\[(?<six>[0-9A-Fa-f:.]+)]|(?<name>[\\w.-]+))(?::(?<port>[0-9]{1,5}))?/?");
 
     public record Login(String user, String password) {
@@ -24,7 +24,7 @@ public record WebProxy(String host, int port, Optional<Login> login, String sett
     static WebProxy parse(String setting, String value) throws ConnectionBlocked {
         var example =
                 "write " + setting + "=http://proxy.example.com:3128, with USER:PASSWORD@ before the host if needed";
-        var form = FORM.matcher(value);
+        var form = PROXY_URL.matcher(value);
         if (!form.matches()) {
             throw new ConnectionBlocked(setting + " is not the address of a proxy", example);
         }

@@ -20,21 +20,21 @@ final class WebProxySelector extends ProxySelector {
 
     private static final NoProxyList LOOPBACK = NoProxyList.parse("localhost,127.0.0.0/8,::1");
 
-    private final Optional<WebProxy> forTls;
-    private final Optional<WebProxy> forPlain;
-    private final NoProxyList exempt;
+    private final Optional<WebProxy> httpsProxy;
+    private final Optional<WebProxy> httpProxy;
+    private final NoProxyList noProxyList;
 
-    private WebProxySelector(Optional<WebProxy> forTls, Optional<WebProxy> forPlain, NoProxyList exempt) {
-        this.forTls = forTls;
-        this.forPlain = forPlain;
-        this.exempt = exempt;
+    private WebProxySelector(Optional<WebProxy> httpsProxy, Optional<WebProxy> httpProxy, NoProxyList noProxyList) {
+        this.httpsProxy = httpsProxy;
+        this.httpProxy = httpProxy;
+        this.noProxyList = noProxyList;
     }
 
     static WebProxySelector of(Map<String, String> environment) throws ConnectionBlocked {
         var noProxy = readVariable(environment, "NO_PROXY").map(Map.Entry::getValue);
-        var exempt = NoProxyList.parse(noProxy.orElse(""));
+        var noProxyList = NoProxyList.parse(noProxy.orElse(""));
         return new WebProxySelector(
-                readProxy(environment, "HTTPS_PROXY"), readProxy(environment, "HTTP_PROXY"), exempt);
+                readProxy(environment, "HTTPS_PROXY"), readProxy(environment, "HTTP_PROXY"), noProxyList);
     }
 
     private static Optional<WebProxy> readProxy(Map<String, String> environment, String name) throws ConnectionBlocked {
@@ -54,9 +54,9 @@ final class WebProxySelector extends ProxySelector {
 
     /// A proxy on another machine would take `localhost` for itself, and see tokens that no TLS protects.
     Optional<WebProxy> proxyFor(Destination target) {
-        return exempt.exempts(target)
+        return noProxyList.exempts(target)
                 ? Optional.empty()
-                : (target.isTls() ? forTls : forPlain)
+                : (target.isTls() ? httpsProxy : httpProxy)
                         .or(() -> fromJavaSettings(target))
                         .filter(proxy -> !isLoopback(target.host()) || isLoopback(proxy.host()));
     }

@@ -12,7 +12,7 @@ final class AbortedRecoveryText {
     /// Whether the run has started a member alone, or has tried to.
     static boolean wasStartedAlone(RunProgress progress) {
         return IntStream.rangeClosed(1, progress.begun())
-                .anyMatch(number -> asLoneStart(progress, number).isPresent());
+                .anyMatch(number -> startAloneActionAt(progress, number).isPresent());
     }
 
     /// Returns sentences with a leading space each, or an empty string unless the rollback has ended at the lone
@@ -21,10 +21,10 @@ final class AbortedRecoveryText {
         var number = progress.mark().step();
         if (number < 1
                 || !progress.isRollbackLimit(number)
-                || asLoneStart(progress, number).isEmpty()) {
+                || startAloneActionAt(progress, number).isEmpty()) {
             return "";
         }
-        var start = asLoneStart(progress, number).orElseThrow();
+        var start = startAloneActionAt(progress, number).orElseThrow();
         return progress.left().contains(number + 1)
                 ? " " + start.host()
                         + " keeps its data, but force-new-cluster may still be set there. Add no member until it is"
@@ -33,7 +33,7 @@ final class AbortedRecoveryText {
                 : " " + start.host() + " keeps running alone with all its data, without force-new-cluster.";
     }
 
-    private static Optional<Action.StartAlone> asLoneStart(RunProgress progress, int number) {
+    private static Optional<Action.StartAlone> startAloneActionAt(RunProgress progress, int number) {
         return progress.plan().step(number).action().as(Action.StartAlone.class);
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// The answer to `approvers`: for each risk, how many approvals a plan needs and who can give them.
 public final class ApproversText {
-    private static final int MOST_NAMES = 20;
+    private static final int MAX_NAMES = 20;
 
     private ApproversText() {}
 
@@ -36,7 +36,7 @@ public final class ApproversText {
 
     private static List<String> describeRules(ApprovalPolicy policy, Optional<List<Person>> people) {
         var lines = new ArrayList<String>();
-        for (var risk : ApprovalPolicy.RISKS) {
+        for (var risk : ApprovalPolicy.RISKS_WITH_RULE) {
             var rule = policy.ruleFor(risk);
             lines.add("A " + risk.word() + " plan needs " + Amounts.count(rule.approvals(), "approval") + " from "
                     + rule.groupNames()
@@ -52,8 +52,8 @@ public final class ApproversText {
     }
 
     private static String listFirstFew(List<String> names) {
-        if (names.size() > MOST_NAMES) {
-            return String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
+        if (names.size() > MAX_NAMES) {
+            return String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES) + " more";
         }
         return String.join(", ", names);
     }

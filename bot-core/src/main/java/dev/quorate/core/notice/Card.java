@@ -31,7 +31,7 @@ public record Card(
         Url via,
         Now now) {
     /// How `last` begins if the run was found in an older copy of the record. It may then have done more than we know.
-    public static final String OLDER_COPY = "My record is an older copy.";
+    public static final String OLDER_RECORD_PREFIX = "My record is an older copy.";
 
     /// `quorum` is the last one observed. `abort` describes what that command would do while the run is halted.
     public record Now(Optional<Quorum> quorum, boolean stopping, String abort) {

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 /// What has changed since a plan was made, in clauses that name hosts. A change that only follows from another one is
 /// left out.
 public final class DriftText {
-    private static final Set<String> OF_MEMBERS = Set.of("member", "health", "version");
-    private static final Set<String> OF_HOSTS = Set.of("boot", "unit", "run", "data");
+    private static final Set<String> MEMBER_FACT_KINDS = Set.of("member", "health", "version");
+    private static final Set<String> HOST_FACT_KINDS = Set.of("boot", "unit", "run", "data");
 
     private DriftText() {}
 
@@ -30,11 +30,12 @@ public final class DriftText {
             // Only a quorum tells the members and the alarms.
             case "cluster" ->
                 appearsOrGoes
-                        && (OF_MEMBERS.contains(effect.kind()) || effect.kind().equals("alarm"));
-            case "member", "health" -> isSame && appearsOrGoes && isDetail(effect, cause);
+                        && (MEMBER_FACT_KINDS.contains(effect.kind())
+                                || effect.kind().equals("alarm"));
+            case "member", "health" -> isSame && appearsOrGoes && isDetailOfCause(effect, cause);
             case "machine" ->
                 isSame
-                        && OF_HOSTS.contains(effect.kind())
+                        && HOST_FACT_KINDS.contains(effect.kind())
                         && (appearsOrGoes || effect.kind().equals("boot"));
             // systemd tells neither the settings nor the data directory of a masked unit.
             case "run" ->
@@ -45,7 +46,7 @@ public final class DriftText {
         };
     }
 
-    private static boolean isDetail(Difference effect, Difference cause) {
+    private static boolean isDetailOfCause(Difference effect, Difference cause) {
         return effect.kind().equals("version")
                 || (effect.kind().equals("health") && cause.kind().equals("member"));
     }

@@ -88,11 +88,12 @@ public final class EventNotices {
                 runNotice(now, describeStop(now, Vote.voterLabel(person, account)));
             case RunEvent.Stopped(var left) -> runNotice(now, "stopped: " + left + "\nSay `resume` or `abort`.");
             case RunEvent.Resumed(var person, var account) ->
-                runNotice(now, describeContinue(now, Vote.voterLabel(person, account), " resumed it", "resume"));
+                runNotice(now, describeResumeOrRetry(now, Vote.voterLabel(person, account), " resumed it", "resume"));
             case RunEvent.RetryAsked(var person, var account) ->
                 runNotice(
                         now,
-                        describeContinue(now, Vote.voterLabel(person, account), " retries " + now.mark(), "retry"));
+                        describeResumeOrRetry(
+                                now, Vote.voterLabel(person, account), " retries " + now.mark(), "retry"));
             case RunEvent.AbortAsked(var person, var account) ->
                 runNotice(
                         now,
@@ -121,7 +122,7 @@ public final class EventNotices {
     }
 
     /// Before the first change, one person's command may not be enough to continue.
-    private static String describeContinue(RunProgress now, String who, String does, String word) {
+    private static String describeResumeOrRetry(RunProgress now, String who, String does, String word) {
         return now.state() == RunState.RUNNING
                 ? "running: " + who + does
                 : now.state().label() + ": " + who + " wants to continue. "
@@ -253,7 +254,7 @@ public final class EventNotices {
     }
 
     /// Clamps the mark to the plan's steps: it can be past the last one, or before the first in a rollback.
-    private static Mark clampedMark(RunProgress now) {
+    private static Mark clampedStepMark(RunProgress now) {
         return new Mark(
                 Math.clamp(now.mark().step(), 1, now.stepCount()), now.mark().way());
     }
@@ -266,7 +267,7 @@ public final class EventNotices {
                 + (now.state() == RunState.WAITING
                         ? ", " + now.request().describeNeededVotes(now.votes()) + ", expires "
                                 + Utc.clock(now.request().expires())
-                        : ", " + clampedMark(now) + " of " + now.stepCount()
+                        : ", " + clampedStepMark(now) + " of " + now.stepCount()
                                 + (now.last().isEmpty() ? "" : ": " + now.statusInOneLine()));
     }
 }

@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 
 /// Describes in a sentence or two the state that a halted run leaves behind.
 public final class HaltedRunText {
-    private static final int MOST_NAMED = 3;
-    private static final String ALL_UNDONE = "All changes were undone.";
+    private static final int MAX_STEPS_NAMED = 3;
+    private static final String ALL_UNDONE_TEXT = "All changes were undone.";
 
     private HaltedRunText() {}
 
@@ -85,7 +85,7 @@ public final class HaltedRunText {
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
     /// is nothing to undo or the rollback is already under way.
     public static String describeFirstAbort(RunProgress progress) {
-        if (progress.plan().isPastRepair(progress.mark().step())) {
+        if (progress.plan().isAfterLastChange(progress.mark().step())) {
             var starts = progress.plan().actions(Action.StartDependents.class);
             return starts.findAny().isPresent()
                     ? " `abort` undoes nothing. It starts the dependent units that can start, and ends the run."
@@ -126,7 +126,9 @@ public final class HaltedRunText {
             return " Ask `health` to compare the data again.";
         }
         return StoppedHostsText.describeStoppedKubelets(progress)
-                + (keptSteps(progress).isEmpty() ? "" : " First ask `health`." + StoppedHostsText.describe(progress));
+                + (stepsNotUndone(progress).isEmpty()
+                        ? ""
+                        : " First ask `health`." + StoppedHostsText.describe(progress));
     }
 
     /// Like `describeAfterAbort`, where the undo could not start etcd again on these hosts.
@@ -137,7 +139,7 @@ public final class HaltedRunText {
         var hosts = stopped.stream().map(Address::value).collect(Collectors.joining(" and "));
         var rest = describeAfterAbort(progress);
         return "etcd stays stopped on " + hosts + ". "
-                + (rest.equals(ALL_UNDONE) ? "The other changes were undone." : rest);
+                + (rest.equals(ALL_UNDONE_TEXT) ? "The other changes were undone." : rest);
     }
 
     /// Describes the state after every reversible step was either undone or deliberately left in place.
@@ -146,14 +148,14 @@ public final class HaltedRunText {
             return "All changes of this plan are done and stay. I could not confirm that the voters hold the same"
                     + " data.";
         }
-        if (progress.plan().isPastRepair(progress.mark().step())) {
+        if (progress.plan().isAfterLastChange(progress.mark().step())) {
             return "All changes to the cluster are done and stay.";
         }
         if (DefragmentResultText.appliesTo(progress.plan()) && progress.hasChangedAnything()) {
             return "What was compacted or defragmented stays so. A defragmentation that has begun goes on until etcd"
                     + " has finished it.";
         }
-        var kept = keptSteps(progress);
+        var kept = stepsNotUndone(progress);
         var running = hostsLeftRunning(progress);
         if (kept.isEmpty() && !running.isEmpty() && !AbortedRecoveryText.wasStartedAlone(progress)) {
             return "etcd keeps running on " + running + ", with all writes made since its start. The rest was undone.";
@@ -167,11 +169,11 @@ public final class HaltedRunText {
             return "The backup is restored. It lacks any writes made while the member ran alone.";
         }
         return kept.isEmpty()
-                ? ALL_UNDONE
+                ? ALL_UNDONE_TEXT
                 : (AbortedRecoveryText.of(progress)
                                 + describeNotUndone(progress)
                                 + describePointOfNoReturn(progress)
-                                + describeUndoneRest(progress))
+                                + noteOthersUndone(progress))
                         .strip();
     }
 
@@ -195,7 +197,7 @@ public final class HaltedRunText {
                 .collect(Collectors.joining(", "));
     }
 
-    private static List<Integer> keptSteps(RunProgress progress) {
+    private static List<Integer> stepsNotUndone(RunProgress progress) {
         var plan = progress.plan();
         return IntStream.concat(
                         IntStream.rangeClosed(1, Math.max(0, progress.mark().step())), stepsLeftInPlace(progress))
@@ -206,9 +208,9 @@ public final class HaltedRunText {
 
     /// Names each step, except for a long run of steps that the plan meant to stay.
     private static String describeNotUndone(RunProgress progress) {
-        var kept = keptSteps(progress);
+        var kept = stepsNotUndone(progress);
         var last = progress.mark().step();
-        if (kept.size() <= MOST_NAMED || last < 1 || !progress.isRollbackLimit(last)) {
+        if (kept.size() <= MAX_STEPS_NAMED || last < 1 || !progress.isRollbackLimit(last)) {
             return " Not undone: " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
         }
         return " Steps 1 to " + last + " were not undone."
@@ -219,7 +221,7 @@ public final class HaltedRunText {
 
     /// Describes data that hosts have and the cluster lacks, and why etcd stays `stopped` on others, in whole
     /// sentences with a leading space each.
-    public static String describeUniqueData(ClusterState seen, Map<Address, StartVerdict> stopped) {
+    public static String describeHostOnlyData(ClusterState seen, Map<Address, StartVerdict> stopped) {
         var copies = seen.health() instanceof ClusterHealth.Clear health
                 ? Optional.of(new Copies(seen, health))
                 : Optional.<Copies>empty();
@@ -228,17 +230,17 @@ public final class HaltedRunText {
                         .filter(host -> !unique.contains(host.getKey()))
                         .map(host -> RefusedStartText.describeAfterAbort(host.getKey(), host.getValue()))
                         .collect(Collectors.joining())
-                + copies.map(HaltedRunText::describeUniqueData).orElse("");
+                + copies.map(HaltedRunText::describeHostOnlyData).orElse("");
     }
 
-    private static String describeUniqueData(Copies copies) {
+    private static String describeHostOnlyData(Copies copies) {
         return copies.unique().stream()
                 .map(host -> " " + host + " has data that the cluster lacks: " + copies.words(host)
                         + ". Keep etcd stopped there, and ask " + copies.rescueCommand(host) + ".")
                 .collect(Collectors.joining());
     }
 
-    private static String describeUndoneRest(RunProgress progress) {
+    private static String noteOthersUndone(RunProgress progress) {
         return progress.begun() > progress.mark().step() ? " The other steps were undone." : "";
     }
 

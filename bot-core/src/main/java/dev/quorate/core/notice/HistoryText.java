@@ -10,9 +10,9 @@ import java.util.List;
 /// The answer to `history`: the last incidents and plans of a cluster, the newest first.
 public final class HistoryText {
     /// Each run is folded from all its events, so only a few are read.
-    public static final int MOST = 10;
+    public static final int MAX_RUNS = 10;
 
-    public static final int MOST_INCIDENTS = 5;
+    public static final int MAX_INCIDENTS = 5;
 
     private HistoryText() {}
 

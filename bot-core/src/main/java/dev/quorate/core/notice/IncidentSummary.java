@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 public record IncidentSummary(Incident incident, List<RunProgress> runs) {
 
     /// A fault that comes and goes can have many causes and plans. The timeline has them all.
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_LISTED = 5;
 
     public IncidentSummary {
         runs = List.copyOf(runs);
@@ -33,9 +33,9 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
         facts.put("What", incident.title());
         facts.put("Cause", incident.causes().isEmpty() ? "not known" : listFirstFew(incident.causes(), " Then: "));
         facts.put("Began", Utc.day(incident.opened().since()));
-        facts.put("Called", describeCalls());
+        facts.put("Called", describeWhoWasCalled());
         facts.put("Taken by", describeOwners());
-        facts.put("Plans", incident.plans().isEmpty() ? "none" : listFirstFew(describePlans(), "; "));
+        facts.put("Plans", incident.requestedPlans().isEmpty() ? "none" : listFirstFew(describePlans(), "; "));
         facts.put(
                 "Ended",
                 incident.end()
@@ -58,7 +58,9 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
         var lines = new ArrayList<>(List.of(Utc.day(incident.opened().since()) + "  "
                 + incident.id().shortId() + "  " + describeState() + "  " + incident.title()));
         incident.cause().ifPresent(cause -> lines.add("  " + cause));
-        var plans = incident.plans().stream().map(IncidentEvent.PlanAsked::plan).toList();
+        var plans = incident.requestedPlans().stream()
+                .map(IncidentEvent.PlanAsked::plan)
+                .toList();
         lines.add("  taken by " + ownerName() + (plans.isEmpty() ? "" : "; plans: " + listFirstFew(plans, ", ")));
         return lines.stream().map(TextEscaper::escapeLine).toList();
     }
@@ -69,14 +71,14 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
     }
 
     private String ownerName() {
-        return incident.owner().map(ack -> ack.event().person()).orElse("nobody");
+        return incident.lastAcknowledgement().map(ack -> ack.event().person()).orElse("nobody");
     }
 
     private String formatDuration(IncidentEvent.Closed end) {
         return Amounts.duration(Duration.between(incident.opened().since(), end.since()));
     }
 
-    private String describeCalls() {
+    private String describeWhoWasCalled() {
         var calls = incident.eventsOf(IncidentEvent.Called.class);
         var times =
                 calls.size() + incident.eventsOf(IncidentEvent.Reminded.class).size();
@@ -94,7 +96,7 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
     }
 
     private List<String> describePlans() {
-        return incident.plans().stream()
+        return incident.requestedPlans().stream()
                 .map(plan -> plan.plan() + " \"" + plan.title() + "\", asked by " + plan.asker()
                         + runOf(plan)
                                 .map(run -> HistoryText.describeVotes(run) + ": " + run.stateLabel())
@@ -107,8 +109,8 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
     }
 
     private static String listFirstFew(List<String> items, String separator) {
-        return items.stream().limit(MOST_NAMED).collect(Collectors.joining(separator))
-                + (items.size() > MOST_NAMED ? " (and " + (items.size() - MOST_NAMED) + " more)" : "");
+        return items.stream().limit(MAX_LISTED).collect(Collectors.joining(separator))
+                + (items.size() > MAX_LISTED ? " (and " + (items.size() - MAX_LISTED) + " more)" : "");
     }
 
     private static String listPeople(List<String> names) {

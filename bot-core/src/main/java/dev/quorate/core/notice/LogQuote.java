@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 
 /// Picks the one line of a host's log that explains a halt. The lines come from the hosts without their secrets.
 public final class LogQuote {
-    private static final int LONGEST = 300;
+    private static final int MAX_QUOTE_CHARS = 300;
 
-    private static final Pattern FIELD = Pattern.compile("\"(?:msg|error)\":\"((?:[^\"\\\\]|\\\\.){0,400}+)");
+    private static final Pattern JSON_MESSAGE_FIELD =
+            Pattern.compile("\"(?:msg|error)\":\"((?:[^\"\\\\]|\\\\.){0,400}+)");
 
     private LogQuote() {}
 
@@ -56,7 +57,8 @@ public final class LogQuote {
 
     /// Of a line in JSON only the message and the error are for people.
     private static String extractMessage(String line) {
-        var fields = FIELD.matcher(line)
+        var fields = JSON_MESSAGE_FIELD
+                .matcher(line)
                 .results()
                 .map(field -> field.group(1).replace("\\\"", "\""))
                 .collect(Collectors.joining(": "));
@@ -65,7 +67,7 @@ public final class LogQuote {
 
     /// A host's words must neither end the quotation nor look like a command of ours.
     private static String sanitize(String line) {
-        return TextEscaper.truncate(TextEscaper.escapeLine(line), LONGEST)
+        return TextEscaper.truncate(TextEscaper.escapeLine(line), MAX_QUOTE_CHARS)
                 .replace('`', '\'')
                 .replace('"', '\'');
     }

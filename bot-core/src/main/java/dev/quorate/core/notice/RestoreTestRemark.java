@@ -20,7 +20,7 @@ public record RestoreTestRemark(ClusterState seen) {
 
     private String describeLastTest() {
         return seen.catalog()
-                .lastRestored()
+                .lastRestoreTested()
                 .map(this::describeLastTest)
                 .orElseGet(() -> seen.catalog()
                         .undamaged()

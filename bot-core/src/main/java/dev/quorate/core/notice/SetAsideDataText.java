@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 
 /// Describes where a run has set data aside, and how recent that data is.
 public final class SetAsideDataText {
-    private static final String EXTENT = "it goes up to ";
+    private static final String EXTENT_PREFIX = "it goes up to ";
 
     private SetAsideDataText() {}
 
     /// The note for the record, from an observation of the stopped member right before its data is renamed.
-    public static Optional<String> describeExtent(ClusterState seen, Address host) {
-        return seen.data(host).flatMap(DataExtent::of).map(extent -> EXTENT + extent.words());
+    public static Optional<String> describeDataExtent(ClusterState seen, Address host) {
+        return seen.data(host).flatMap(DataExtent::of).map(extent -> EXTENT_PREFIX + extent.words());
     }
 
     private static boolean restoresData(Undo undo) {
@@ -55,7 +55,9 @@ public final class SetAsideDataText {
         var proven = new TreeSet<Integer>();
         for (var entry : entries) {
             if (entry.event() instanceof RunEvent.Acted(var mark, var notes)) {
-                notes.stream().filter(note -> note.startsWith(EXTENT)).forEach(note -> extents.put(mark.step(), note));
+                notes.stream()
+                        .filter(note -> note.startsWith(EXTENT_PREFIX))
+                        .forEach(note -> extents.put(mark.step(), note));
             } else if (entry.event() instanceof RunEvent.Verified verified) {
                 var number = verified.mark().step();
                 if (!verified.mark().isUndo() && !verified.already()) {

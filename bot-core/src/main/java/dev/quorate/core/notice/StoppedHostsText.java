@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 final class StoppedHostsText {
     private final RunProgress progress;
     private final Plan plan;
-    private final Set<Address> masked = new HashSet<>();
-    private final Set<Address> disabled = new HashSet<>();
-    private final Set<Address> started = new HashSet<>();
-    private final Set<Address> stopped = new HashSet<>();
-    private final Set<Address> restored = new HashSet<>();
+    private final Set<Address> maskedHosts = new HashSet<>();
+    private final Set<Address> disabledHosts = new HashSet<>();
+    private final Set<Address> startedHosts = new HashSet<>();
+    private final Set<Address> stoppedHosts = new HashSet<>();
+    private final Set<Address> restoredHosts = new HashSet<>();
     /// The hosts whose data directory contains `member`.
-    private final Set<Address> holding = new HashSet<>();
+    private final Set<Address> hostsWithData = new HashSet<>();
 
     private StoppedHostsText(RunProgress progress) {
         this.progress = progress;
@@ -40,7 +40,7 @@ final class StoppedHostsText {
         plan.focus().stream()
                 .map(HostFocus::address)
                 .filter(plan.fingerprint()::hasLogOn)
-                .forEach(holding::add);
+                .forEach(hostsWithData::add);
     }
 
     /// Returns whole sentences, each with a leading space, or an empty string if no host is held down.
@@ -50,7 +50,7 @@ final class StoppedHostsText {
         var now = new StoppedHostsText(progress);
         now.replaySteps();
         return now.plan.focus().stream()
-                .filter(host -> now.isDown(host.address()) && end.started.contains(host.address()))
+                .filter(host -> now.isDown(host.address()) && end.startedHosts.contains(host.address()))
                 .map(now::describe)
                 .collect(Collectors.joining());
     }
@@ -60,7 +60,7 @@ final class StoppedHostsText {
         var now = new StoppedHostsText(progress);
         now.replaySteps();
         return now.plan.focus().stream()
-                .filter(host -> Container.isKubelet(host.unit()) && now.stopped.contains(host.address()))
+                .filter(host -> Container.isKubelet(host.unit()) && now.stoppedHosts.contains(host.address()))
                 .map(HostFocus::address)
                 .toList();
     }
@@ -81,62 +81,64 @@ final class StoppedHostsText {
         switch (action) {
             case Action.Fence(var host, _) -> markStopped(host);
             case Action.StopMember(var host, _, _) -> markStopped(host);
-            case Action.UnmaskAndReload(var host, _) -> masked.remove(host);
+            case Action.UnmaskAndReload(var host, _) -> maskedHosts.remove(host);
             case Action.UnmaskAndStart(var host, _) -> markStarted(host);
             case Action.Starts start -> markStarted(start.host());
-            case Action.Disable(var host, _) -> disabled.add(host);
-            case Action.Enable(var host, _) -> disabled.remove(host);
+            case Action.Disable(var host, _) -> disabledHosts.add(host);
+            case Action.Enable(var host, _) -> disabledHosts.remove(host);
             case Action.SetAside(var host, _, _) -> {
-                holding.remove(host);
-                restored.remove(host);
+                hostsWithData.remove(host);
+                restoredHosts.remove(host);
             }
-            case Action.PutBack(var host, _, _) -> holding.add(host);
-            case Action.RestoreData made -> restored.add(made.host());
+            case Action.PutBack(var host, _, _) -> hostsWithData.add(host);
+            case Action.RestoreData made -> restoredHosts.add(made.host());
             case Action.OnHost _, Action.OnCluster _, Action.Look _ -> {}
         }
     }
 
     private void markStopped(Address host) {
-        masked.add(host);
-        started.remove(host);
-        stopped.add(host);
+        maskedHosts.add(host);
+        startedHosts.remove(host);
+        stoppedHosts.add(host);
     }
 
     private void markStarted(Address host) {
-        masked.remove(host);
-        started.add(host);
-        stopped.remove(host);
-        holding.add(host);
+        maskedHosts.remove(host);
+        startedHosts.add(host);
+        stoppedHosts.remove(host);
+        hostsWithData.add(host);
     }
 
     /// Whether the run has removed the host's member, and has not brought a new one.
-    private boolean isLeftOut(Address host) {
+    private boolean wasMemberRemoved(Address host) {
         return progress.mark().isUndo()
                 && !isMember(host)
-                && plan.start().seats().stream().anyMatch(seat -> isAt(seat, host))
+                && plan.start().seats().stream().anyMatch(seat -> isMemberOnHost(seat, host))
                 && findMemberName(host).isPresent();
     }
 
     private boolean isDown(Address host) {
-        return masked.contains(host) || isLeftOut(host) || (restored.contains(host) && !started.contains(host));
+        return maskedHosts.contains(host)
+                || wasMemberRemoved(host)
+                || (restoredHosts.contains(host) && !startedHosts.contains(host));
     }
 
     private String describe(HostFocus host) {
         var at = host.address();
         var unit = host.unit();
-        if (!masked.contains(at) && isLeftOut(at)) {
+        if (!maskedHosts.contains(at) && wasMemberRemoved(at)) {
             return " " + at + " is no longer a member, and etcd is stopped there. To bring it back, ask "
                     + BotCommand.add(findMemberName(at).orElseThrow(), at) + ".";
         }
-        if (!masked.contains(at)) {
+        if (!maskedHosts.contains(at)) {
             return " I have not started etcd on " + at + ".";
         }
-        var held = " " + unit + " on " + at + " is masked" + (disabled.contains(at) ? " and disabled" : "");
+        var held = " " + unit + " on " + at + " is masked" + (disabledHosts.contains(at) ? " and disabled" : "");
         var unmask = "`" + Mask.lift(unit) + "`";
         return findMemberName(at)
                 .filter(_ -> !isMember(at))
                 .map(name -> held + ". It is no longer a member. To bring it back, type on " + at + " " + unmask
-                        + (holding.contains(at) ? " and `" + moveAsideCommand(host) + "`" : "")
+                        + (hostsWithData.contains(at) ? " and `" + moveAsideCommand(host) + "`" : "")
                         + ". That starts nothing and deletes nothing. Then ask " + BotCommand.add(name, at) + ".")
                 .orElse(held + ".");
     }
@@ -196,10 +198,10 @@ final class StoppedHostsText {
                 members = members.after(plan.step(number).action().change());
             }
         }
-        return members.seats().stream().anyMatch(seat -> isAt(seat, host));
+        return members.seats().stream().anyMatch(seat -> isMemberOnHost(seat, host));
     }
 
-    private boolean isAt(Arithmetic.Seat seat, Address host) {
+    private boolean isMemberOnHost(Arithmetic.Seat seat, Address host) {
         return seat.peerUrl().address().equals(host) || startedPeerUrls(host).anyMatch(seat.peerUrl()::equals);
     }
 }

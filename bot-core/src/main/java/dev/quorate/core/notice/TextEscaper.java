@@ -6,18 +6,18 @@ import java.util.List;
 /// Escapes text from people and hosts, so that it cannot move a cursor, hide text or reverse the reading direction.
 /// Control, bidirectional and invisible characters become visible escapes; a tab becomes a space.
 public final class TextEscaper {
-    private static final int LONGEST = 4096;
+    private static final int MAX_LINE_CHARS = 4096;
 
     private TextEscaper() {}
 
     /// Escapes one line. Cuts it after 4096 characters and marks the cut.
     public static String escapeLine(String text) {
-        if (text.length() <= LONGEST && isPrintableAscii(text)) {
+        if (text.length() <= MAX_LINE_CHARS && isPrintableAscii(text)) {
             return text;
         }
         var clean = new StringBuilder();
-        text.codePoints().limit(LONGEST).forEach(c -> appendEscaped(clean, c));
-        var more = text.codePointCount(0, text.length()) - LONGEST;
+        text.codePoints().limit(MAX_LINE_CHARS).forEach(c -> appendEscaped(clean, c));
+        var more = text.codePointCount(0, text.length()) - MAX_LINE_CHARS;
         return more > 0 ? clean + " [" + more + " more characters]" : clean.toString();
     }
 

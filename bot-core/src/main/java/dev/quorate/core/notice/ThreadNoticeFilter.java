@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 public final class ThreadNoticeFilter {
     private ThreadNoticeFilter() {}
 
-    /// `told` is every notice of the event.
+    /// `notices` is every notice of the event.
     public static List<Notice> select(
-            RunEvent event, RunProgress before, RunProgress now, String chat, List<Notice> told) {
-        var lines = told.stream()
+            RunEvent event, RunProgress before, RunProgress now, String chat, List<Notice> notices) {
+        var lines = notices.stream()
                 .filter(notice -> !(notice instanceof Notice.CardShown))
                 .toList();
         var kept = switch (event) {
@@ -59,22 +59,22 @@ public final class ThreadNoticeFilter {
                     RunEvent.Parked _,
                     RunEvent.Recovered _ -> lines;
         };
-        return Stream.concat(kept.stream(), told.stream().filter(Notice.CardShown.class::isInstance))
+        return Stream.concat(kept.stream(), notices.stream().filter(Notice.CardShown.class::isInstance))
                 .toList();
     }
 
-    /// Returns all that is `told`, each line of the run with what a thread shows in its place. Votes stay as they are,
-    /// because they answer whoever typed them. The end keeps its checkpoint, since a terminal gets no file.
+    /// Returns all that is `notices`, each line of the run with what a thread shows in its place. Votes stay as they
+    /// are, because they answer whoever typed them. The end keeps its checkpoint, since a terminal gets no file.
     public static List<Notice> abridgeForTerminal(
-            RunEvent event, RunProgress before, RunProgress now, AuditCheckpoint checkpoint, List<Notice> told) {
-        var thread = select(event, before, now, "", told);
+            RunEvent event, RunProgress before, RunProgress now, AuditCheckpoint checkpoint, List<Notice> notices) {
+        var thread = select(event, before, now, "", notices);
         Function<Notice, String> brief = line ->
                 event instanceof RunEvent.Closed ? EventNotices.withCheckpoint(line.text(), checkpoint) : line.text();
         Function<Notice, Notice> abridged = whole -> {
             var shown = thread.stream().filter(whole.getClass()::isInstance).findFirst();
             return new Notice.Abridged(whole, shown.map(brief).orElse(""));
         };
-        return told.stream()
+        return notices.stream()
                 .map(one -> thread.contains(one) || one instanceof Notice.VoteCast ? one : abridged.apply(one))
                 .toList();
     }

@@ -12,7 +12,7 @@ import java.util.Locale;
 public record TransferProgressText(long bytes, long total, long bytesASecond, Duration still) {
     private static final long MIB = 1L << 20;
     /// A stall shorter than this many seconds is not reported.
-    private static final int PAUSE = 5;
+    private static final int MIN_STALL_SECONDS = 5;
 
     /// `412 MiB of 1.3 GiB have arrived, 7.1 MiB/s, 2 minutes left`.
     public String describe() {
@@ -20,7 +20,7 @@ public record TransferProgressText(long bytes, long total, long bytesASecond, Du
             return "all " + Amounts.bytes(bytes) + " have arrived and are being read";
         }
         var arrived = Amounts.bytes(bytes) + (total > 0 ? " of " + Amounts.bytes(total) : "") + " have arrived";
-        if (still.toSeconds() >= PAUSE || bytesASecond <= 0) {
+        if (still.toSeconds() >= MIN_STALL_SECONDS || bytesASecond <= 0) {
             return arrived + ", nothing for " + still.toSeconds() + " s";
         }
         return arrived + String.format(Locale.ROOT, ", %.1f MiB/s", bytesASecond / (double) MIB) + describeTimeLeft();

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 /// Polls absent hosts and their endpoints in the background, so that an observation through this reader gets their
 /// latest timeout at once. Only silence is reused: whatever has answered a poll is asked directly again.
 public final class AbsentHostPoller implements ClusterReader {
-    private static final Duration BETWEEN = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private final ClusterReader cluster;
     private final Clock clock;
@@ -46,14 +46,15 @@ public final class AbsentHostPoller implements ClusterReader {
         for (var view : seen.hosts()) {
             var host = view.address();
             if (lost.contains(host) && TimeoutPolicy.isUnreachable(view)) {
-                Supplier<HostView> read = () -> cluster.hosts().observe(host, Optional.empty(), TimeoutPolicy.HOST);
+                Supplier<HostView> read =
+                        () -> cluster.hosts().observe(host, Optional.empty(), TimeoutPolicy.HOST_DEADLINE);
                 hostPolls.computeIfAbsent(host, _ -> new Poll<>(view, read, TimeoutPolicy::isUnreachable));
             }
         }
         for (var view : seen.endpoints()) {
             var url = view.endpoint();
             if (lost.contains(url.address()) && isUnanswered(view)) {
-                Supplier<EndpointView> read = () -> cluster.etcd().observe(url, TimeoutPolicy.ENDPOINT);
+                Supplier<EndpointView> read = () -> cluster.etcd().observe(url, TimeoutPolicy.ENDPOINT_DEADLINE);
                 endpointPolls.computeIfAbsent(url, _ -> new Poll<>(view, read, AbsentHostPoller::isUnanswered));
             }
         }
@@ -70,7 +71,7 @@ public final class AbsentHostPoller implements ClusterReader {
 
     /// Whether a host has answered since the polling began.
     public boolean hasAnyReturned() {
-        return hostPolls.values().stream().anyMatch(poll -> poll.silence.isEmpty());
+        return hostPolls.values().stream().anyMatch(poll -> poll.lastSilentView.isEmpty());
     }
 
     /// From now on, each observation waits for all hosts and endpoints.
@@ -102,7 +103,7 @@ public final class AbsentHostPoller implements ClusterReader {
             @Override
             public EndpointView observe(Url endpoint, Duration deadline) {
                 return Optional.ofNullable(endpointPolls.get(endpoint))
-                        .flatMap(poll -> poll.silence)
+                        .flatMap(poll -> poll.lastSilentView)
                         .orElseGet(() -> cluster.etcd().observe(endpoint, deadline));
             }
         };
@@ -119,7 +120,7 @@ public final class AbsentHostPoller implements ClusterReader {
             @Override
             public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
                 return Optional.ofNullable(hostPolls.get(host))
-                        .flatMap(poll -> poll.silence)
+                        .flatMap(poll -> poll.lastSilentView)
                         .orElseGet(() -> cluster.hosts().observe(host, focus, deadline));
             }
         };
@@ -128,24 +129,24 @@ public final class AbsentHostPoller implements ClusterReader {
     /// Repeats one read for as long as it meets silence.
     private final class Poll<V> {
         private final Thread thread;
-        private volatile Optional<V> silence;
+        private volatile Optional<V> lastSilentView;
         private volatile boolean stopped;
 
         Poll(V first, Supplier<V> read, Predicate<V> isSilent) {
-            silence = Optional.of(first);
-            thread = Thread.ofVirtual().name("absent-host").start(() -> repeat(read, isSilent));
+            lastSilentView = Optional.of(first);
+            thread = Thread.ofVirtual().name("absent-host").start(() -> repeatWhileSilent(read, isSilent));
         }
 
-        private void repeat(Supplier<V> read, Predicate<V> isSilent) {
+        private void repeatWhileSilent(Supplier<V> read, Predicate<V> isSilent) {
             try {
-                while (!stopped && silence.isPresent()) {
-                    silence = Optional.of(read.get()).filter(isSilent);
-                    clock.pause(BETWEEN);
+                while (!stopped && lastSilentView.isPresent()) {
+                    lastSilentView = Optional.of(read.get()).filter(isSilent);
+                    clock.pause(POLL_INTERVAL);
                 }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } finally {
-                silence = Optional.empty();
+                lastSilentView = Optional.empty();
             }
         }
 

@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 
 /// Works on many clusters, a few at a time. All at once, they would make each other miss their deadlines.
 public final class BatchRunner {
-    private static final int AT_ONCE = 3;
+    private static final int MAX_PARALLEL = 3;
 
     /// Work that takes longer is waiting for a dead host and needs no CPU.
-    private static final int BUSY_SECONDS = 2;
+    private static final int SLOT_WAIT_SECONDS = 2;
 
     private BatchRunner() {}
 
@@ -23,12 +23,12 @@ public final class BatchRunner {
     }
 
     /// The results in the order of `all`.
-    public static <T, R> List<R> map(Collection<T> all, Work<T, R> work) throws InterruptedException {
-        var free = new Semaphore(AT_ONCE);
+    public static <T, R> List<R> mapThrottled(Collection<T> all, Work<T, R> work) throws InterruptedException {
+        var free = new Semaphore(MAX_PARALLEL);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var begun = new ArrayList<Future<R>>();
             for (var one : all) {
-                var taken = free.tryAcquire(BUSY_SECONDS, TimeUnit.SECONDS) ? 1 : 0;
+                var taken = free.tryAcquire(SLOT_WAIT_SECONDS, TimeUnit.SECONDS) ? 1 : 0;
                 begun.add(threads.submit(() -> {
                     try {
                         return work.apply(one);
@@ -42,7 +42,7 @@ public final class BatchRunner {
     }
 
     /// Works on all at the same time, for the few endpoints or hosts of one cluster. Keeps the order of `all`.
-    public static <T, R> List<R> mapAtOnce(Collection<T> all, Work<T, R> work) throws InterruptedException {
+    public static <T, R> List<R> mapAllInParallel(Collection<T> all, Work<T, R> work) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             return awaitAll(all.stream()
                     .map(one -> threads.submit(() -> work.apply(one)))

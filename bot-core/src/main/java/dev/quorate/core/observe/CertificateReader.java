@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads on all hosts what a renewal of certificates needs. Where a host cannot call its own ports, the bot does.
 record CertificateReader(ClusterReader cluster, boolean withPorts) {
-    private static final Duration HOST = Duration.ofSeconds(30);
-    private static final Duration PORT = Duration.ofSeconds(2);
+    private static final Duration HOST_DEADLINE = Duration.ofSeconds(30);
+    private static final Duration HANDSHAKE_DEADLINE = Duration.ofSeconds(2);
 
     ClusterState addCertificates(ClusterState seen) throws InterruptedException {
         var members = seen.hosts().stream()
@@ -30,15 +30,15 @@ record CertificateReader(ClusterReader cluster, boolean withPorts) {
                 .filter(host -> findEndpoint(host.address(), seen).isPresent() || isMemberHost(host.address(), seen))
                 .toList();
         var own = cluster.etcd()
-                .readVitals(seen.endpoints().getFirst().endpoint(), Set.of(), PORT)
+                .readVitals(seen.endpoints().getFirst().endpoint(), Set.of(), HANDSHAKE_DEADLINE)
                 .credentials();
         // Only the hosts can tell a bot without a valid certificate how the cluster is.
         var callsItself = withPorts || own.expiresBefore(seen.at());
         var read = new ConcurrentHashMap<Address, HostCertificates>();
-        var _ = BatchRunner.map(
+        var _ = BatchRunner.mapThrottled(
                 members,
                 host -> cluster.hosts()
-                        .readCertificates(host, peersOf(host, members), callsItself, HOST)
+                        .readCertificates(host, peersOf(host, members), callsItself, HOST_DEADLINE)
                         .map(found -> read.put(host.address(), withPorts ? withHandshakes(found, host, seen) : found)));
         return seen.with(
                 seen.exam().with(new ClusterCertificates(cluster.inventory().renewalCommand(), own, read)));
@@ -61,7 +61,7 @@ record CertificateReader(ClusterReader cluster, boolean withPorts) {
     private Contact tryHandshake(Optional<Url> port) {
         return port.filter(url -> url.scheme().equals("https"))
                 .map(url -> cluster.etcd()
-                        .readVitals(url, Set.of(Vitals.Part.HANDSHAKE), PORT)
+                        .readVitals(url, Set.of(Vitals.Part.HANDSHAKE), HANDSHAKE_DEADLINE)
                         .clientPort())
                 .orElseGet(Contact.Untried::new);
     }

@@ -25,30 +25,30 @@ import java.util.Set;
 
 /// Adds to an observation what compacting and defragmenting depend on. It needs no login on any host.
 record DatabaseReader(ClusterReader cluster) {
-    private static final Duration METRICS = Duration.ofSeconds(2);
+    private static final Duration METRICS_DEADLINE = Duration.ofSeconds(2);
 
-    private static final Duration COUNTING = Duration.ofSeconds(3);
+    private static final Duration KEY_HISTORY_DEADLINE = Duration.ofSeconds(3);
 
     /// Somebody who asks what fills the database waits for a snapshot of any size.
-    private static final Duration FOR_AN_ANSWER = Duration.ofMinutes(20);
+    private static final Duration ANSWER_DEADLINE = Duration.ofMinutes(20);
 
     /// A plan can do without. Writes may be refused while it is made, so it waits only for a database that is not far
     /// beyond etcd's default quota.
-    private static final Duration FOR_A_PLAN = Duration.ofSeconds(40);
+    private static final Duration PLAN_DEADLINE = Duration.ofSeconds(40);
 
-    private static final long LARGEST_FOR_A_PLAN = 2560L << 20;
+    private static final long MAX_BYTES_FOR_PLAN = 2560L << 20;
 
     /// Adds the metrics, and what fills the database if that can be read while a plan is made.
     ClusterState withUsageIfQuick(ClusterState seen) throws InterruptedException {
         var sampled = withMetrics(seen);
         return chooseUsageSource(sampled)
-                .filter(one -> one.fileBytes() <= LARGEST_FOR_A_PLAN)
-                .map(one -> withUsage(one, FOR_A_PLAN))
+                .filter(one -> one.fileBytes() <= MAX_BYTES_FOR_PLAN)
+                .map(one -> withUsage(one, PLAN_DEADLINE))
                 .orElse(sampled);
     }
 
     /// Adds the metrics of the members that answer, if some unit does not show its quota.
-    ClusterState withHiddenQuotas(ClusterState seen) {
+    ClusterState withQuotaMetrics(ClusterState seen) {
         if (!MemberQuota.isAnyUnknown(seen)) {
             return seen;
         }
@@ -76,7 +76,7 @@ record DatabaseReader(ClusterReader cluster) {
     ClusterState withUsage(ClusterState seen) throws InterruptedException {
         var sampled = withMetrics(seen);
         return chooseUsageSource(sampled)
-                .map(one -> withUsage(one, FOR_AN_ANSWER))
+                .map(one -> withUsage(one, ANSWER_DEADLINE))
                 .orElse(sampled);
     }
 
@@ -86,19 +86,20 @@ record DatabaseReader(ClusterReader cluster) {
                 .filter(view -> view.isServing() && isV3(view))
                 .min(Comparator.comparing(
                         view -> view.status().memberId().equals(view.status().leader())))
-                .map(view -> withContents(seen, view.endpoint(), Vitals.Part.KEY_HISTORY, COUNTING))
+                .map(view -> withContents(seen, view.endpoint(), Vitals.Part.KEY_HISTORY, KEY_HISTORY_DEADLINE))
                 .orElse(seen);
     }
 
     ClusterState withMetrics(ClusterState seen) throws InterruptedException {
-        var read = BatchRunner.mapAtOnce(seen.endpoints(), view -> Map.entry(view.endpoint(), readVitals(view, seen)));
+        var read = BatchRunner.mapAllInParallel(
+                seen.endpoints(), view -> Map.entry(view.endpoint(), readVitals(view, seen)));
         return withVitals(seen.with(seen.exam().managedBy(cluster.inventory().manager())), read);
     }
 
     private Vitals readVitals(EndpointView view, ClusterState seen) {
         var url = view.endpoint();
         var other = view instanceof EndpointView.Answered ? Vitals.Part.KUBERNETES : Vitals.Part.CONNECTION;
-        var fresh = cluster.etcd().readVitals(url, Set.of(Vitals.Part.METRICS, other), METRICS);
+        var fresh = cluster.etcd().readVitals(url, Set.of(Vitals.Part.METRICS, other), METRICS_DEADLINE);
         var samples = fresh.samples().isEmpty() ? readMetricsUrls(url, seen) : fresh.samples();
         return seen.exam()
                 .of(url)
@@ -111,7 +112,12 @@ record DatabaseReader(ClusterReader cluster) {
     private List<Metrics> readMetricsUrls(Url endpoint, ClusterState seen) {
         return seen.unit(endpoint.address()).stream()
                 .flatMap(unit -> MetricsUrls.of(unit).reachedAt(endpoint.host()).stream())
-                .flatMap(url -> cluster.etcd().readVitals(url, Set.of(Vitals.Part.METRICS), METRICS).samples().stream())
+                .flatMap(url ->
+                        cluster
+                                .etcd()
+                                .readVitals(url, Set.of(Vitals.Part.METRICS), METRICS_DEADLINE)
+                                .samples()
+                                .stream())
                 .toList();
     }
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 /// The longest election timeout configured on any member, and the waits derived from it. etcd gives up on a request
 /// after 5 s plus two such timeouts. A caller that waits less mistakes a refusal for an unknown outcome.
 public record ElectionTimeout(Duration time) {
-    private static final Duration ETCDS_OWN = Duration.ofSeconds(1);
+    private static final Duration ETCD_DEFAULT = Duration.ofSeconds(1);
 
     /// etcd does not start with a longer one.
-    private static final long MOST_MILLIS = 50_000;
+    private static final long MAX_MILLIS = 50_000;
 
     /// Reads the timeout from the units of these hosts: flag, variable or configuration file. A value below etcd's
     /// default shortens no wait.
@@ -20,13 +20,13 @@ public record ElectionTimeout(Duration time) {
         return new ElectionTimeout(hosts.stream()
                 .flatMap(host -> host.unit().stream())
                 .flatMap(unit -> readSetting(unit).stream())
-                .reduce(ETCDS_OWN, (one, other) -> one.compareTo(other) < 0 ? other : one));
+                .reduce(ETCD_DEFAULT, (one, other) -> one.compareTo(other) < 0 ? other : one));
     }
 
     private static Optional<Duration> readSetting(UnitFacts unit) {
         return unit.setting("ETCD_ELECTION_TIMEOUT")
                 .filter(value -> value.matches("\\d{1,9}"))
-                .map(value -> Duration.ofMillis(Math.min(MOST_MILLIS, Long.parseLong(value))));
+                .map(value -> Duration.ofMillis(Math.min(MAX_MILLIS, Long.parseLong(value))));
     }
 
     /// Returns the deadline for a membership change: etcd's own timeout plus one second in transit.

@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 /// small, and hashing is not repeated within a minute unless the members change.
 final class HashCache {
     /// Hashing a larger database holds up a member's writes for longer than a slow disk does (HashCostTest).
-    static final long MOST_BYTES = 64L << 20;
+    static final long MAX_DATABASE_BYTES = 64L << 20;
 
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration CACHE_LIFETIME = Duration.ofMinutes(1);
 
     private final Clock clock;
-    private final Map<ClusterName, EqualHashes> known = new ConcurrentHashMap<>();
+    private final Map<ClusterName, EqualHashes> cachedHashes = new ConcurrentHashMap<>();
 
     /// Hashes that were equal, and when they were asked for.
     private record EqualHashes(Map<MemberId, DataHash> hashes, Duration at) {}
@@ -48,24 +48,24 @@ final class HashCache {
                 return withoutHashes(seen, members, "the keys of etcd 2 are only read at the end of a plan");
             }
             var most = members.stream().mapToLong(MemberData::bytes).max().orElse(0);
-            if (most > MOST_BYTES) {
+            if (most > MAX_DATABASE_BYTES) {
                 var why = (most >> 20) + " MiB are in use, and writes wait while a member hashes them";
                 return withoutHashes(seen, members, why);
             }
-            var before = known.get(seen.name());
-            if (before != null && isStillGood(before, members)) {
+            var before = cachedHashes.get(seen.name());
+            if (before != null && isCacheValid(before, members)) {
                 return seen.with(before.hashes());
             }
         }
         var hashed = new HashReader(cluster, clock).addHashes(seen);
         if (DataComparison.of(hashed, health) instanceof DataComparison.Equal) {
-            known.put(seen.name(), new EqualHashes(hashed.hashes(), clock.elapsed()));
+            cachedHashes.put(seen.name(), new EqualHashes(hashed.hashes(), clock.elapsed()));
         }
         return hashed;
     }
 
-    private boolean isStillGood(EqualHashes before, List<MemberData> members) {
-        return clock.elapsed().compareTo(before.at().plus(AGAIN)) < 0
+    private boolean isCacheValid(EqualHashes before, List<MemberData> members) {
+        return clock.elapsed().compareTo(before.at().plus(CACHE_LIFETIME)) < 0
                 && before.hashes().keySet().equals(memberIds(members));
     }
 

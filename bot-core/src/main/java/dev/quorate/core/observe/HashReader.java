@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /// The read rate of a slow disk.
-    private static final long BYTES_A_SECOND = 16 * 1024 * 1024;
+    private static final long DISK_BYTES_PER_SECOND = 16 * 1024 * 1024;
 
     /// How often to ask a member that lags briefly, or members of etcd 2, which only hash their current state.
-    private static final int TRIES = 10;
-    private static final Duration BETWEEN = Duration.ofMillis(100);
-    private static final int AFTER_COMPACTION = 3;
+    private static final int MAX_TRIES = 10;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+    private static final int COMPACTION_RETRIES = 3;
 
     HashReader(ClusterReader cluster, Clock clock) {
         this(cluster.etcd(), Optional.of(cluster.hosts()), clock);
@@ -63,10 +63,10 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
             return readHashes(seen, members, one -> revisions.getOrDefault(one, one.revision()));
         }
         var hashes = readHashes(seen, members, _ -> furthest.revision());
-        for (var tries = 0; tries < AFTER_COMPACTION && wasCompacted(hashes); tries++) {
+        for (var tries = 0; tries < COMPACTION_RETRIES && wasCompacted(hashes); tries++) {
             hashes = hashInParallel(members, readRevision(members.getLast()).orElse(furthest.revision()));
         }
-        for (var tries = 1; tries < TRIES && hashedRevisions(hashes).size() > 1; tries++) {
+        for (var tries = 1; tries < MAX_TRIES && hashedRevisions(hashes).size() > 1; tries++) {
             var newest = hashedRevisions(hashes).last();
             hashes = readHashes(seen, members, _ -> newest);
         }
@@ -104,27 +104,29 @@ record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     /// A hash that has begun is not disturbed by a compaction, so this works however often the cluster compacts.
     private Map<MemberId, DataHash> hashInParallel(List<MemberData> members, long revision)
             throws InterruptedException {
-        return BatchRunner.mapAtOnce(members, one -> Map.entry(one.member().id(), readHash(one, revision))).stream()
+        return BatchRunner.mapAllInParallel(
+                        members, one -> Map.entry(one.member().id(), readHash(one, revision)))
+                .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /// etcd reads uncached data page by page. Its host reads the whole file in one pass, several times as fast.
     private void prefetchDatabase(ClusterState seen, MemberData one) {
         var host = one.endpoint().address();
-        if (one.bytes() > EtcdReader.LARGE_BYTES && hosts.isPresent()) {
+        if (one.bytes() > EtcdReader.PREFETCH_ABOVE_BYTES && hosts.isPresent()) {
             seen.data(host).ifPresent(data -> hosts.get().prefetchDatabase(host, data.path(), hashDeadline(one)));
         }
     }
 
     private static Duration hashDeadline(MemberData one) {
-        return DEADLINE.plusSeconds(one.bytes() / BYTES_A_SECOND);
+        return DEADLINE.plusSeconds(one.bytes() / DISK_BYTES_PER_SECOND);
     }
 
     private DataHash readHash(MemberData one, long revision) throws InterruptedException {
         var deadline = hashDeadline(one);
         var hash = etcd.readHash(one.endpoint(), revision, deadline);
-        for (var tries = 1; hash instanceof DataHash.Behind && tries < TRIES; tries++) {
-            clock.pause(BETWEEN);
+        for (var tries = 1; hash instanceof DataHash.Behind && tries < MAX_TRIES; tries++) {
+            clock.pause(RETRY_PAUSE);
             hash = etcd.readHash(one.endpoint(), revision, deadline);
         }
         return hash;

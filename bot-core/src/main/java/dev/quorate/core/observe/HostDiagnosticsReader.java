@@ -25,7 +25,7 @@ record HostDiagnosticsReader(ClusterReader cluster, Clock clock) {
 
     Map<Address, HostExam> read(List<Address> hosts, ClusterState seen, Duration deadline) throws InterruptedException {
         var diagnostics = new ConcurrentHashMap<Address, HostExam>();
-        var _ = BatchRunner.mapAtOnce(
+        var _ = BatchRunner.mapAllInParallel(
                 hosts,
                 host -> seen.host(host).orElse(null) instanceof HostView.Reached reached
                         ? cluster.hosts().readDiagnostics(reached, deadline).map(read -> diagnostics.put(host, read))

@@ -16,13 +16,13 @@ record LaggingVoterReader(EtcdReader etcd) {
 
     /// A member reports its log index before its linearizable read, so only its second answer is sure to have caught
     /// up.
-    private static final int MOST_READS = 2;
+    private static final int MAX_READS = 2;
 
     ClusterState rereadLagging(ClusterState first) {
         var seen = first;
         for (var voter : healthyVoters(first)) {
             var url = voter.endpoint();
-            for (var reads = 0; reads < MOST_READS && mayOnlyLag(url, seen); reads++) {
+            for (var reads = 0; reads < MAX_READS && mayBeLagging(url, seen); reads++) {
                 var again = seen.with(seen.endpoints().stream()
                         .map(view -> view.endpoint().equals(url) ? etcd.observe(url, DEADLINE) : view)
                         .toList());
@@ -32,7 +32,7 @@ record LaggingVoterReader(EtcdReader etcd) {
         return seen;
     }
 
-    private static boolean mayOnlyLag(Url endpoint, ClusterState seen) {
+    private static boolean mayBeLagging(Url endpoint, ClusterState seen) {
         var all = healthyVoters(seen);
         return all.stream()
                 .filter(one -> one.endpoint().equals(endpoint))

@@ -20,45 +20,45 @@ import java.util.Optional;
 /// - `forElection`: without a quorum, also reads members that answer, and reports where each log ends. An election
 ///   goes by that, and neither a database nor a commit index shows it
 record LiveWalReader(HostReader hosts, boolean forElection) {
-    private static final Duration READING = Duration.ofSeconds(20);
+    private static final Duration READ_DEADLINE = Duration.ofSeconds(20);
 
     LiveWalReader(HostReader hosts) {
         this(hosts, false);
     }
 
-    ClusterState addAll(ClusterState seen) throws InterruptedException {
+    ClusterState addLiveWals(ClusterState seen) throws InterruptedException {
         var silent = seen.hosts().stream()
                 .map(HostView::address)
                 .filter(host -> isSilent(host, seen))
                 .toList();
-        var first = readAll(silent, seen);
-        var second = seen.health() instanceof ClusterHealth.NoQuorum ? readAll(silent, seen) : first;
+        var first = readLiveWals(silent, seen);
+        var second = seen.health() instanceof ClusterHealth.NoQuorum ? readLiveWals(silent, seen) : first;
         var result = seen;
         for (var at = 0; at < silent.size(); at++) {
-            result = withLogEnd(result, silent.get(at), first.get(at), second.get(at));
+            result = withWalEnd(result, silent.get(at), first.get(at), second.get(at));
         }
         return result;
     }
 
-    ClusterState addHost(Address host, ClusterState seen) {
+    ClusterState addLiveWalOf(Address host, ClusterState seen) {
         var read = isSilent(host, seen) ? readLiveWal(host, seen) : Optional.<WalResult.Read>empty();
-        return withLogEnd(seen, host, read, read);
+        return withWalEnd(seen, host, read, read);
     }
 
-    private List<Optional<WalResult.Read>> readAll(List<Address> silent, ClusterState seen)
+    private List<Optional<WalResult.Read>> readLiveWals(List<Address> silent, ClusterState seen)
             throws InterruptedException {
-        return silent.isEmpty() ? List.of() : BatchRunner.map(silent, host -> readLiveWal(host, seen));
+        return silent.isEmpty() ? List.of() : BatchRunner.mapThrottled(silent, host -> readLiveWal(host, seen));
     }
 
     private Optional<WalResult.Read> readLiveWal(Address host, ClusterState seen) {
         return seen.data(host)
-                .flatMap(data -> hosts.readWalInUse(host, data.path(), READING) instanceof WalResult.Read read
+                .flatMap(data -> hosts.readWalInUse(host, data.path(), READ_DEADLINE) instanceof WalResult.Read read
                         ? Optional.of(read)
                         : Optional.empty());
     }
 
     /// A recovery chooses its survivor by the ends of logs at rest, so without a quorum it gets only the database.
-    private ClusterState withLogEnd(
+    private ClusterState withWalEnd(
             ClusterState seen, Address host, Optional<WalResult.Read> first, Optional<WalResult.Read> second) {
         if (first.isEmpty() || second.isEmpty()) {
             return seen;

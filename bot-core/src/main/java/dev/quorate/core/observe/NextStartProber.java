@@ -32,17 +32,17 @@ import java.util.stream.Stream;
 /// Reads the diagnostics of all members, and meanwhile tries on their hosts what the next start would read.
 record NextStartProber(ClusterReader cluster, Clock clock) {
     /// Somebody waits for the answer to a question.
-    private static final Duration BRIEFLY = Duration.ofSeconds(3);
-    private static final Duration LATER = Duration.ofSeconds(8);
+    private static final Duration ANSWER_DEADLINE = Duration.ofSeconds(3);
+    private static final Duration RETRY_DEADLINE = Duration.ofSeconds(8);
 
     /// Enough to start a container.
-    private static final Duration FOR_A_PLAN = Duration.ofSeconds(20);
+    private static final Duration PLAN_DEADLINE = Duration.ofSeconds(20);
     /// A larger database takes too long to read while somebody waits for a plan.
-    private static final long MOST_BYTES = 512L << 20;
+    private static final long MAX_BYTES = 512L << 20;
 
     ClusterState probeForAnswer(ClusterState seen, DiagnosticsReader.ParallelRead meanwhile)
             throws InterruptedException {
-        return probeKeyPairs(diagnoseAndProbe(seen, runningHosts(seen), false, meanwhile), BRIEFLY);
+        return probeKeyPairs(diagnoseAndProbe(seen, runningHosts(seen), false, meanwhile), ANSWER_DEADLINE);
     }
 
     /// For the second answer to a question: tries again, and for longer, where a host was too slow for the first.
@@ -54,8 +54,8 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
                         .isPresent())
                 .toList();
         var checks = new ConcurrentHashMap<Address, StartTrial>();
-        var _ = BatchRunner.mapAtOnce(
-                hosts, host -> probeHost(host, first, false, LATER).map(found -> checks.put(host, found)));
+        var _ = BatchRunner.mapAllInParallel(
+                hosts, host -> probeHost(host, first, false, RETRY_DEADLINE).map(found -> checks.put(host, found)));
         return withResults(first, Map.of(), checks);
     }
 
@@ -75,7 +75,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         if (focus.isPresent()) {
             return hosts.isEmpty() ? seen : diagnoseAndProbe(seen, hosts, true, meanwhile);
         }
-        var tried = probeKeyPairs(diagnoseAndProbe(seen, hosts, true, meanwhile), FOR_A_PLAN);
+        var tried = probeKeyPairs(diagnoseAndProbe(seen, hosts, true, meanwhile), PLAN_DEADLINE);
         var lists = new HashMap<Address, StartTrial>();
         hosts.forEach(host -> checkStoredMembers(host, seen).ifPresent(check -> lists.put(host, check)));
         return withResults(tried, Map.of(), lists);
@@ -124,21 +124,22 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         var checks = new ConcurrentHashMap<Address, StartTrial>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var probing = hosts.stream()
-                    .map(host -> threads.submit(() -> probeHost(host, seen, isForPlan, isForPlan ? FOR_A_PLAN : BRIEFLY)
-                            .map(found -> checks.put(host, found))))
+                    .map(host -> threads.submit(
+                            () -> probeHost(host, seen, isForPlan, isForPlan ? PLAN_DEADLINE : ANSWER_DEADLINE)
+                                    .map(found -> checks.put(host, found))))
                     .toList();
             var diagnosed = new DiagnosticsReader(cluster, clock).addDiagnostics(seen, true, meanwhile);
             var _ = BatchRunner.awaitAll(probing);
-            return withResults(diagnosed, isForPlan ? readLateHosts(diagnosed) : Map.of(), checks);
+            return withResults(diagnosed, isForPlan ? rereadSlowHosts(diagnosed) : Map.of(), checks);
         }
     }
 
     /// Gives more time to the hosts whose diagnostics came too late. One without certificates can do without it.
-    private Map<Address, HostExam> readLateHosts(ClusterState seen) throws InterruptedException {
+    private Map<Address, HostExam> rereadSlowHosts(ClusterState seen) throws InterruptedException {
         var hosts = runningHosts(seen).stream()
                 .filter(host -> seen.exam().of(host).isEmpty())
                 .toList();
-        var byHost = new HashMap<>(new HostDiagnosticsReader(cluster, clock).read(hosts, seen, FOR_A_PLAN));
+        var byHost = new HashMap<>(new HostDiagnosticsReader(cluster, clock).read(hosts, seen, PLAN_DEADLINE));
         hosts.stream()
                 .filter(host -> listProbes(host, seen, false).stream().noneMatch(Probe.KeyPair.class::isInstance))
                 .forEach(host -> byHost.putIfAbsent(host, new HostExam(List.of())));
@@ -194,7 +195,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
         }
         return findUpgradeTo36(host, seen)
                 .flatMap(member -> seen.answeringAs(member.id()).stream().findFirst())
-                .map(view -> view.status().dbBytes() > MOST_BYTES
+                .map(view -> view.status().dbBytes() > MAX_BYTES
                         ? new StoredMembers.Unread("it is too large to read now")
                         : cluster.etcd().readStoredMembers(view.endpoint(), UpgradeInspector.readDeadline(view)))
                 .map(stored -> compareMembers(host, stored, health));

@@ -24,13 +24,13 @@ import java.util.stream.Collectors;
 /// The one entry for observing a cluster. It decides what each [Purpose] and each [Detail] reads, and in which
 /// order.
 public final class Observer {
-    private static final int MOST_ROUNDS_AT_START = 4;
+    private static final int MAX_ROUNDS_AT_START = 4;
     private static final int FEW_CLUSTERS = 3;
-    private static final Set<Detail> COSTLY = Set.of(Detail.RESTART, Detail.ELECTION);
+    private static final Set<Detail> COSTLY_DETAILS = Set.of(Detail.RESTART, Detail.ELECTION);
 
     /// Without a quorum, each port takes seconds. They decide which steps a renewal has, and hardly whether it
     /// runs.
-    private static final Set<Detail> OF_PORTS = Set.of(Detail.CERTIFICATES, Detail.RENEWAL_PORTS);
+    private static final Set<Detail> PORT_PROBE_DETAILS = Set.of(Detail.CERTIFICATES, Detail.RENEWAL_PORTS);
 
     private final Clock clock;
     private final HashCache hashCache;
@@ -63,8 +63,8 @@ public final class Observer {
                 ? reader(cluster).readUntilStable(List.of(), Set.of(), List.of())
                 : observe(cluster, Purpose.DECISION);
         List<ClusterReader> doubtful = List.copyOf(clusters);
-        for (var round = 1; round <= MOST_ROUNDS_AT_START; round++) {
-            BatchRunner.map(doubtful, observing).forEach(state -> seen.put(state.name(), state));
+        for (var round = 1; round <= MAX_ROUNDS_AT_START; round++) {
+            BatchRunner.mapThrottled(doubtful, observing).forEach(state -> seen.put(state.name(), state));
             var left = doubtful.stream()
                     .filter(cluster -> seemsUnhealthy(
                             Objects.requireNonNull(seen.get(cluster.inventory().name())), clusters.size() > 1))
@@ -117,10 +117,12 @@ public final class Observer {
                 reader(cluster).refreshAfterAction(host, focus, seen);
             case Purpose.StepChecks checks -> addForStep(cluster, checks);
             case Purpose.StartCheck(var seen) ->
-                new DatabaseReader(cluster).withHiddenQuotas(new StoredDataReader(cluster, clock).addForElection(seen));
-            case Purpose.HostData(var seen, var host) -> new StoredDataReader(cluster, clock).addHost(host, seen);
+                new DatabaseReader(cluster)
+                        .withQuotaMetrics(new StoredDataReader(cluster, clock).addDataForElection(seen));
+            case Purpose.HostData(var seen, var host) ->
+                new StoredDataReader(cluster, clock).addStoredDataOf(host, seen);
             case Purpose.SetAsideData(var seen, var host, var path) ->
-                new SetAsideDataReader(cluster.hosts()).addOne(host, path, seen);
+                new SetAsideDataReader(cluster.hosts()).addSetAsideCopy(host, path, seen);
         };
     }
 
@@ -131,7 +133,7 @@ public final class Observer {
     private ClusterState addForAnswer(ClusterReader cluster, Set<Detail> details, ClusterState withPast)
             throws InterruptedException {
         var read = details.contains(Detail.ALL_STORED_DATA)
-                ? new SetAsideDataReader(cluster.hosts()).addAll(withPast)
+                ? new SetAsideDataReader(cluster.hosts()).addSetAsideCopies(withPast)
                 : withPast;
         var seen = read.with(read.exam().slowedBy(clock.recentStall()));
         if (details.contains(Detail.USAGE)) {
@@ -144,10 +146,10 @@ public final class Observer {
             throws InterruptedException {
         var isFull = effort == Purpose.Effort.FULL;
         var details = withoutHashes(runbook.details()).stream()
-                .filter(detail -> !OF_PORTS.contains(detail) && (isFull || !COSTLY.contains(detail)))
+                .filter(detail -> !PORT_PROBE_DETAILS.contains(detail) && (isFull || !COSTLY_DETAILS.contains(detail)))
                 .collect(Collectors.toSet());
         var isSmall = seen.health() instanceof ClusterHealth.Clear health
-                && MemberData.of(seen, health).stream().allMatch(one -> one.bytes() <= HashCache.MOST_BYTES);
+                && MemberData.of(seen, health).stream().allMatch(one -> one.bytes() <= HashCache.MAX_DATABASE_BYTES);
         var read = addDataForPlan(cluster, runbook, addDetails(cluster, details, seen), isFull || isSmall);
         return isSmall && seen.hashes().isEmpty() ? addHashesForPlan(cluster, runbook, read) : read;
     }
@@ -164,9 +166,9 @@ public final class Observer {
                 || SplitBrain.detect(seen).isPresent()) {
             read = needsUsage && mayReadUsage ? databases.withUsageIfQuick(seen) : databases.withMetrics(seen);
         } else if (runbook.touchesMembers()) {
-            read = databases.withHiddenQuotas(databases.withClusterVersion(seen));
+            read = databases.withQuotaMetrics(databases.withClusterVersion(seen));
         }
-        return new SetAsideDataReader(cluster.hosts()).addAll(read);
+        return new SetAsideDataReader(cluster.hosts()).addSetAsideCopies(read);
     }
 
     /// Adds hashes if etcd reports corruption, or if the runbook asks for them and every voter is healthy.
@@ -191,10 +193,10 @@ public final class Observer {
         // another one.
         if (checks.step().before() instanceof DataCheck.DownWithoutMore(_, var host)
                 && focus.filter(one -> one.address().equals(host)).isEmpty()) {
-            seen = stored.addHost(host, seen);
+            seen = stored.addStoredDataOf(host, seen);
         }
         if (details.contains(Detail.STORED_DATA) && focus.isPresent()) {
-            seen = stored.addHost(focus.get().address(), seen);
+            seen = stored.addStoredDataOf(focus.get().address(), seen);
         }
         return addDetails(cluster, details, seen, Optional.of(checks));
     }
@@ -234,8 +236,9 @@ public final class Observer {
     private ClusterState addDiagnostics(
             ClusterReader cluster, Set<Detail> details, ClusterState seen, Optional<HostFocus> focus)
             throws InterruptedException {
-        DiagnosticsReader.ParallelRead stored =
-                details.contains(Detail.ALL_STORED_DATA) ? new StoredDataReader(cluster, clock)::addAll : same -> same;
+        DiagnosticsReader.ParallelRead stored = details.contains(Detail.ALL_STORED_DATA)
+                ? new StoredDataReader(cluster, clock)::addStoredData
+                : same -> same;
         if (details.contains(Detail.RESTART)) {
             return new NextStartProber(cluster, clock).probeBeforeStop(seen, focus, stored);
         }

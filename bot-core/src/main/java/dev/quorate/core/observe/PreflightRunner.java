@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 /// session for each host, all in parallel.
 public record PreflightRunner(EtcdReader etcd, HostReader hosts) {
     /// Enough to start a container for a tool.
-    private static final Duration HOST = Duration.ofSeconds(20);
+    private static final Duration HOST_DEADLINE = Duration.ofSeconds(20);
 
-    private static final Duration ENDPOINT = Duration.ofSeconds(3);
+    private static final Duration ENDPOINT_DEADLINE = Duration.ofSeconds(3);
 
     /// Tries the needs of the steps from number `first` on.
     public Readiness check(Plan plan, int first, ClusterState seen) throws InterruptedException {
@@ -73,7 +73,8 @@ public record PreflightRunner(EtcdReader etcd, HostReader hosts) {
                 .distinct()
                 .collect(Collectors.groupingBy(Probe::host, TreeMap::new, Collectors.toList()));
         var results = new HashMap<Probe, Probe.Result>();
-        BatchRunner.mapAtOnce(byHost.entrySet(), host -> hosts.probe(host.getKey(), host.getValue(), HOST))
+        BatchRunner.mapAllInParallel(
+                        byHost.entrySet(), host -> hosts.probe(host.getKey(), host.getValue(), HOST_DEADLINE))
                 .forEach(results::putAll);
         return results;
     }
@@ -93,6 +94,7 @@ public record PreflightRunner(EtcdReader etcd, HostReader hosts) {
     private void probeAdminRights(List<Trial> checks, Map<Url, Probe.Result> rights) {
         checks.stream()
                 .flatMap(check -> check.administration().stream())
-                .forEach(leader -> rights.computeIfAbsent(leader, _ -> etcd.probeAdminRights(leader, ENDPOINT)));
+                .forEach(leader ->
+                        rights.computeIfAbsent(leader, _ -> etcd.probeAdminRights(leader, ENDPOINT_DEADLINE)));
     }
 }

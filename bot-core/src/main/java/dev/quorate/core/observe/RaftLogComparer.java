@@ -18,10 +18,10 @@ import java.util.Optional;
 /// An equal entry proves nothing. Where rolled-back members use a term again, Raft takes the two logs for one and goes
 /// on replicating, although earlier entries differ.
 record RaftLogComparer(HostReader hosts) {
-    private static final Duration READING = Duration.ofSeconds(10);
+    private static final Duration READ_DEADLINE = Duration.ofSeconds(10);
 
     /// A second voter is asked because the first may have joined later, or have been sent a snapshot.
-    private static final int MOST_ASKED = 2;
+    private static final int MAX_VOTERS_ASKED = 2;
 
     /// Returns the data with what the logs say of it. Its `shared` is the answer about its newest key so far.
     DataDirectory compareWithVoters(DataDirectory data, ClusterState seen) {
@@ -31,7 +31,7 @@ record RaftLogComparer(HostReader hosts) {
         var database = data.database()
                 .map(stored -> stored.lastWrite()
                         .filter(_ -> needsComparison(stored, health))
-                        .flatMap(entry -> findInVoterLogs(entry, seen, health))
+                        .flatMap(entry -> findInVoterWals(entry, seen, health))
                         .filter(Shared.NO::equals)
                         .map(stored::with)
                         .orElse(stored));
@@ -48,16 +48,16 @@ record RaftLogComparer(HostReader hosts) {
                 };
     }
 
-    private Optional<Shared> findInVoterLogs(LogEntry entry, ClusterState seen, ClusterHealth.Clear health) {
+    private Optional<Shared> findInVoterWals(LogEntry entry, ClusterState seen, ClusterHealth.Clear health) {
         var voters = health.healthyVoters().stream()
                 .flatMap(voter -> seen.answeringAs(voter.id()).stream())
                 .map(view -> view.endpoint().address())
-                .limit(MOST_ASKED)
+                .limit(MAX_VOTERS_ASKED)
                 .toList();
         for (var host : voters) {
             var answer = seen.data(host)
                     .filter(data -> belongsTo(health.id(), data))
-                    .map(data -> hosts.hasWalEntry(host, data.path(), entry, READING))
+                    .map(data -> hosts.hasWalEntry(host, data.path(), entry, READ_DEADLINE))
                     .filter(shared -> shared != Shared.UNKNOWN);
             if (answer.isPresent()) {
                 return answer;

@@ -20,18 +20,18 @@ record SetAsideDataReader(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /// Only without a quorum, or if the cluster has lost data. Otherwise it has more than any of these copies.
-    ClusterState addAll(ClusterState seen) throws InterruptedException {
+    ClusterState addSetAsideCopies(ClusterState seen) throws InterruptedException {
         var isNeeded = seen.health() instanceof ClusterHealth.Clear health
                 ? new Copies(seen, health).lost().isPresent()
                 : seen.health() instanceof ClusterHealth.NoQuorum;
         return isNeeded
-                ? seen.beside(BatchRunner.map(seen.hosts(), host -> readCopies(host, seen.aside())).stream()
+                ? seen.beside(BatchRunner.mapThrottled(seen.hosts(), host -> readCopies(host, seen.aside())).stream()
                         .flatMap(List::stream)
                         .toList())
                 : seen;
     }
 
-    ClusterState addOne(Address host, String path, ClusterState seen) {
+    ClusterState addSetAsideCopy(Address host, String path, ClusterState seen) {
 
         return seen.beside(Stream.concat(seen.aside().stream(), readCopy(host, path).stream())
                 .toList());

@@ -20,8 +20,8 @@ import java.util.concurrent.Executors;
 /// read again before they are trusted, because endpoints may differ briefly while a change is being applied. So are
 /// answers during an election.
 record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) {
-    private static final Duration BETWEEN = Duration.ofMillis(150);
-    private static final int MOST_READS = 4;
+    private static final Duration REREAD_PAUSE = Duration.ofMillis(150);
+    private static final int MAX_READS = 4;
 
     ClusterState readAll(List<HostFocus> focus) throws InterruptedException {
         var asked = cluster.inventory();
@@ -59,7 +59,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
 
     ClusterState readEndpointsOnce(Duration deadline) throws InterruptedException {
         var at = clock.now();
-        var views = BatchRunner.mapAtOnce(
+        var views = BatchRunner.mapAllInParallel(
                 cluster.inventory().endpoints(), url -> cluster.etcd().observe(url, deadline));
         return new ClusterState(cluster.inventory().name(), at, views, List.of(), List.of());
     }
@@ -112,11 +112,11 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
         var elected = begun.plus(ElectionTimeout.longestOn(known.isEmpty() ? seen.hosts() : known)
                 .electionWait());
         for (var reads = 1; shouldReadAgain(seen, reads, elected); reads++) {
-            clock.pause(BETWEEN);
+            clock.pause(REREAD_PAUSE);
             seen = readOnce(focus, toRead);
         }
         if (overlapsElection(seen)) {
-            clock.pause(BETWEEN);
+            clock.pause(REREAD_PAUSE);
             return readOnce(focus, toRead);
         }
         return seen;
@@ -124,7 +124,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
 
     private boolean shouldReadAgain(ClusterState seen, int reads, Duration elected) {
         return switch (seen.health()) {
-            case ClusterHealth.Blind _ -> reads < MOST_READS;
+            case ClusterHealth.Blind _ -> reads < MAX_READS;
             case ClusterHealth.NoQuorum _ ->
                 (reads == 1 && hasLeaderWithoutReads(seen))
                         || (seen.mayBeElecting() && clock.elapsed().compareTo(elected) < 0);

@@ -15,29 +15,32 @@ record StoppedWalReader(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /// Adds to the observation the end of each stopped member's log.
-    ClusterState addAll(ClusterState seen) throws InterruptedException {
+    ClusterState addWalEnds(ClusterState seen) throws InterruptedException {
         if (seen.hosts().stream().noneMatch(host -> dataIfStopped(host).isPresent())) {
             return seen;
         }
         var isLost = seen.health() instanceof ClusterHealth.NoQuorum;
-        var views = BatchRunner.mapAtOnce(seen.hosts(), host -> isLost ? withLogEnd(host) : withLogEndIfRead(host));
+        var views = BatchRunner.mapAllInParallel(
+                seen.hosts(), host -> isLost ? withWalEnd(host) : withWalEndIfReadable(host));
         return new ClusterState(seen.name(), seen.at(), seen.endpoints(), views, seen.snapshots(), seen.hashes());
     }
 
     /// The same observation, with the end of the log on this one host, if its member is stopped and the log can be
     /// read.
-    ClusterState addHost(Address host, ClusterState seen) {
-        return seen.host(host).map(view -> seen.with(withLogEndIfRead(view))).orElse(seen);
+    ClusterState addWalEndOf(Address host, ClusterState seen) {
+        return seen.host(host)
+                .map(view -> seen.with(withWalEndIfReadable(view)))
+                .orElse(seen);
     }
 
     /// An etcd in a crash loop may have been started again since the observation. Its log is then read as it is.
-    private HostView withLogEndIfRead(HostView view) {
+    private HostView withWalEndIfReadable(HostView view) {
         return dataIfStopped(view)
-                .flatMap(data -> readStoppedWal(view, data).or(() -> readInUse(view, data)))
+                .flatMap(data -> readStoppedWal(view, data).or(() -> readWalIfRestarted(view, data)))
                 .orElse(view);
     }
 
-    private Optional<HostView> readInUse(HostView view, HostView.DataDirectory data) {
+    private Optional<HostView> readWalIfRestarted(HostView view, HostView.DataDirectory data) {
         return view.unit().filter(unit -> !unit.stopped()).isPresent()
                         && hosts.readWalInUse(view.address(), data.path(), DEADLINE)
                                 instanceof WalResult.Read(var end, var database)
@@ -45,8 +48,8 @@ record StoppedWalReader(HostReader hosts) {
                 : Optional.empty();
     }
 
-    private HostView withLogEnd(HostView view) {
-        return dataIfStopped(view).map(data -> withLogEnd(view, data)).orElse(view);
+    private HostView withWalEnd(HostView view) {
+        return dataIfStopped(view).map(data -> withWalEnd(view, data)).orElse(view);
     }
 
     /// The data of a member that does not run.
@@ -59,7 +62,7 @@ record StoppedWalReader(HostReader hosts) {
 
     /// An unreadable log may be in use again, because systemd restarts an etcd that finds no quorum. So this
     /// observes the host again: a member that is neither up nor readable counts as lost.
-    private HostView withLogEnd(HostView view, HostView.DataDirectory data) {
+    private HostView withWalEnd(HostView view, HostView.DataDirectory data) {
         return readStoppedWal(view, data).orElseGet(() -> hosts.observe(view.address(), Optional.empty(), DEADLINE));
     }
 

@@ -24,25 +24,26 @@ import java.util.stream.Stream;
 /// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The
 /// order matters: files that are read after the cluster are ahead of it whenever a client writes.
 record StoredDataReader(ClusterReader cluster, Clock clock) {
-    private static final Duration READING = Duration.ofSeconds(10);
-    private static final Duration DEADLINE = Duration.ofSeconds(2);
+    private static final Duration DATABASE_DEADLINE = Duration.ofSeconds(10);
+    private static final Duration ENDPOINT_DEADLINE = Duration.ofSeconds(2);
 
     /// A member reports its log index before its linearizable read, so only its second answer is sure to have all
     /// that was committed before the first.
-    private static final int MOST_READS = 2;
+    private static final int MAX_READS = 2;
 
     /// Adds the stored data of all hosts to the observation.
-    ClusterState addAll(ClusterState seen) throws InterruptedException {
-        return addAll(seen, new LiveWalReader(cluster.hosts()));
+    ClusterState addStoredData(ClusterState seen) throws InterruptedException {
+        return addStoredData(seen, new LiveWalReader(cluster.hosts()));
     }
 
-    /// Like `addAll`. Without a quorum it also tells where the logs of running members end, which decides an
+    /// Like `addStoredData`. Without a quorum it also tells where the logs of running members end, which decides an
     /// election.
-    ClusterState addForElection(ClusterState seen) throws InterruptedException {
-        return addAll(seen, new LiveWalReader(cluster.hosts(), true));
+    ClusterState addDataForElection(ClusterState seen) throws InterruptedException {
+        return addStoredData(seen, new LiveWalReader(cluster.hosts(), true));
     }
 
-    /// Like `addForElection`, for an observation that may have the databases of running members without their logs.
+    /// Like `addDataForElection`, for an observation that may have the databases of running members without their
+    /// logs.
     ClusterState rereadForElection(ClusterState seen) throws InterruptedException {
         var unread = seen;
         UnaryOperator<DataDirectory> forget =
@@ -50,11 +51,11 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         for (var host : seen.hosts()) {
             unread = updateData(unread, host.address(), forget);
         }
-        return addForElection(unread);
+        return addDataForElection(unread);
     }
 
-    private ClusterState addAll(ClusterState seen, LiveWalReader running) throws InterruptedException {
-        var read = running.addAll(new StoppedWalReader(cluster.hosts()).addAll(seen));
+    private ClusterState addStoredData(ClusterState seen, LiveWalReader running) throws InterruptedException {
+        var read = running.addLiveWals(new StoppedWalReader(cluster.hosts()).addWalEnds(seen));
         var hosts = read.hosts().stream().map(HostView::address).toList();
         var compared = compareWithCluster(hosts, read);
         return compared.beside(compared.hosts().stream()
@@ -68,14 +69,14 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         var address = host.address();
         var lone = KeptCopies.pathsOn(host).stream().filter(path -> path.endsWith(KeptCopies.LONE));
         return lone.flatMap(path -> {
-            var stored = cluster.hosts().readSetAsideDatabase(address, path, READING);
-            var safe = stored.filter(copy -> isRedundant(copy, own, seen) || hasLastWriteOn(address, copy, seen));
+            var stored = cluster.hosts().readSetAsideDatabase(address, path, DATABASE_DEADLINE);
+            var safe = stored.filter(copy -> isRedundantCopy(copy, own, seen) || hasLastWriteOn(address, copy, seen));
             long revision = stored.map(DatabaseEnd::revision).orElse(0L);
             return safe.isPresent() ? Stream.empty() : Stream.of(new AsideCopy(address, path, revision, true));
         });
     }
 
-    private boolean isRedundant(DatabaseEnd copy, Optional<DatabaseEnd> own, ClusterState seen) {
+    private boolean isRedundantCopy(DatabaseEnd copy, Optional<DatabaseEnd> own, ClusterState seen) {
         return copy.revision() <= 1
                 || own.filter(used -> used.revision() == copy.revision()
                                 && used.newest().equals(copy.newest()))
@@ -90,14 +91,14 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
                 && newest.isPresent()
                 && seen.answered().stream()
                         .filter(view -> view.endpoint().address().equals(host) && view.isServing())
-                        .anyMatch(view ->
-                                cluster.etcd().hasChange(newest.get(), view.endpoint(), DEADLINE) == Shared.YES);
+                        .anyMatch(view -> cluster.etcd().hasChange(newest.get(), view.endpoint(), ENDPOINT_DEADLINE)
+                                == Shared.YES);
     }
 
     /// Adds the stored data of one host to the observation.
-    ClusterState addHost(Address host, ClusterState seen) {
-        var stopped = new StoppedWalReader(cluster.hosts()).addHost(host, seen);
-        return compareWithCluster(List.of(host), new LiveWalReader(cluster.hosts()).addHost(host, stopped));
+    ClusterState addStoredDataOf(Address host, ClusterState seen) {
+        var stopped = new StoppedWalReader(cluster.hosts()).addWalEndOf(host, seen);
+        return compareWithCluster(List.of(host), new LiveWalReader(cluster.hosts()).addLiveWalOf(host, stopped));
     }
 
     private ClusterState compareWithCluster(List<Address> hosts, ClusterState read) {
@@ -105,7 +106,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
         for (var host : hosts) {
             seen = withReadTime(host, seen);
         }
-        for (var reads = 0; reads < MOST_READS && seemsBehind(seen); reads++) {
+        for (var reads = 0; reads < MAX_READS && seemsBehind(seen); reads++) {
             seen = rereadEndpoints(seen);
         }
         var asked = seen;
@@ -136,7 +137,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
     private ClusterState rereadEndpoints(ClusterState seen) {
         var again = seen.with(seen.endpoints().stream()
                         .map(view -> TimeoutPolicy.hasQuorumRead(view)
-                                ? cluster.etcd().observe(view.endpoint(), DEADLINE)
+                                ? cluster.etcd().observe(view.endpoint(), ENDPOINT_DEADLINE)
                                 : view)
                         .toList())
                 .with(seen.before());
@@ -158,7 +159,7 @@ record StoredDataReader(ClusterReader cluster, Clock clock) {
                 .flatMap(newest -> seen.answered().stream()
                         .filter(EndpointView.Answered::isServing)
                         .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))
-                        .map(view -> stored.with(cluster.etcd().hasChange(newest, view.endpoint(), DEADLINE))))
+                        .map(view -> stored.with(cluster.etcd().hasChange(newest, view.endpoint(), ENDPOINT_DEADLINE))))
                 .orElse(stored);
     }
 

@@ -29,25 +29,26 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
         ANSWER
     }
 
-    static final Duration ENDPOINT = Duration.ofSeconds(2);
-    static final Duration HOST = Duration.ofSeconds(5);
+    static final Duration ENDPOINT_DEADLINE = Duration.ofSeconds(2);
+    static final Duration HOST_DEADLINE = Duration.ofSeconds(5);
     /// The second try for an ANSWER, where no login tells whether the host lives.
-    private static final Duration ONCE_MORE = Duration.ofMillis(600);
+    private static final Duration RETRY_DEADLINE = Duration.ofMillis(600);
 
-    private static final Duration AT_LAST = Duration.ofSeconds(6);
+    private static final Duration LONG_DEADLINE = Duration.ofSeconds(6);
     /// For what is known to be silent. It leaves time to post a plan within two seconds.
-    private static final Duration BRIEFLY = Duration.ofMillis(1500);
+    private static final Duration SHORT_DEADLINE = Duration.ofMillis(1500);
 
-    private static final Set<HostView.Obstacle> AWAY = Set.of(HostView.Obstacle.TIMEOUT, HostView.Obstacle.UNREACHABLE);
-    private static final Set<EndpointView.Silence> NO_LIFE =
+    private static final Set<HostView.Obstacle> UNREACHABLE_KINDS =
+            Set.of(HostView.Obstacle.TIMEOUT, HostView.Obstacle.UNREACHABLE);
+    private static final Set<EndpointView.Silence> DEAD_ENDPOINT_KINDS =
             Set.of(EndpointView.Silence.TIMEOUT, EndpointView.Silence.OTHER);
 
     /// If one endpoint is late, all are asked again, so that the views are of one moment.
     List<EndpointView> readEndpoints(List<Url> endpoints, List<HostRead> reads) throws InterruptedException {
-        var known = cluster.silences().endpoints;
-        var first = readOnce(endpoints, ENDPOINT);
+        var known = cluster.silences().silentEndpoints;
+        var first = readOnce(endpoints, ENDPOINT_DEADLINE);
         var doubtful = first.stream()
-                .filter(view -> isLate(view, first) && !known.contains(view.endpoint(), clock.elapsed()))
+                .filter(view -> missedDeadline(view, first) && !known.contains(view.endpoint(), clock.elapsed()))
                 .map(EndpointView::endpoint)
                 .toList();
         var asked = first.stream()
@@ -55,12 +56,12 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
                         !(view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TUNNEL))
                 .map(EndpointView::endpoint)
                 .toList();
-        var again = secondDeadline(doubtful, asked, reads);
+        var again = retryDeadline(doubtful, asked, reads);
         var views = again.isZero() ? first : mergeTries(first, readOnce(endpoints, again));
         // If all are late, the cause may well be the bot's: it has just started, or its network is down.
-        var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
+        var anyInTime = views.stream().anyMatch(view -> !missedDeadline(view, views));
         for (var view : views) {
-            if (!isLate(view, views)) {
+            if (!missedDeadline(view, views)) {
                 known.remove(view.endpoint());
             } else if (anyInTime && doubtful.contains(view.endpoint())) {
                 known.add(view.endpoint(), clock.elapsed());
@@ -70,31 +71,32 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
     }
 
     /// Returns zero if there is no second try. If all are late, the bot itself may have stalled.
-    private Duration secondDeadline(List<Url> doubtful, List<Url> all, List<HostRead> reads)
+    private Duration retryDeadline(List<Url> doubtful, List<Url> all, List<HostRead> reads)
             throws InterruptedException {
         if (doubtful.isEmpty() || mode == Mode.DECISION || doubtful.size() == all.size()) {
-            return doubtful.isEmpty() ? Duration.ZERO : ENDPOINT;
+            return doubtful.isEmpty() ? Duration.ZERO : ENDPOINT_DEADLINE;
         }
         var hosts = BatchRunner.awaitAll(reads.stream()
                 .filter(read -> doubtful.stream().anyMatch(url -> url.address().equals(read.host())))
                 .map(HostRead::view)
                 .toList());
         if (hosts.stream().anyMatch(host -> host.seen().isPresent())) {
-            return ENDPOINT;
+            return ENDPOINT_DEADLINE;
         }
         return hosts.size() == doubtful.size() && hosts.stream().allMatch(TimeoutPolicy::isUnreachable)
                 ? Duration.ZERO
-                : ONCE_MORE;
+                : RETRY_DEADLINE;
     }
 
     /// Asks with a long deadline, and returns whether any of them answers. Those are known as slow from then on.
     boolean retrySlowEndpoints(List<Url> endpoints) throws InterruptedException {
-        var views = BatchRunner.mapAtOnce(endpoints, endpoint -> cluster.etcd().observe(endpoint, AT_LAST));
+        var views = BatchRunner.mapAllInParallel(
+                endpoints, endpoint -> cluster.etcd().observe(endpoint, LONG_DEADLINE));
         var answering =
                 views.stream().filter(EndpointView.Answered.class::isInstance).toList();
         answering.forEach(view -> {
-            cluster.silences().endpoints.remove(view.endpoint());
-            cluster.silences().slow.add(view.endpoint(), clock.elapsed());
+            cluster.silences().silentEndpoints.remove(view.endpoint());
+            cluster.silences().slowEndpoints.add(view.endpoint(), clock.elapsed());
         });
         return !answering.isEmpty();
     }
@@ -102,15 +104,15 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
     private List<EndpointView> readOnce(List<Url> endpoints, Duration full) throws InterruptedException {
         var asked = new ArrayList<Future<EndpointView>>();
         for (var endpoint : endpoints) {
-            var isKnown = cluster.silences().endpoints.contains(endpoint, clock.elapsed());
-            var deadline = isKnown && BRIEFLY.compareTo(full) < 0 ? BRIEFLY : full;
-            var isSlow = !isKnown && cluster.silences().slow.contains(endpoint, clock.elapsed());
-            asked.add(threads.submit(() -> cluster.etcd().observe(endpoint, isSlow ? AT_LAST : deadline)));
+            var isKnown = cluster.silences().silentEndpoints.contains(endpoint, clock.elapsed());
+            var deadline = isKnown && SHORT_DEADLINE.compareTo(full) < 0 ? SHORT_DEADLINE : full;
+            var isSlow = !isKnown && cluster.silences().slowEndpoints.contains(endpoint, clock.elapsed());
+            asked.add(threads.submit(() -> cluster.etcd().observe(endpoint, isSlow ? LONG_DEADLINE : deadline)));
         }
         var views = BatchRunner.awaitAll(asked);
         views.stream()
-                .filter(view -> hasQuorumRead(view) && view.evidence().took().compareTo(ENDPOINT) > 0)
-                .forEach(view -> cluster.silences().slow.add(view.endpoint(), clock.elapsed()));
+                .filter(view -> hasQuorumRead(view) && view.evidence().took().compareTo(ENDPOINT_DEADLINE) > 0)
+                .forEach(view -> cluster.silences().slowEndpoints.add(view.endpoint(), clock.elapsed()));
         return views;
     }
 
@@ -118,14 +120,14 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
     private static List<EndpointView> mergeTries(List<EndpointView> first, List<EndpointView> second) {
         var views = new ArrayList<EndpointView>();
         for (var index = 0; index < first.size(); index++) {
-            var onlyNow = isLate(second.get(index), second) && !isLate(first.get(index), first);
+            var onlyNow = missedDeadline(second.get(index), second) && !missedDeadline(first.get(index), first);
             views.add((onlyNow ? first : second).get(index));
         }
         return views;
     }
 
     /// A voter is late too if it has a leader and does not read, while another one proves that there is a quorum.
-    private static boolean isLate(EndpointView view, List<EndpointView> all) {
+    private static boolean missedDeadline(EndpointView view, List<EndpointView> all) {
         return switch (view) {
             case EndpointView.Silent silent -> silent.kind() == EndpointView.Silence.TIMEOUT;
             case EndpointView.Answered answered ->
@@ -144,15 +146,15 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
     record HostRead(Address host, Optional<HostFocus> focus, boolean brief, Future<HostView> view) {}
 
     HostRead startHostRead(Address host, Optional<HostFocus> focus) {
-        var brief = cluster.silences().hosts.contains(host, clock.elapsed());
-        var deadline = brief ? BRIEFLY : mode == Mode.ANSWER ? ENDPOINT : HOST;
+        var brief = cluster.silences().silentHosts.contains(host, clock.elapsed());
+        var deadline = brief ? SHORT_DEADLINE : mode == Mode.ANSWER ? ENDPOINT_DEADLINE : HOST_DEADLINE;
         return new HostRead(
                 host, focus, brief, threads.submit(() -> cluster.hosts().observe(host, focus, deadline)));
     }
 
     /// Waits for the hosts. One that was not reached in time, although its endpoint shows life, is read again.
     List<HostView> awaitHosts(List<HostRead> reads, List<EndpointView> endpoints) throws InterruptedException {
-        return BatchRunner.mapAtOnce(reads, read -> awaitHost(read, endpoints));
+        return BatchRunner.mapAllInParallel(reads, read -> awaitHost(read, endpoints));
     }
 
     private HostView awaitHost(HostRead read, List<EndpointView> endpoints) throws InterruptedException {
@@ -160,35 +162,35 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
         var known = cluster.silences();
         var view = BatchRunner.await(read.view());
         if (!isUnreachable(view)) {
-            known.hosts.remove(host);
-            known.logins.remove(host);
+            known.silentHosts.remove(host);
+            known.failedLogins.remove(host);
             return view;
         }
         if (isSilent(host, endpoints)) {
-            if (!read.brief() && endpoints.stream().anyMatch(one -> !isLate(one, endpoints))) {
-                known.hosts.add(host, clock.elapsed());
+            if (!read.brief() && endpoints.stream().anyMatch(one -> !missedDeadline(one, endpoints))) {
+                known.silentHosts.add(host, clock.elapsed());
             }
             return view;
         }
-        known.hosts.remove(host);
-        if (!read.brief() && known.logins.contains(host, clock.elapsed())) {
+        known.silentHosts.remove(host);
+        if (!read.brief() && known.failedLogins.contains(host, clock.elapsed())) {
             return view;
         }
-        var second = cluster.hosts().observe(host, read.focus(), HOST);
+        var second = cluster.hosts().observe(host, read.focus(), HOST_DEADLINE);
         if (isUnreachable(second)) {
-            known.logins.add(host, clock.elapsed());
+            known.failedLogins.add(host, clock.elapsed());
         }
         return second;
     }
 
     static boolean isUnreachable(HostView view) {
-        return view instanceof HostView.Unreached unreached && AWAY.contains(unreached.obstacle());
+        return view instanceof HostView.Unreached unreached && UNREACHABLE_KINDS.contains(unreached.obstacle());
     }
 
     private static boolean isSilent(Address host, List<EndpointView> endpoints) {
         return endpoints.stream()
                 .anyMatch(view -> view.endpoint().address().equals(host)
                         && view instanceof EndpointView.Silent silent
-                        && NO_LIFE.contains(silent.kind()));
+                        && DEAD_ENDPOINT_KINDS.contains(silent.kind()));
     }
 }

@@ -19,10 +19,10 @@ import java.util.function.Consumer;
 public record UpgradeInspector(EtcdReader etcd) {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
     /// The transfer rate of a slow connection.
-    private static final long BYTES_A_SECOND = 4 << 20;
+    private static final long BYTES_PER_SECOND = 4 << 20;
 
     /// Above this size people are told that reading takes a while.
-    private static final long MUCH = 512L << 20;
+    private static final long WAIT_NOTICE_BYTES = 512L << 20;
 
     /// - `waitNotice`: receives a sentence for the user if the answer will take a while
     public UpgradeVerdict checkUpgrade(ClusterState seen, TargetRelease to, Consumer<String> waitNotice) {
@@ -30,7 +30,7 @@ public record UpgradeInspector(EtcdReader etcd) {
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
                 .toList();
         var bytes = read.stream().mapToLong(view -> view.status().dbBytes()).sum();
-        if (bytes > MUCH) {
+        if (bytes > WAIT_NOTICE_BYTES) {
             waitNotice.accept("I am reading the member lists from " + read.size() + " databases (" + (bytes >> 20)
                     + " MiB). That may take minutes.");
         }
@@ -38,7 +38,7 @@ public record UpgradeInspector(EtcdReader etcd) {
     }
 
     static Duration readDeadline(EndpointView.Answered view) {
-        return DEADLINE.plusSeconds(view.status().dbBytes() / BYTES_A_SECOND);
+        return DEADLINE.plusSeconds(view.status().dbBytes() / BYTES_PER_SECOND);
     }
 
     private Map<MemberId, StoredMembers> readStoredMembers(List<EndpointView.Answered> views) {

@@ -31,12 +31,12 @@ import java.util.stream.Stream;
 /// Reads from the endpoints what only a diagnosis needs: handshakes, metrics, the reason of a denial.
 record VitalsReader(ClusterReader cluster, Clock clock) {
     /// Somebody waits for the first answer. What is late for it is asked again.
-    private static final Duration AT_FIRST = Duration.ofMillis(900);
+    private static final Duration FIRST_DEADLINE = Duration.ofMillis(900);
 
-    private static final Duration LATER = Duration.ofSeconds(2);
+    private static final Duration RETRY_DEADLINE = Duration.ofSeconds(2);
 
     /// Long enough for several elections, and for a sync that stalls to end.
-    private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(5);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
 
     private static final int USUAL_CLIENT_PORT = 2379;
     private static final int USUAL_PEER_PORT = 2380;
@@ -47,7 +47,8 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
                 .filter(view -> endpoints.contains(view.endpoint()))
                 .toList();
         return readEach(
-                views, view -> cluster.etcd().readVitals(view.endpoint(), chooseParts(view, sampled, seen), AT_FIRST));
+                views,
+                view -> cluster.etcd().readVitals(view.endpoint(), chooseParts(view, sampled, seen), FIRST_DEADLINE));
     }
 
     /// Waits until a second sample tells something, and takes it.
@@ -59,7 +60,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
                 .map(Metrics::at)
                 .max(Instant::compareTo);
         if (newest.isPresent()) {
-            var left = BETWEEN_SAMPLES.minus(
+            var left = SAMPLE_INTERVAL.minus(
                     Duration.between(newest.get(), clock.now()).abs());
             clock.pause(left.isPositive() ? left : Duration.ZERO);
         }
@@ -149,7 +150,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
         var missing = missingParts(view, first);
         return missing.isEmpty()
                 ? first
-                : first.completedBy(cluster.etcd().readVitals(view.endpoint(), missing, LATER));
+                : first.completedBy(cluster.etcd().readVitals(view.endpoint(), missing, RETRY_DEADLINE));
     }
 
     private static boolean isUnreachable(EndpointView view, Vitals known) {
@@ -159,7 +160,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
     private Contact tryPeerPort(EndpointView view, ClusterState seen) {
         return findPeerUrl(view, seen)
                 .map(url -> cluster.etcd()
-                        .readVitals(url, Set.of(Part.HANDSHAKE), LATER)
+                        .readVitals(url, Set.of(Part.HANDSHAKE), RETRY_DEADLINE)
                         .clientPort())
                 .orElseGet(Contact.Untried::new);
     }
@@ -186,8 +187,9 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
         seen.unit(endpoint.address())
                 .ifPresent(unit -> urls.addAll(MetricsUrls.of(unit).reachedAt(endpoint.host())));
         for (var url : urls) {
-            var samples =
-                    cluster.etcd().readVitals(url, Set.of(Part.METRICS), LATER).samples();
+            var samples = cluster.etcd()
+                    .readVitals(url, Set.of(Part.METRICS), RETRY_DEADLINE)
+                    .samples();
             if (!samples.isEmpty()) {
                 return samples;
             }
@@ -228,7 +230,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
 
     private static Map<Url, Vitals> readEach(List<EndpointView> views, Function<EndpointView, Vitals> read)
             throws InterruptedException {
-        return BatchRunner.mapAtOnce(views, view -> Map.entry(view.endpoint(), read.apply(view))).stream()
+        return BatchRunner.mapAllInParallel(views, view -> Map.entry(view.endpoint(), read.apply(view))).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, _) -> one));
     }
 }

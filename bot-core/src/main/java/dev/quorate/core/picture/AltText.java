@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /// The picture as text for screen readers: one sentence per column, naming members that are not healthy voters.
 final class AltText {
     /// Slack keeps up to 1,000 characters, Discord 1,024.
-    private static final int LONGEST = 1_000;
+    private static final int MAX_CHARS = 1_000;
 
     private AltText() {}
 
@@ -19,7 +19,7 @@ final class AltText {
                 + timeline.progress().stateLabel() + ".");
         for (var column : timeline.columns()) {
             var sentence = " " + describeColumn(timeline, column);
-            if (words.length() + sentence.length() > LONGEST - 21) {
+            if (words.length() + sentence.length() > MAX_CHARS - 21) {
                 return words.append(" More in the picture.").toString();
             }
             words.append(sentence);

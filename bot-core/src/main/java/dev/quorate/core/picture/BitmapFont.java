@@ -10,27 +10,27 @@ import java.util.zip.GZIPInputStream;
 /// The printable ASCII characters in one size, as gray levels. `deploy/tools/DrawGlyphs.java` drew them from the font
 /// Inter and describes the file; `glyphs-license.txt` has the font's license. Any other character is a question mark.
 final class BitmapFont {
-    private static final char FIRST = ' ';
-    private static final char LAST = '~';
+    private static final char FIRST_CHAR = ' ';
+    private static final char LAST_CHAR = '~';
 
-    /// `ink` has one byte for each pixel, row by row. `left` is where it begins, seen from the pen.
+    /// `coverage` has one byte for each pixel, row by row. `leftOffset` is where it begins, seen from the pen.
     static final class Glyph {
         final int advance;
-        final int left;
+        final int leftOffset;
         final int width;
-        private final byte[] ink;
+        private final byte[] coverage;
 
         private Glyph(DataInputStream file, int height) throws IOException {
             advance = file.readUnsignedByte();
-            left = file.readByte();
+            leftOffset = file.readByte();
             width = file.readUnsignedByte();
-            ink = new byte[width * height];
-            file.readFully(ink);
+            coverage = new byte[width * height];
+            file.readFully(coverage);
         }
 
         /// Returns how much of the pixel the letter covers, from 0 to 255.
         int coverageAt(int x, int y) {
-            return ink[y * width + x] & 0xff;
+            return coverage[y * width + x] & 0xff;
         }
     }
 
@@ -39,7 +39,7 @@ final class BitmapFont {
 
     private BitmapFont(DataInputStream file) throws IOException {
         height = file.readUnsignedByte();
-        for (var character = FIRST; character <= LAST; character++) {
+        for (var character = FIRST_CHAR; character <= LAST_CHAR; character++) {
             glyphs.add(new Glyph(file, height));
         }
     }
@@ -70,7 +70,7 @@ final class BitmapFont {
     }
 
     Glyph glyphOf(int character) {
-        return glyphs.get((character >= FIRST && character <= LAST ? character : '?') - FIRST);
+        return glyphs.get((character >= FIRST_CHAR && character <= LAST_CHAR ? character : '?') - FIRST_CHAR);
     }
 
     int width(String text) {

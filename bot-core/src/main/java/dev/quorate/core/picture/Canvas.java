@@ -32,20 +32,21 @@ final class Canvas {
         return pixels[y * width + x];
     }
 
-    void fillRectangle(int x, int y, int wide, int high, int color) {
-        for (var row = y; row < y + high; row++) {
-            for (var column = x; column < x + wide; column++) {
+    void fillRectangle(int x, int y, int boxWidth, int boxHeight, int color) {
+        for (var row = y; row < y + boxHeight; row++) {
+            for (var column = x; column < x + boxWidth; column++) {
                 blendPixel(column, row, color, OPAQUE);
             }
         }
     }
 
     /// Fills a rectangle with rounded corners.
-    void drawRoundedBox(int x, int y, int wide, int high, FillStyle fillStyle) {
-        var radius = Math.min(8, wide / 2);
-        for (var row = 0; row < high; row++) {
-            for (var column = 0; column < wide; column++) {
-                var cover = cornerCoverage(Math.min(column, wide - 1 - column), Math.min(row, high - 1 - row), radius);
+    void drawRoundedBox(int x, int y, int boxWidth, int boxHeight, FillStyle fillStyle) {
+        var radius = Math.min(8, boxWidth / 2);
+        for (var row = 0; row < boxHeight; row++) {
+            for (var column = 0; column < boxWidth; column++) {
+                var cover = cornerCoverage(
+                        Math.min(column, boxWidth - 1 - column), Math.min(row, boxHeight - 1 - row), radius);
                 blendPixel(x + column, y + row, fillStyle.colorAt(x + column, y + row), cover);
             }
         }
@@ -58,7 +59,7 @@ final class Canvas {
             var glyph = bitmapFont.glyphOf(character);
             for (var row = 0; row < bitmapFont.height(); row++) {
                 for (var column = 0; column < glyph.width; column++) {
-                    blendPixel(pen + glyph.left + column, y + row, color, glyph.coverageAt(column, row));
+                    blendPixel(pen + glyph.leftOffset + column, y + row, color, glyph.coverageAt(column, row));
                 }
             }
             pen += glyph.advance;

@@ -11,25 +11,25 @@ public enum FillStyle {
     EMPTY(0xf8f9fa, 0x565e66),
     PHASE(0xd6e6fb, 0x0c3a75);
 
-    private final int ground;
-    private final int ink;
+    private final int background;
+    private final int textColor;
 
-    FillStyle(int ground, int ink) {
-        this.ground = ground;
-        this.ink = ink;
+    FillStyle(int background, int textColor) {
+        this.background = background;
+        this.textColor = textColor;
     }
 
     int textColor() {
-        return ink;
+        return textColor;
     }
 
     int colorAt(int x, int y) {
         return switch (this) {
-            case STRIPED -> (x + y) % 16 < 6 ? 0xf3c846 : ground;
-            case CHECKERED -> (x / 8 + y / 8) % 2 == 0 ? 0xf09e85 : ground;
-            case DOTTED -> x % 10 < 3 && y % 10 < 3 ? 0x9aa3ab : ground;
-            case EMPTY -> x % 10 < 2 ? 0xd0d5da : ground;
-            case GOOD, WARNING, BAD, PHASE -> ground;
+            case STRIPED -> (x + y) % 16 < 6 ? 0xf3c846 : background;
+            case CHECKERED -> (x / 8 + y / 8) % 2 == 0 ? 0xf09e85 : background;
+            case DOTTED -> x % 10 < 3 && y % 10 < 3 ? 0x9aa3ab : background;
+            case EMPTY -> x % 10 < 2 ? 0xd0d5da : background;
+            case GOOD, WARNING, BAD, PHASE -> background;
         };
     }
 }

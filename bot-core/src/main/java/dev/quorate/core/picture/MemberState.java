@@ -12,18 +12,18 @@ enum MemberState {
     /// Nobody could read the list from a quorum.
     UNSEEN("not to be seen", "unknown", FillStyle.DOTTED);
 
-    private final String words;
+    private final String description;
     private final String label;
     private final FillStyle fillStyle;
 
-    MemberState(String words, String label, FillStyle fillStyle) {
-        this.words = words;
+    MemberState(String description, String label, FillStyle fillStyle) {
+        this.description = description;
         this.label = label;
         this.fillStyle = fillStyle;
     }
 
     String description() {
-        return words;
+        return description;
     }
 
     String label() {

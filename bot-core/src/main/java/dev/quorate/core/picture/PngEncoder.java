@@ -10,7 +10,7 @@ import java.util.zip.Deflater;
 /// end.
 final class PngEncoder {
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'N', 'G', '\r', '\n', 0x1a, '\n'};
-    private static final int BITS = 8;
+    private static final int BIT_DEPTH = 8;
     private static final int TRUE_COLOR = 2;
 
     private PngEncoder() {}
@@ -28,7 +28,7 @@ final class PngEncoder {
         return ByteBuffer.allocate(13)
                 .putInt(canvas.width())
                 .putInt(canvas.height())
-                .put((byte) BITS)
+                .put((byte) BIT_DEPTH)
                 .put((byte) TRUE_COLOR)
                 .array();
     }

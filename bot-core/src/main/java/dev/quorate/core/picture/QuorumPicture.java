@@ -20,31 +20,34 @@ import java.util.stream.IntStream;
 public final class QuorumPicture {
     static final int WIDTH = 840;
     static final int MARGIN = 28;
-    static final int HEAD = 116;
-    static final int LANE = 92;
-    static final int NAME = 36;
+    static final int HEADING_HEIGHT = 116;
+    static final int LANE_HEIGHT = 92;
+    static final int NAME_HEIGHT = 36;
 
-    private static final int BAR = 46;
-    private static final int GAP = 3;
-    private static final int EDGE = 64;
-    private static final int AXIS = 56;
-    private static final int LEGEND = 44;
-    private static final int ACROSS = 3;
-    private static final int INK = 0x1b1f24;
-    private static final int FAINT = 0x565e66;
-    private static final int RULE = 0xc4cad0;
+    private static final int BAR_HEIGHT = 46;
+    private static final int SEGMENT_GAP = 3;
+    private static final int AXIS_INSET = 64;
+    private static final int AXIS_HEIGHT = 56;
+    private static final int LEGEND_HEIGHT = 44;
+    private static final int LEGEND_COLUMNS = 3;
+    private static final int TEXT_COLOR = 0x1b1f24;
+    private static final int FAINT_COLOR = 0x565e66;
+    private static final int AXIS_COLOR = 0xc4cad0;
 
-    private final BitmapFont text = BitmapFont.textFont();
+    private final BitmapFont font = BitmapFont.textFont();
     private final RunTimeline timeline;
     private final TimeAxis axis;
-    private final int[] xs;
+    private final int[] xPositions;
 
     private QuorumPicture(RunTimeline timeline) {
         this.timeline = timeline;
         var moments = timeline.moments();
         axis = TimeAxis.of(
-                moments.getFirst().at(), timeline.progress().updated(), MARGIN + EDGE, WIDTH - MARGIN - EDGE);
-        xs = TimelineLane.spreadPositions(
+                moments.getFirst().at(),
+                timeline.progress().updated(),
+                MARGIN + AXIS_INSET,
+                WIDTH - MARGIN - AXIS_INSET);
+        xPositions = TimelineLane.spreadXPositions(
                 moments, at -> !memberStatesAt(timeline, at).equals(memberStatesAt(timeline, at - 1)), axis);
     }
 
@@ -60,7 +63,11 @@ public final class QuorumPicture {
     public static TimelineLayout computeLayout(List<RunEntry> entries) {
         var picture = new QuorumPicture(RunTimeline.of(entries));
         return new TimelineLayout(
-                picture.lanes(), picture.axis.ticks(), MARGIN, WIDTH - MARGIN + GAP, AltText.of(picture.timeline));
+                picture.lanes(),
+                picture.axis.ticks(),
+                MARGIN,
+                WIDTH - MARGIN + SEGMENT_GAP,
+                AltText.of(picture.timeline));
     }
 
     static Canvas drawTimeline(RunTimeline timeline) {
@@ -88,18 +95,19 @@ public final class QuorumPicture {
                 .distinct()
                 .sorted()
                 .toList();
-        var bottom = MARGIN + HEAD + lanes.size() * LANE;
-        var canvas = new Canvas(WIDTH, bottom + AXIS + Math.ceilDiv(legend.size(), ACROSS) * LEGEND + MARGIN);
+        var bottom = MARGIN + HEADING_HEIGHT + lanes.size() * LANE_HEIGHT;
+        var canvas = new Canvas(
+                WIDTH, bottom + AXIS_HEIGHT + Math.ceilDiv(legend.size(), LEGEND_COLUMNS) * LEGEND_HEIGHT + MARGIN);
         drawHeading(canvas);
         for (var at = 0; at < lanes.size(); at++) {
-            draw(canvas, lanes.get(at), MARGIN + HEAD + at * LANE);
+            drawLane(canvas, lanes.get(at), MARGIN + HEADING_HEIGHT + at * LANE_HEIGHT);
         }
         drawAxis(canvas, bottom);
         for (var at = 0; at < legend.size(); at++) {
-            var left = MARGIN + at % ACROSS * ((WIDTH - 2 * MARGIN) / ACROSS);
-            var top = bottom + AXIS + 10 + at / ACROSS * LEGEND;
-            canvas.drawRoundedBox(left, top, 48, text.height(), legend.get(at).fillStyle());
-            canvas.drawText(left + 58, top, legend.get(at).label(), text, INK);
+            var left = MARGIN + at % LEGEND_COLUMNS * ((WIDTH - 2 * MARGIN) / LEGEND_COLUMNS);
+            var top = bottom + AXIS_HEIGHT + 10 + at / LEGEND_COLUMNS * LEGEND_HEIGHT;
+            canvas.drawRoundedBox(left, top, 48, font.height(), legend.get(at).fillStyle());
+            canvas.drawText(left + 58, top, legend.get(at).label(), font, TEXT_COLOR);
         }
         return canvas;
     }
@@ -113,34 +121,34 @@ public final class QuorumPicture {
                 MARGIN,
                 title.truncate(CardHeadline.capitalize(timeline.plan().title()), room),
                 title,
-                INK);
+                TEXT_COLOR);
         var about = CardHeadline.capitalize(progress.stateLabel()) + " after "
                 + Amounts.roughly(Duration.between(axis.from(), progress.updated())) + ", begun "
                 + Utc.clock(axis.from());
-        canvas.drawText(MARGIN, MARGIN + title.height() + 6, text.truncate(about, room), text, FAINT);
+        canvas.drawText(MARGIN, MARGIN + title.height() + 6, font.truncate(about, room), font, FAINT_COLOR);
     }
 
-    private void draw(Canvas canvas, TimelineLane lane, int top) {
-        canvas.drawText(MARGIN, top, text.truncate(lane.name(), WIDTH - 2 * MARGIN), text, INK);
+    private void drawLane(Canvas canvas, TimelineLane lane, int top) {
+        canvas.drawText(MARGIN, top, font.truncate(lane.name(), WIDTH - 2 * MARGIN), font, TEXT_COLOR);
         for (var segment : lane.stretches()) {
-            var wide = Math.max(1, segment.to() - segment.from() - GAP);
-            canvas.drawRoundedBox(segment.from(), top + NAME, wide, BAR, segment.paint());
+            var wide = Math.max(1, segment.to() - segment.from() - SEGMENT_GAP);
+            canvas.drawRoundedBox(segment.from(), top + NAME_HEIGHT, wide, BAR_HEIGHT, segment.paint());
             segment.labels().stream()
-                    .filter(label -> text.width(label) + 6 <= wide)
+                    .filter(label -> font.width(label) + 6 <= wide)
                     .findFirst()
                     .ifPresent(label -> {
-                        var x = segment.from() + (wide - text.width(label)) / 2;
-                        var y = top + NAME + (BAR - text.height()) / 2;
-                        canvas.drawText(x, y, label, text, segment.paint().textColor());
+                        var x = segment.from() + (wide - font.width(label)) / 2;
+                        var y = top + NAME_HEIGHT + (BAR_HEIGHT - font.height()) / 2;
+                        canvas.drawText(x, y, label, font, segment.paint().textColor());
                     });
         }
     }
 
     private void drawAxis(Canvas canvas, int top) {
-        canvas.fillRectangle(axis.left(), top, axis.right() - axis.left(), 2, RULE);
+        canvas.fillRectangle(axis.left(), top, axis.right() - axis.left(), 2, AXIS_COLOR);
         for (var tick : axis.ticks()) {
-            canvas.fillRectangle(tick.x() - 1, top, 2, 10, FAINT);
-            canvas.drawText(tick.x() - text.width(tick.label()) / 2, top + 12, tick.label(), text, FAINT);
+            canvas.fillRectangle(tick.x() - 1, top, 2, 10, FAINT_COLOR);
+            canvas.drawText(tick.x() - font.width(tick.label()) / 2, top + 12, tick.label(), font, FAINT_COLOR);
         }
     }
 
@@ -148,14 +156,15 @@ public final class QuorumPicture {
     private TimelineLane phaseLane() {
         var phases = PlanPhase.of(timeline.plan());
         var stretches = new ArrayList<Segment>();
-        for (var at = 1; at < xs.length; at++) {
+        for (var at = 1; at < xPositions.length; at++) {
             var step = timeline.moments().get(at).step();
             var labels = phases.stream()
                     .filter(phase -> phase.containsStep(step))
                     .findFirst()
                     .map(phase -> List.of(phase.title(), phase.name(), phase.first() + "-" + phase.last()))
                     .orElse(List.of("Undo"));
-            stretches.add(new Segment(xs[at - 1], xs[at], step < 0 ? FillStyle.WARNING : FillStyle.PHASE, labels));
+            stretches.add(new Segment(
+                    xPositions[at - 1], xPositions[at], step < 0 ? FillStyle.WARNING : FillStyle.PHASE, labels));
         }
         return TimelineLane.of("Phases", stretches);
     }
@@ -189,10 +198,10 @@ public final class QuorumPicture {
     private TimelineLane buildLane(String name, SegmentFactory segmentFactory) {
         return TimelineLane.of(
                 name,
-                IntStream.range(0, xs.length)
+                IntStream.range(0, xPositions.length)
                         .mapToObj(at -> segmentFactory.create(
-                                at == 0 ? MARGIN : xs[at],
-                                at == xs.length - 1 ? WIDTH - MARGIN + GAP : xs[at + 1],
+                                at == 0 ? MARGIN : xPositions[at],
+                                at == xPositions.length - 1 ? WIDTH - MARGIN + SEGMENT_GAP : xPositions[at + 1],
                                 timeline.moments().get(at)))
                         .toList());
     }

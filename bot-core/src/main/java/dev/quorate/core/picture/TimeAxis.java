@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 
 /// Puts the time of a run between two x coordinates.
 record TimeAxis(Instant from, Duration length, int left, int right) {
-    private static final int MOST_TICKS = 4;
+    private static final int MAX_TICKS = 4;
     private static final List<Long> STEPS_IN_SECONDS =
             List.of(1L, 2L, 5L, 10L, 20L, 30L, 60L, 120L, 300L, 600L, 1_200L, 1_800L, 3_600L, 7_200L, 21_600L, 43_200L);
 
@@ -26,9 +26,9 @@ record TimeAxis(Instant from, Duration length, int left, int right) {
     List<TimelineLayout.Tick> ticks() {
         var seconds = length.toSeconds();
         long step = STEPS_IN_SECONDS.stream()
-                .filter(one -> seconds / one <= MOST_TICKS)
+                .filter(one -> seconds / one <= MAX_TICKS)
                 .findFirst()
-                .orElse(Math.ceilDiv(seconds, 86_400L * MOST_TICKS) * 86_400);
+                .orElse(Math.ceilDiv(seconds, 86_400L * MAX_TICKS) * 86_400);
         return LongStream.rangeClosed(0, seconds / step)
                 .mapToObj(tick ->
                         new TimelineLayout.Tick(toX(from.plusSeconds(tick * step)), tickLabel(tick * step, step)))

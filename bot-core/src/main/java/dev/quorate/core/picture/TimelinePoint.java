@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 ///
 /// - `step`: the step that was verified; 0 before the first, negative if the step was undone
 record TimelinePoint(int step, Instant at, Fingerprint seen, Quorum quorum) {
-    private static final String MEMBER = "member/";
+    private static final String MEMBER_PREFIX = "member/";
 
     /// Counts the voters and the healthy voters in a fingerprint.
     static Quorum countQuorum(Fingerprint seen) {
         var voters = 0;
         var healthy = 0;
         for (var fact : seen.facts().entrySet()) {
-            if (fact.getKey().startsWith(MEMBER) && fact.getValue().endsWith(" voter")) {
+            if (fact.getKey().startsWith(MEMBER_PREFIX) && fact.getValue().endsWith(" voter")) {
                 voters++;
-                var id = fact.getKey().substring(MEMBER.length());
+                var id = fact.getKey().substring(MEMBER_PREFIX.length());
                 healthy += "healthy".equals(seen.facts().get("health/" + id)) ? 1 : 0;
             }
         }
@@ -27,7 +27,7 @@ record TimelinePoint(int step, Instant at, Fingerprint seen, Quorum quorum) {
     }
 
     boolean hasMemberList() {
-        return seen.facts().keySet().stream().anyMatch(key -> key.startsWith(MEMBER));
+        return seen.facts().keySet().stream().anyMatch(key -> key.startsWith(MEMBER_PREFIX));
     }
 
     /// Returns the host and port of each member's first peer URL.
@@ -51,17 +51,17 @@ record TimelinePoint(int step, Instant at, Fingerprint seen, Quorum quorum) {
 
     private Stream<String> memberIds() {
         return seen.facts().keySet().stream()
-                .filter(key -> key.startsWith(MEMBER))
-                .map(key -> key.substring(MEMBER.length()));
+                .filter(key -> key.startsWith(MEMBER_PREFIX))
+                .map(key -> key.substring(MEMBER_PREFIX.length()));
     }
 
     private String peerAddressOf(String member) {
-        return parsePeerAddress(seen.facts().getOrDefault(MEMBER + member, ""));
+        return parsePeerAddress(seen.facts().getOrDefault(MEMBER_PREFIX + member, ""));
     }
 
     private MemberState stateOfMember(String member) {
         var healthy = "healthy".equals(seen.facts().get("health/" + member));
-        if (seen.facts().getOrDefault(MEMBER + member, "").endsWith(" learner")) {
+        if (seen.facts().getOrDefault(MEMBER_PREFIX + member, "").endsWith(" learner")) {
             return healthy ? MemberState.LEARNER : MemberState.LEARNER_DOWN;
         }
         return healthy ? MemberState.HEALTHY : MemberState.DOWN;

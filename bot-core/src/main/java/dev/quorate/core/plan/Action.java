@@ -176,7 +176,7 @@ public sealed interface Action {
     record Fence(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFence(host, new Change.None());
+            return Effects.ofMaskAndStop(host, new Change.None());
         }
     }
 
@@ -184,7 +184,7 @@ public sealed interface Action {
     record StopMember(Address host, String unit, MemberId member) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFence(host, new Change.Stop(member))
+            return Effects.ofMaskAndStop(host, new Change.Stop(member))
                     .withExplainedFacts(new Fact.Host(host), new Fact.Member(member));
         }
     }
@@ -461,19 +461,19 @@ public sealed interface Action {
             Url peerUrl,
             long bump)
             implements OnHost {
-        private static final String ASIDE = "member.";
-        private static final String DATABASE = "/snap/db";
+        private static final String SET_ASIDE_PREFIX = "member.";
+        private static final String DATABASE_SUFFIX = "/snap/db";
 
         /// Returns the name of the database that `SetAside` has moved with this suffix.
         public static String databaseAside(String suffix) {
-            return ASIDE + suffix + DATABASE;
+            return SET_ASIDE_PREFIX + suffix + DATABASE_SUFFIX;
         }
 
         /// Returns the directory that was set aside, if its database is the source. Unlike a snapshot, a database ends
         /// with no checksum.
         public Optional<String> fromAside() {
-            return snapshotName.startsWith(ASIDE) && snapshotName.endsWith(DATABASE)
-                    ? Optional.of(snapshotName.substring(0, snapshotName.length() - DATABASE.length()))
+            return snapshotName.startsWith(SET_ASIDE_PREFIX) && snapshotName.endsWith(DATABASE_SUFFIX)
+                    ? Optional.of(snapshotName.substring(0, snapshotName.length() - DATABASE_SUFFIX.length()))
                     : Optional.empty();
         }
 

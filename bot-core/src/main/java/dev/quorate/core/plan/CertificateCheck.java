@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// A check of the plan that renews certificates. A `fingerprint` is that of [HostCertificates].
 public sealed interface CertificateCheck extends Check {
     /// Why a certificate of another authority is not put in place.
-    String NO_NEW_AUTHORITY = "A change of the authority could split the members, and I have no plan for it";
+    String NEW_CA_REFUSAL = "A change of the authority could split the members, and I have no plan for it";
 
     @Override
     default Set<Detail> details() {
@@ -60,7 +60,7 @@ public sealed interface CertificateCheck extends Check {
             return checkOnHost(
                     seen,
                     host,
-                    found -> found.hasStaged() == present
+                    found -> found.hasStagedFiles() == present
                             ? Verdict.holds(words())
                             : Verdict.not(new NewFiles(host, !present).words()));
         }
@@ -78,14 +78,14 @@ public sealed interface CertificateCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return checkOnHost(seen, host, found -> {
-                if (!found.hasStaged()) {
+                if (!found.hasStagedFiles()) {
                     return Verdict.never("the new certificates on " + host + " are gone");
                 }
                 if (!fingerprint.isEmpty()
                         && !found.fingerprint(KeyPair::stagedOrCurrent).equals(fingerprint)) {
                     return Verdict.never("the new certificates on " + host + " have changed since the plan was made");
                 }
-                var fault = new CertificateValidator(seen, host, found).checkStaged();
+                var fault = new CertificateValidator(seen, host, found).checkStagedFiles();
                 var end = describeExpiry(found, KeyPair::stagedOrCurrent);
                 return toVerdict(fault, "the new certificates on " + host + " are in order, and end on " + end);
             });
@@ -102,10 +102,11 @@ public sealed interface CertificateCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return checkOnHost(seen, host, found -> {
-                if (found.hasStaged() || found.fingerprint(KeyPair::current).equals(oldFingerprint)) {
+                if (found.hasStagedFiles()
+                        || found.fingerprint(KeyPair::current).equals(oldFingerprint)) {
                     return Verdict.not("the new certificates are not in place on " + host);
                 }
-                var fault = new CertificateValidator(seen, host, found).checkCurrent();
+                var fault = new CertificateValidator(seen, host, found).checkCurrentFiles();
                 var end = describeExpiry(found, KeyPair::current);
                 return toVerdict(fault, "the certificates on " + host + " now end on " + end);
             });
@@ -128,7 +129,7 @@ public sealed interface CertificateCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return checkOnHost(seen, host, found -> {
-                var fault = new CertificateValidator(seen, host, found).checkReplaced();
+                var fault = new CertificateValidator(seen, host, found).checkAfterRenewal();
                 var end = describeExpiry(found, KeyPair::current);
                 return toVerdict(fault, "the certificates on " + host + " are in order, and end on " + end);
             });
@@ -163,7 +164,7 @@ public sealed interface CertificateCheck extends Check {
                     return Verdict.holds(words());
                 }
                 var name = describePort(port.get());
-                return found.stalePorts().contains(port.get())
+                return found.portsWithOldCertificate().contains(port.get())
                         ? Verdict.not("etcd on " + host + " needs a restart by hand: its " + name
                                 + " still shows another certificate than its file has")
                         : Verdict.not("the " + name + " of " + host + " shows no certificate to a new connection");
@@ -245,7 +246,7 @@ public sealed interface CertificateCheck extends Check {
     }
 
     private static Verdict checkOnHost(ClusterState seen, Address host, Function<HostCertificates, Verdict> question) {
-        return VerdictFactory.withUnit(seen, host, _ -> {
+        return VerdictFactory.checkUnit(seen, host, _ -> {
             var found = seen.exam().certificates().findOnHost(host);
             if (found.isEmpty()) {
                 return Verdict.not("I cannot read the certificates on " + host);
@@ -258,7 +259,7 @@ public sealed interface CertificateCheck extends Check {
 
     private static Verdict toVerdict(Optional<Fault> fault, String proof) {
         return fault.map(found -> switch (found.kind()) {
-                    case AUTHORITY -> Verdict.never(found.why() + ". " + NO_NEW_AUTHORITY);
+                    case AUTHORITY -> Verdict.never(found.why() + ". " + NEW_CA_REFUSAL);
                     case PASSING -> Verdict.not(found.why());
                     case OTHER -> Verdict.never(found.why());
                 })

@@ -20,11 +20,11 @@ final class CertificateCommands {
                                 .collect(Collectors.joining("", "env ", ""))
                         + "sh -c " + shellQuote(shellQuote(command)));
             case Action.DiscardCertificates(_, var files, _) ->
-                files.stream().map(file -> "rm -f " + file + TlsFiles.STAGED);
+                files.stream().map(file -> "rm -f " + file + TlsFiles.STAGED_SUFFIX);
             case Action.InstallCertificates(_, var files, _, _) ->
                 Stream.concat(
                         files.stream().map(file -> "cp -p " + file + " " + file + kept),
-                        files.stream().map(file -> "cp " + file + TlsFiles.STAGED + " " + file));
+                        files.stream().map(file -> "cp " + file + TlsFiles.STAGED_SUFFIX + " " + file));
             case Action.RestoreCertificates(_, var files, _) ->
                 files.stream().map(file -> "cp " + file + kept + " " + file);
         };
@@ -41,7 +41,7 @@ final class CertificateCommands {
             lines.add("cp " + file + " " + work + "/" + name);
             lines.add("kubeadm certs renew " + name.replace(".crt", "").replace('/', '-') + " --cert-dir " + work);
         });
-        files.forEach(file -> lines.add("mv " + work + file.replace(folder, "") + " " + file + TlsFiles.STAGED));
+        files.forEach(file -> lines.add("mv " + work + file.replace(folder, "") + " " + file + TlsFiles.STAGED_SUFFIX));
         lines.add("rm -r " + work);
         return lines.stream();
     }

@@ -31,7 +31,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withMember(
+            return VerdictFactory.checkMemberById(
                     seen,
                     member,
                     (health, found) -> health.health().get(member) instanceof ClusterHealth.Down(var why)
@@ -68,7 +68,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> VerdictFactory.holdsIf(
                             health.leader().equals(member), VerdictFactory.describeLeader(health)));
@@ -84,7 +84,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> VerdictFactory.holdsIf(
                             !health.leader().isNobody() && !health.leader().equals(member),
@@ -100,7 +100,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.member(member).isEmpty()
                             ? Verdict.holds(
@@ -118,7 +118,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.withPeerUrl(peerUrl)
                             .filter(member -> member.learner() == learner)
@@ -167,7 +167,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.withPeerUrl(peerUrl)
                             .map(member ->
@@ -185,7 +185,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withMemberAt(
+            return VerdictFactory.checkMemberAt(
                     seen, peerUrl, (health, member) -> checkMemberAnswers(seen, health, member));
         }
 
@@ -223,7 +223,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(seen, health -> {
+            return VerdictFactory.checkWithQuorum(seen, health -> {
                 var learner = health.withPeerUrl(peerUrl).flatMap(member -> seen.answeringAs(member.id()));
                 var leader = seen.answeringAs(health.leader());
                 if (learner.isEmpty() || leader.isEmpty()) {
@@ -246,7 +246,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(seen, this::checkHealth);
+            return VerdictFactory.checkWithQuorum(seen, this::checkHealth);
         }
 
         Verdict checkHealth(ClusterHealth.Clear health) {
@@ -277,7 +277,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(seen, health -> {
+            return VerdictFactory.checkWithQuorum(seen, health -> {
                 var isAlone =
                         health.members().size() == 1 && health.member(member).isPresent();
                 return isAlone && health.quorum().healthy() == 1
@@ -307,7 +307,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.quorum().healthy() >= atLeast
                                     && health.quorum().holds()
@@ -341,7 +341,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withMember(
+            return VerdictFactory.checkMemberById(
                     seen,
                     member,
                     (_, found) -> found.peerUrls().equals(List.of(peerUrl))

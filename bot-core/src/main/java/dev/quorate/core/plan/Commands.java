@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// fixed scripts. `NEW_ID` stands for the id that the added member gets.
 public final class Commands {
     /// Keeps a start or a stop from reaching other units. A stop shows it only where there are some.
-    private static final String ALONE = "--job-mode=ignore-requirements ";
+    private static final String IGNORE_DEPS_FLAG = "--job-mode=ignore-requirements ";
 
     private Commands() {}
 
@@ -37,7 +37,7 @@ public final class Commands {
                             .replace(focus.dataDirectory() + "/member", focus.walDirectory())));
             commands.add(
                     step.effects().host().filter(plan::hasDependentsOn).isPresent()
-                            ? command.replace("sudo systemctl stop ", "sudo systemctl stop " + ALONE)
+                            ? command.replace("sudo systemctl stop ", "sudo systemctl stop " + IGNORE_DEPS_FLAG)
                             : command);
         }
         return commands;
@@ -75,7 +75,7 @@ public final class Commands {
                 List.of(systemctlShow(host, unit, "LoadState,ActiveState"));
             case RestartCheck.DependentsRun run ->
                 run.units().stream()
-                        .map(unit -> systemctlShow(run.host(), escapeTwice(unit), "ActiveState"))
+                        .map(unit -> systemctlShow(run.host(), escapeForSshShell(unit), "ActiveState"))
                         .toList();
             case CureCheck.OwnedBy _, CertificateCheck _ -> List.of();
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.pingCommand());
@@ -188,7 +188,8 @@ public final class Commands {
                 asRoot(at, "chown -h " + owner + ": " + directory, "chown -hR " + owner + ": " + directory + "/member");
             case Action.StartDependents(_, var units, _) ->
                 units.stream()
-                        .map(unit -> sudoOverSsh(at, "systemctl start --no-block " + ALONE + escapeTwice(unit)))
+                        .map(unit -> sudoOverSsh(
+                                at, "systemctl start --no-block " + IGNORE_DEPS_FLAG + escapeForSshShell(unit)))
                         .toList();
             case Action.Reload _ -> asRoot(at, "systemctl daemon-reload");
             case Action.Starts start -> asRoot(at, "systemctl start --no-block " + start.unit());
@@ -196,7 +197,7 @@ public final class Commands {
                 List.of(sudoOverSsh(at, "install -D -m 0600 -o " + owner + " /dev/stdin " + path) + " <<'END'\n"
                         + SettingsRedactor.redact(content) + "END");
             case Action.MoveManifest(_, var from, var to) ->
-                asRoot(at, "mv -nT " + escapeTwice(from) + " " + escapeTwice(to));
+                asRoot(at, "mv -nT " + escapeForSshShell(from) + " " + escapeForSshShell(to));
             case Action.RemoveSettings(_, var path) -> asRoot(at, "rm -f " + path);
             case Action.Disable(_, var unit) -> asRoot(at, "systemctl disable " + unit);
             case Action.Enable(_, var unit) -> asRoot(at, "systemctl enable " + unit);
@@ -243,7 +244,7 @@ public final class Commands {
     }
 
     /// Escapes what the local shell, or the one behind ssh, would interpret.
-    private static String escapeTwice(String path) {
+    private static String escapeForSshShell(String path) {
         return path.replaceAll("[\\p{Punct} &&[^/._+:@-]]", "\\\\\\\\\\\\$0");
     }
 

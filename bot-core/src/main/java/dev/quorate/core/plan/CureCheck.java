@@ -35,7 +35,7 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withData(seen, host, _ -> {
+            return VerdictFactory.checkDataDir(seen, host, _ -> {
                 var absent = seen.facts(host).orElseThrow().symptoms().absentMounts();
                 var isMounted =
                         absent.stream().noneMatch(mount -> mount.directory().equals(directory));
@@ -53,7 +53,7 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withData(seen, host, data -> {
+            return VerdictFactory.checkDataDir(seen, host, data -> {
                 var others = seen.facts(host).orElseThrow().ownersBesides(user);
                 return others.isEmpty()
                         ? Verdict.holds(data.path() + " belongs to " + user)
@@ -81,9 +81,9 @@ public sealed interface CureCheck extends Check {
             if (stray.isPresent()) {
                 return compareRevisions(stray.get().revision(), stray.get().health());
             }
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
-                    health -> VerdictFactory.withData(
+                    health -> VerdictFactory.checkDataDir(
                             seen,
                             host,
                             data -> data.database().isPresent()

@@ -38,7 +38,7 @@ public sealed interface DataCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return new ClusterCheck.StillDown(member).on(seen) instanceof Verdict.Holds(var down)
-                    ? VerdictFactory.withQuorum(seen, health -> compareWithCluster(new Copies(seen, health), down))
+                    ? VerdictFactory.checkWithQuorum(seen, health -> compareWithCluster(new Copies(seen, health), down))
                     : new ClusterCheck.StillDown(member).on(seen);
         }
 
@@ -174,7 +174,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(seen, health -> {
+            return VerdictFactory.checkWithQuorum(seen, health -> {
                 if (health.quorum().healthy() < atLeast) {
                     return Verdict.not(health.quorum().words());
                 }
@@ -203,7 +203,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withMember(seen, member, (health, found) -> {
+            return VerdictFactory.checkMemberById(seen, member, (health, found) -> {
                 if (health.agreeing().isEmpty()) {
                     return Verdict.not("I see no majority with the same data");
                 }
@@ -223,7 +223,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.isCorrupt()
                             ? Verdict.not("the CORRUPT alarm is raised")

@@ -4,13 +4,13 @@ import java.util.Locale;
 
 /// The SHA-256 of a plan's canonical text, in hex. People type its first characters.
 public record Digest(String hex) {
-    private static final int SHORT = 8;
+    private static final int SHORT_LENGTH = 8;
 
     /// The shortest prefix that a person may type.
     public static final int SHORTEST = 4;
 
     public String brief() {
-        return hex.substring(0, SHORT);
+        return hex.substring(0, SHORT_LENGTH);
     }
 
     public boolean startsWith(String prefix) {

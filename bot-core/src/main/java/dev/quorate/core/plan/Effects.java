@@ -140,7 +140,7 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     /// The effects of masking and stopping a unit.
-    static Effects ofFence(Address host, Change quorum) {
+    static Effects ofMaskAndStop(Address host, Change quorum) {
         Need[] needs = {new Probe.Directory(host, "/run/systemd/system.control"), new Probe.Reload(host)};
         return ofUnitChange(host, quorum, Pace.PROMPT, new Lifecycle.Stopped(), needs);
     }

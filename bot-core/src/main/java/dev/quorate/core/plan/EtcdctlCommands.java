@@ -14,17 +14,17 @@ record EtcdctlCommands(Url via, Generation generation) {
     }
 
     String healthCommand() {
-        return command(pickByGeneration("cluster-health", "endpoint health --cluster"));
+        return command(pickByApiVersion("cluster-health", "endpoint health --cluster"));
     }
 
     /// The command that shows the leader. The v2 member list shows it, the v3 list does not.
     String statusCommand() {
-        return command(pickByGeneration("member list", "endpoint status --cluster"));
+        return command(pickByApiVersion("member list", "endpoint status --cluster"));
     }
 
     /// The command that hashes each member's data. etcd 2 has none, so there it lists the keys.
     String hashCommand() {
-        return command(pickByGeneration("ls --recursive --sort /", "endpoint hashkv --cluster"));
+        return command(pickByApiVersion("ls --recursive --sort /", "endpoint hashkv --cluster"));
     }
 
     String memberListCommand() {
@@ -33,18 +33,18 @@ record EtcdctlCommands(Url via, Generation generation) {
 
     /// The command that shows whether the endpoint answers at all.
     String pingCommand() {
-        return command(pickByGeneration("cluster-health", "endpoint status"));
+        return command(pickByApiVersion("cluster-health", "endpoint status"));
     }
 
     String memberAddCommand(String name, Url peerUrl) {
-        return command("member add " + name + pickByGeneration(" ", " --peer-urls=") + peerUrl);
+        return command("member add " + name + pickByApiVersion(" ", " --peer-urls=") + peerUrl);
     }
 
     String memberUpdateCommand(MemberId member, Url peerUrl) {
-        return command("member update " + member + pickByGeneration(" ", " --peer-urls=") + peerUrl);
+        return command("member update " + member + pickByApiVersion(" ", " --peer-urls=") + peerUrl);
     }
 
-    private String pickByGeneration(String v2, String v3) {
+    private String pickByApiVersion(String v2, String v3) {
         return switch (generation) {
             case V2 -> v2;
             case V3 -> v3;

@@ -26,7 +26,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(seen, host, found -> {
+            return VerdictFactory.checkUnit(seen, host, found -> {
                 if (!found.name().equals(unit)) {
                     return Verdict.never(found.name() + " runs etcd on " + host + ", not " + unit);
                 }
@@ -47,7 +47,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(
+            return VerdictFactory.checkUnit(
                     seen,
                     host,
                     found -> found.masked()
@@ -65,7 +65,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(seen, host, found -> {
+            return VerdictFactory.checkUnit(seen, host, found -> {
                 if (found.masked()) {
                     return Verdict.not(unit + " is masked");
                 }
@@ -86,7 +86,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withData(seen, host, data -> {
+            return VerdictFactory.checkDataDir(seen, host, data -> {
                 if (!data.path().equals(dataDirectory)) {
                     return Verdict.never("the data directory is " + data.path() + ", not " + dataDirectory);
                 }
@@ -107,7 +107,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withData(
+            return VerdictFactory.checkDataDir(
                     seen,
                     host,
                     data -> data.entries().stream().noneMatch(name -> name.endsWith("." + suffix))
@@ -125,7 +125,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(seen, host, unit -> {
+            return VerdictFactory.checkUnit(seen, host, unit -> {
                 return listUnitFiles(unit).contains(new HostView.DropIn(path, sha256))
                         ? Verdict.holds(path + " is on disk as planned")
                         : Verdict.not(path + " is not on disk as planned");
@@ -141,7 +141,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(seen, host, unit -> {
+            return VerdictFactory.checkUnit(seen, host, unit -> {
                 var isThere =
                         listUnitFiles(unit).stream().map(HostView.DropIn::path).anyMatch(path::equals);
                 return isThere ? Verdict.not(path + " is still there") : Verdict.holds(path + " is gone");
@@ -172,7 +172,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(seen, host, found -> {
+            return VerdictFactory.checkUnit(seen, host, found -> {
                 if (found.masked() || found.needsReload()) {
                     return Verdict.not(unit + (found.masked() ? " is masked" : " needs a daemon-reload"));
                 }
@@ -227,10 +227,10 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withMemberAt(
+            return VerdictFactory.checkMemberAt(
                     seen,
                     peerUrl,
-                    (_, member) -> VerdictFactory.withData(seen, host, data -> checkRejoin(seen, data, member)));
+                    (_, member) -> VerdictFactory.checkDataDir(seen, host, data -> checkRejoin(seen, data, member)));
         }
 
         private Verdict checkRejoin(ClusterState seen, HostView.DataDirectory data, Member member) {
@@ -260,7 +260,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(seen, host, found -> {
+            return VerdictFactory.checkUnit(seen, host, found -> {
                 var state = unit + " is " + found.enablement();
                 return VerdictFactory.holdsIf(found.startsAtBoot() == enabled, state);
             });
@@ -276,7 +276,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(seen, host, unit -> {
+            return VerdictFactory.checkUnit(seen, host, unit -> {
                 var found =
                         unit.rivals().stream().anyMatch(rival -> rival.path().equals(path));
                 return VerdictFactory.holdsIf(found == present, path + (found ? " is there" : " is not there"));
@@ -293,7 +293,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withData(
+            return VerdictFactory.checkDataDir(
                     seen,
                     host,
                     data -> data.entries().contains(name)
@@ -311,7 +311,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(
+            return VerdictFactory.checkUnit(
                     seen,
                     host,
                     found -> found.running()
@@ -330,7 +330,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withData(
+            return VerdictFactory.checkDataDir(
                     seen,
                     host,
                     data -> data.wal()

@@ -6,22 +6,22 @@ import dev.quorate.core.cluster.HostView.UnitFacts;
 /// over `/etc`. `systemctl mask --runtime` writes to one with lower precedence, so it has no effect on unit files in
 /// `/etc`.
 public final class Mask {
-    private static final String PLACE = "/run/systemd/system.control/";
+    private static final String MASK_DIRECTORY = "/run/systemd/system.control/";
 
     private Mask() {}
 
     /// Returns the command that creates the mask. It takes effect only after a reload.
     static String maskCommand(String unit) {
-        return "install -D /dev/null " + PLACE + unit;
+        return "install -D /dev/null " + MASK_DIRECTORY + unit;
     }
 
     static String unmaskCommand(String unit) {
-        return "rm -f " + PLACE + unit;
+        return "rm -f " + MASK_DIRECTORY + unit;
     }
 
     /// Whether the unit is masked as a plan does it. `systemctl mask` never writes to that place.
     public static boolean isOurs(UnitFacts unit) {
-        return unit.masked() && unit.fragmentPath().startsWith(PLACE);
+        return unit.masked() && unit.fragmentPath().startsWith(MASK_DIRECTORY);
     }
 
     /// Lifts a mask of ours. Starts nothing.
@@ -32,7 +32,7 @@ public final class Mask {
     /// Lifts whatever mask the unit has. Starts nothing.
     public static String lift(UnitFacts unit) {
         var file = unit.fragmentPath();
-        return file.startsWith(PLACE)
+        return file.startsWith(MASK_DIRECTORY)
                 ? lift(unit.name())
                 : "systemctl unmask " + (file.startsWith("/etc/") ? "" : "--runtime ") + unit.name();
     }

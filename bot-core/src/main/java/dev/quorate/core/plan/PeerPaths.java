@@ -34,7 +34,7 @@ public final class PeerPaths {
     private record Peer(Url url, Optional<Address> host, boolean hidesItsPort) {}
 
     private record Link(Peer started, Peer other, boolean bothWays) {
-        List<Direction> paths() {
+        List<Direction> bothDirections() {
             return List.of(new Direction(other, started), new Direction(started, other));
         }
     }
@@ -61,7 +61,7 @@ public final class PeerPaths {
             });
         }
 
-        boolean wasTried(Map<Probe, Probe.Result> results) {
+        boolean wasProbed(Map<Probe, Probe.Result> results) {
             return connectionProbe()
                     .map(results::get)
                     .filter(result ->
@@ -113,13 +113,14 @@ public final class PeerPaths {
         return new Peer(url, Optional.of(host), hidden.isPresent());
     }
 
-    private Stream<Direction> paths() {
-        return links.stream().flatMap(link -> link.paths().stream());
+    private Stream<Direction> directions() {
+        return links.stream().flatMap(link -> link.bothDirections().stream());
     }
 
     public Stream<Probe> probes() {
-        return paths().flatMap(direction ->
-                Stream.concat(direction.connectionProbe().stream(), direction.listenerProbe().stream()));
+        return directions()
+                .flatMap(direction ->
+                        Stream.concat(direction.connectionProbe().stream(), direction.listenerProbe().stream()));
     }
 
     /// Returns each port whose blocking stands in the way, with all who cannot reach it.
@@ -127,8 +128,9 @@ public final class PeerPaths {
         Predicate<Direction> isBlocked =
                 direction -> direction.explainBlock(results).isPresent();
         var byPort = links.stream()
-                .filter(link -> link.bothWays() || link.paths().stream().allMatch(isBlocked))
-                .flatMap(link -> link.paths().stream())
+                .filter(link ->
+                        link.bothWays() || link.bothDirections().stream().allMatch(isBlocked))
+                .flatMap(link -> link.bothDirections().stream())
                 .filter(isBlocked)
                 .collect(Collectors.groupingBy(
                         direction -> direction.to().url(), LinkedHashMap::new, Collectors.toList()));
@@ -142,17 +144,19 @@ public final class PeerPaths {
     }
 
     /// Names what was tried, if anything.
-    Optional<String> describeTried(Map<Probe, Probe.Result> results) {
-        if (paths().noneMatch(direction -> direction.wasTried(results))) {
+    Optional<String> describeProbedPaths(Map<Probe, Probe.Result> results) {
+        if (directions().noneMatch(direction -> direction.wasProbed(results))) {
             return Optional.empty();
         }
-        var areAllOpen = paths().allMatch(path ->
-                path.wasTried(results) && path.explainBlock(results).isEmpty());
+        var areAllOpen = directions()
+                .allMatch(path ->
+                        path.wasProbed(results) && path.explainBlock(results).isEmpty());
         return Optional.of(areAllOpen ? "the peer port in both directions" : "the peer port");
     }
 
-    Optional<String> describeUntried(Map<Probe, Probe.Result> results) {
-        var paths = paths().filter(direction -> !direction.wasTried(results))
+    Optional<String> describeUnprobedPaths(Map<Probe, Probe.Result> results) {
+        var paths = directions()
+                .filter(direction -> !direction.wasProbed(results))
                 .map(direction -> "from " + direction.from().url().host() + " to "
                         + direction.to().url().host())
                 .toList();

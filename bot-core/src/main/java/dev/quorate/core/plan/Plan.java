@@ -76,7 +76,7 @@ public record Plan(
         steps = List.copyOf(steps);
     }
 
-    /// For remarks that have only text; see [Remark#ofText].
+    /// For remarks that have only text; see [Remark#parse].
     public Plan(
             String title,
             Ask ask,
@@ -88,7 +88,7 @@ public record Plan(
             List<HostFocus> focus,
             List<String> remarks,
             List<Step> steps) {
-        this(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, Remarks.ofTexts(remarks), steps);
+        this(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, Remarks.parseAll(remarks), steps);
     }
 
     /// The remarks as they are printed.
@@ -104,7 +104,7 @@ public record Plan(
 
     /// Like `withMoreRemarks`, for plain notes and warnings.
     public Plan remarking(List<String> more) {
-        return withMoreRemarks(Remarks.ofTexts(more).all());
+        return withMoreRemarks(Remarks.parseAll(more).all());
     }
 
     /// Returns the remarks on earlier denials, without their label. They quote people.
@@ -152,7 +152,7 @@ public record Plan(
 
     /// Returns the hosts of each side, if the plan rebuilds a split cluster from one of them. Empty for any other
     /// plan.
-    public List<List<Address>> splitSides() {
+    public List<List<Address>> hostsBySplitSide() {
         return steps.stream()
                 .flatMap(step -> step.after() instanceof RecoveryCheck.FurthestOfSide(_, var sides, _)
                         ? sides.stream()
@@ -251,7 +251,7 @@ public record Plan(
     }
 
     /// Whether all changes to the cluster come before this step, so that an abort here undoes nothing.
-    public boolean isPastRepair(int number) {
+    public boolean isAfterLastChange(int number) {
         return isLastComparison(number) || (number > countRepairSteps() && number <= steps.size());
     }
 

@@ -56,12 +56,12 @@ public record PlannedStarts(Plan plan) {
         if (plan.risk() != Risk.DISASTER || hasLoneStart(stepsBefore(number))) {
             return forward;
         }
-        if (!plan.splitSides().isEmpty()) {
-            var own = plan.splitSides().stream()
+        if (!plan.hostsBySplitSide().isEmpty()) {
+            var own = plan.hostsBySplitSide().stream()
                     .filter(side -> side.contains(forward.host()))
                     .flatMap(List::stream)
                     .toList();
-            var others = plan.splitSides().stream()
+            var others = plan.hostsBySplitSide().stream()
                     .flatMap(List::stream)
                     .filter(host -> !own.contains(host))
                     .collect(Collectors.toSet());
@@ -135,7 +135,8 @@ public record PlannedStarts(Plan plan) {
         var hosts = new HashSet<Address>();
         if (hasLoneStart(done)
                 || (kind == Kind.ALONE
-                        && (plan.start().quorum().holds() || !plan.splitSides().isEmpty()))) {
+                        && (plan.start().quorum().holds()
+                                || !plan.hostsBySplitSide().isEmpty()))) {
             plan.fingerprint().hosts().forEach(hosts::add);
             plan.survivor().ifPresent(hosts::remove);
             done.stream()

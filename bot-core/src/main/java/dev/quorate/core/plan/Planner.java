@@ -17,7 +17,7 @@ public interface Planner {
     }
 
     /// Returns a planner that reads nothing, for advice that is not worth any load on the cluster.
-    default Planner withoutReading() {
+    default Planner withoutClusterReads() {
         return this;
     }
 }

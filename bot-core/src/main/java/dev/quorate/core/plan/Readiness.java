@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /// - `untried`: what could not be tried, as whole sentences
 public record Readiness(List<Obstacle> obstacles, List<String> tried, List<String> untried) {
     /// More would bury the first, and most often they have one cause.
-    private static final int MOST_SHOWN = 4;
+    private static final int MAX_SHOWN = 4;
 
     /// A need that is not met. `cause` and `cure` are whole sentences.
     public record Obstacle(String cause, String cure) {}
@@ -28,14 +28,14 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
     }
 
     public String causes() {
-        var more = obstacles.size() - MOST_SHOWN;
-        return obstacles.stream().limit(MOST_SHOWN).map(Obstacle::cause).collect(Collectors.joining(" "))
+        var more = obstacles.size() - MAX_SHOWN;
+        return obstacles.stream().limit(MAX_SHOWN).map(Obstacle::cause).collect(Collectors.joining(" "))
                 + (more > 0 ? " " + more + " more preflight checks failed." : "");
     }
 
     public String cures() {
         return obstacles.stream()
-                .limit(MOST_SHOWN)
+                .limit(MAX_SHOWN)
                 .map(Obstacle::cure)
                 .distinct()
                 .collect(Collectors.joining(" "));

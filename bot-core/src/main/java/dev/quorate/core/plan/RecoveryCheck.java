@@ -48,7 +48,7 @@ public sealed interface RecoveryCheck extends Check {
             return seen.health() instanceof ClusterHealth.NoQuorum
                             && seen.answered().isEmpty()
                     ? compareByFiles(seen)
-                    : VerdictFactory.withQuorum(seen, health -> compareByAnswers(new Copies(seen, health)));
+                    : VerdictFactory.checkWithQuorum(seen, health -> compareByAnswers(new Copies(seen, health)));
         }
 
         /// Members under another cluster id have none of this data, whatever their revision.
@@ -136,10 +136,10 @@ public sealed interface RecoveryCheck extends Check {
             if (seen.answeringAs(member).isPresent()) {
                 return Verdict.holds(host + " answers");
             }
-            return VerdictFactory.withUnit(
+            return VerdictFactory.checkUnit(
                     seen,
                     host,
-                    unit -> unit.running() && unit.activeState().equals("active") && seen.mayListenAt(host)
+                    unit -> unit.running() && unit.activeState().equals("active") && seen.isUnresponsiveAt(host)
                             ? Verdict.holds(unit.name() + " is active, but etcd does not answer me")
                             : Verdict.not(host + " does not answer yet; " + unit.name() + " is " + unit.activeState()
                                     + " (" + unit.subState() + ")"));
@@ -192,7 +192,7 @@ public sealed interface RecoveryCheck extends Check {
             if (settings.on(seen) instanceof Verdict.Not not) {
                 return not;
             }
-            return VerdictFactory.withUnit(
+            return VerdictFactory.checkUnit(
                     seen,
                     settings.host(),
                     unit -> unit.stopped()
@@ -205,7 +205,7 @@ public sealed interface RecoveryCheck extends Check {
     /// again.
     record NoOldAlarm(long quota) implements RecoveryCheck {
         /// etcd raises NOSPACE when a request would not fit, so a little before the quota is reached.
-        private static final double FULL = 0.95;
+        private static final double QUOTA_FULL_RATIO = 0.95;
 
         @Override
         public String words() {
@@ -214,8 +214,8 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            var isFull = seen.answered().stream().anyMatch(view -> view.status().dbBytes() >= FULL * quota);
-            return VerdictFactory.withQuorum(seen, health -> {
+            var isFull = seen.answered().stream().anyMatch(view -> view.status().dbBytes() >= QUOTA_FULL_RATIO * quota);
+            return VerdictFactory.checkWithQuorum(seen, health -> {
                 var old = (isFull ? health.disarmed(Alarm.Kind.NOSPACE) : health).alarms();
                 if (!old.isEmpty()) {
                     return Verdict.not("the " + old.getFirst().kind() + " alarm is raised");
@@ -237,7 +237,7 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> new ClusterCheck.AllHealthy(voters, 0).checkHealth(health.disarmed(Alarm.Kind.NOSPACE)));
         }
@@ -252,7 +252,7 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.revision() >= revision
                             ? Verdict.holds("revision " + health.revision())

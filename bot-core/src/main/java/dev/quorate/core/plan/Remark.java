@@ -60,13 +60,13 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
     }
 
     /// Reads a remark that has only text: a plain note, one that begins with `WARNING: `, or any of an older plan.
-    public static Remark ofText(String text) {
+    public static Remark parse(String text) {
         return StoredRemarkParser.parse(text);
     }
 
-    /// Whether [#ofText] gives this remark back. Only otherwise are its kind and its host stored and hashed.
+    /// Whether [#parse] gives this remark back. Only otherwise are its kind and its host stored and hashed.
     public boolean isDerivableFromText() {
-        return equals(ofText(text()));
+        return equals(parse(text()));
     }
 
     public boolean isWarning() {

@@ -11,9 +11,9 @@ public record Remarks(List<Remark> all) {
         all = List.copyOf(all);
     }
 
-    /// See [Remark#ofText].
-    public static Remarks ofTexts(List<String> texts) {
-        return new Remarks(texts.stream().map(Remark::ofText).toList());
+    /// See [Remark#parse].
+    public static Remarks parseAll(List<String> texts) {
+        return new Remarks(texts.stream().map(Remark::parse).toList());
     }
 
     public Stream<Remark> ofKind(Remark.Kind kind) {
@@ -45,11 +45,11 @@ public record Remarks(List<Remark> all) {
         }
 
         public void add(String text) {
-            add(Remark.ofText(text));
+            add(Remark.parse(text));
         }
 
         public void addAll(List<String> texts) {
-            addAll(ofTexts(texts));
+            addAll(parseAll(texts));
         }
 
         public void addAll(Remarks more) {

@@ -34,8 +34,8 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
-                    seen, health -> VerdictFactory.withUnit(seen, host, _ -> checkNextStart(seen, health)));
+            return VerdictFactory.checkWithQuorum(
+                    seen, health -> VerdictFactory.checkUnit(seen, host, _ -> checkNextStart(seen, health)));
         }
 
         private Verdict checkNextStart(ClusterState seen, ClusterHealth.Clear health) {
@@ -71,7 +71,7 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(seen, health -> {
+            return VerdictFactory.checkWithQuorum(seen, health -> {
                 var name = VerdictFactory.describeMember(health, member);
                 return switch (health.health().get(member)) {
                     case null -> Verdict.never(name + " is no longer in the cluster");
@@ -95,7 +95,7 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(
+            return VerdictFactory.checkUnit(
                     seen,
                     host,
                     found -> found.masked() || found.activeState().equals("inactive")
@@ -121,7 +121,7 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withUnit(seen, host, _ -> {
+            return VerdictFactory.checkUnit(seen, host, _ -> {
                 var missing = findMissingUnits(seen);
                 return missing.isEmpty()
                         ? Verdict.holds(words())

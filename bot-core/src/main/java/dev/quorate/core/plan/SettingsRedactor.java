@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 /// The audit record has the full file, and its SHA-256 after the step.
 final class SettingsRedactor {
     /// Matches what a plan sets: the variables in a file that is entirely ours, and a member's bootstrap keys.
-    private static final Pattern OURS =
+    private static final Pattern PLAN_SETTING_LINE =
             Pattern.compile("ETCD_[A-Z_]+=.*|(name|initial-cluster|initial-cluster-state|force-new-cluster):.*"
                     + "| *\"--(name|initial-cluster(-state)?|force-new-cluster|snapshot-count)=.*");
 
     /// Lines that begin with a blank belong to the key above.
-    private static final Pattern KEY = Pattern.compile("([^\\s#:][^:]*):.*");
+    private static final Pattern KEY_LINE = Pattern.compile("([^\\s#:][^:]*):.*");
 
     private SettingsRedactor() {}
 
@@ -21,8 +21,8 @@ final class SettingsRedactor {
         var ours = new StringBuilder();
         var others = new ArrayList<String>();
         for (var line : content.lines().toList()) {
-            var key = KEY.matcher(line);
-            if (OURS.matcher(line).matches()) {
+            var key = KEY_LINE.matcher(line);
+            if (PLAN_SETTING_LINE.matcher(line).matches()) {
                 ours.append(line).append('\n');
             } else if (key.matches()) {
                 others.add(key.group(1));

@@ -30,14 +30,14 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> BlockedMember.in(seen, health).stream()
                             .findFirst()
                             .map(blocked -> Verdict.not(blocked.words()))
                             .orElseGet(() -> health.quorum().healthy() < healthyVoters
                                     ? Verdict.not("only " + health.quorum().tally())
-                                    : withServingMember(seen, member, MayBlock::checkDatabase)));
+                                    : checkServingMember(seen, member, MayBlock::checkDatabase)));
         }
 
         private static Verdict checkDatabase(MemberDatabase database) {
@@ -74,7 +74,7 @@ public sealed interface SpaceCheck extends Check {
         /// A file that somebody rewrote before our compaction is smaller too, but full of free pages again.
         @Override
         public Verdict on(ClusterState seen) {
-            return withServingMember(
+            return checkServingMember(
                     seen,
                     member,
                     now -> now.fileBytes() < fileBytes && 4 * now.freeBytes() <= now.fileBytes()
@@ -86,7 +86,7 @@ public sealed interface SpaceCheck extends Check {
         /// Writes and compactions go on, so a new file may be of any size.
         @Override
         public Verdict onceConfirmed(ClusterState seen) {
-            return withServingMember(seen, member, this::reportShrinkage);
+            return checkServingMember(seen, member, this::reportShrinkage);
         }
 
         private Verdict reportShrinkage(MemberDatabase now) {
@@ -105,13 +105,13 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return withServingMember(
+            return checkServingMember(
                     seen, member, now -> Verdict.not(now.where() + " has not confirmed the compaction"));
         }
 
         @Override
         public Verdict onceConfirmed(ClusterState seen) {
-            return withServingMember(
+            return checkServingMember(
                     seen,
                     member,
                     now -> Verdict.holds(now.where() + " is compacted to revision " + revision + ", and has "
@@ -133,7 +133,7 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> MemberDatabase.ofVoters(seen, health).stream()
                             .filter(one -> one.fills(one.fileBytes(), 100))
@@ -175,10 +175,10 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withMemberAt(
+            return VerdictFactory.checkMemberAt(
                     seen,
                     peerUrl,
-                    (health, member) -> withServingMember(seen, member.id(), own -> checkSize(own, health.leader())));
+                    (health, member) -> checkServingMember(seen, member.id(), own -> checkSize(own, health.leader())));
         }
 
         private Verdict checkSize(MemberDatabase own, MemberId leader) {
@@ -202,7 +202,7 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return VerdictFactory.withQuorum(
+            return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.isFull() ? Verdict.not("the alarm NOSPACE is raised") : Verdict.holds(words()));
         }
@@ -230,7 +230,7 @@ public sealed interface SpaceCheck extends Check {
         public Verdict on(ClusterState seen) {
             return isFull(seen)
                     ? Verdict.never(BACK)
-                    : VerdictFactory.withQuorum(
+                    : VerdictFactory.checkWithQuorum(
                             seen,
                             health -> health.quorum().healthy() >= voters
                                     ? Verdict.holds("a test write succeeded")
@@ -248,9 +248,9 @@ public sealed interface SpaceCheck extends Check {
     }
 
     /// A read through the quorum shows that the member has applied all that it missed.
-    private static Verdict withServingMember(
+    private static Verdict checkServingMember(
             ClusterState seen, MemberId id, Function<MemberDatabase, Verdict> question) {
-        return VerdictFactory.withQuorum(seen, health -> {
+        return VerdictFactory.checkWithQuorum(seen, health -> {
             var blocked = BlockedMember.in(seen, health).stream()
                     .filter(one -> one.certain() && one.member().id().equals(id))
                     .findFirst();

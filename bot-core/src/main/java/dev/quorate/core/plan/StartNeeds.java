@@ -20,10 +20,10 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     private static final Pattern SECRET_FLAG = Pattern.compile("--?[\\w-]*(?:token|password|secret)|--?discovery");
     /// The settings whose value is a number, a switch, a choice or a URL. Other variables cannot be malformed, and may
     /// be secret.
-    private static final Pattern TYPED = Pattern.compile(
+    private static final Pattern TYPED_SETTING_NAME = Pattern.compile(
             ".*-(urls|interval|timeout|count|bytes|limit|state|check|tls|auth|ticks|ops|ttl|level|mode|format|gates)"
                     + "|(experimental-)?(max|enable|force|pre)-.*|tls-m..-version|logger|v2-deprecation");
-    private static final String HIDDEN = "hidden";
+    private static final String SECRET_PLACEHOLDER = "hidden";
 
     /// The TLS files of one port.
     private record PortTlsFiles(Optional<String> certificate, Optional<String> key, Optional<String> authority) {}
@@ -104,7 +104,7 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
 
     private Probe flagsProbe(String program, EtcdCommand command) {
         var variables = command.variables().entrySet().stream()
-                .filter(one -> TYPED.matcher(one.getKey()).matches())
+                .filter(one -> TYPED_SETTING_NAME.matcher(one.getKey()).matches())
                 .map(one -> "--" + one.getKey() + "=" + one.getValue())
                 .toList();
         // A file of settings leaves no variables, and may be named by one.
@@ -118,9 +118,9 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
         for (var word : words) {
             var flag = word.split("=", 2)[0];
             if (!shown.isEmpty() && SECRET_FLAG.matcher(shown.getLast()).matches()) {
-                shown.add(HIDDEN);
+                shown.add(SECRET_PLACEHOLDER);
             } else if (word.contains("=") && SECRET_FLAG.matcher(flag).matches()) {
-                shown.add(flag + "=" + HIDDEN);
+                shown.add(flag + "=" + SECRET_PLACEHOLDER);
             } else {
                 shown.add(word.replaceAll("://[^/,]*@", "://"));
             }
@@ -131,7 +131,7 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     /// etcd does not open the files for its clients unless it serves them with TLS.
     private Stream<PortTlsFiles> tlsPorts() {
         var isPlain = new TlsFiles(unit).isPlainHttp("ETCD_LISTEN_CLIENT_URLS");
-        return isWrapped()
+        return usesWrapperScript()
                 ? Stream.empty()
                 : Stream.concat(
                         isPlain ? Stream.empty() : Stream.of(readPortFiles("")), Stream.of(readPortFiles("peer-")));
@@ -146,7 +146,7 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     }
 
     /// A wrapper may start etcd in a container of its own, where the paths mean other files.
-    private boolean isWrapped() {
+    private boolean usesWrapperScript() {
         return unit.container().isEmpty() && unit.shellText().isEmpty() && !ExecStartArguments.isEtcd(unit.script());
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class Trial {
     private final Plan plan;
     private final ClusterState seen;
-    private final List<Effects> remaining;
+    private final List<Effects> remainingEffects;
     private final List<Need> needs;
     private final List<Need.Startable> starts;
     private final PeerPaths paths;
@@ -33,8 +33,9 @@ public final class Trial {
     public Trial(Plan plan, int first, ClusterState seen) {
         this.plan = plan;
         this.seen = seen;
-        remaining = plan.steps().stream().skip(first - 1L).map(Step::effects).toList();
-        needs = remaining.stream()
+        remainingEffects =
+                plan.steps().stream().skip(first - 1L).map(Step::effects).toList();
+        needs = remainingEffects.stream()
                 .flatMap(effects -> effects.needs().stream())
                 .distinct()
                 .toList();
@@ -107,8 +108,8 @@ public final class Trial {
                 }
             });
             paths.blocked(results).forEach(port -> obstacles.add(new Obstacle(port.words(), "Check " + port.cure())));
-            paths.describeTried(results).ifPresent(tried::add);
-            paths.describeUntried(results).ifPresent(untried::add);
+            paths.describeProbedPaths(results).ifPresent(tried::add);
+            paths.describeUnprobedPaths(results).ifPresent(untried::add);
         }
         return new Readiness(obstacles, tried, untried);
     }
@@ -177,6 +178,7 @@ public final class Trial {
         return plan.risk() != Risk.DISASTER
                 && seen.health() instanceof ClusterHealth.Clear health
                 && health.alarms().stream().anyMatch(alarm -> alarm.kind() == kind)
-                && remaining.stream().noneMatch(effects -> effects.explains().contains(new Effects.Fact.Alarms(kind)));
+                && remainingEffects.stream()
+                        .noneMatch(effects -> effects.explains().contains(new Effects.Fact.Alarms(kind)));
     }
 }

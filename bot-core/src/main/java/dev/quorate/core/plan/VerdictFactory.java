@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class VerdictFactory {
     private VerdictFactory() {}
 
-    static Verdict withQuorum(ClusterState seen, Function<ClusterHealth.Clear, Verdict> question) {
+    static Verdict checkWithQuorum(ClusterState seen, Function<ClusterHealth.Clear, Verdict> question) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> question.apply(clear);
             case ClusterHealth.NoQuorum(var findings) ->
@@ -26,9 +26,9 @@ final class VerdictFactory {
     }
 
     /// Asks about the member with this peer URL. The check can never hold without it.
-    static Verdict withMemberAt(
+    static Verdict checkMemberAt(
             ClusterState seen, Url peerUrl, BiFunction<ClusterHealth.Clear, Member, Verdict> question) {
-        return withQuorum(
+        return checkWithQuorum(
                 seen,
                 health -> health.withPeerUrl(peerUrl)
                         .map(member -> question.apply(health, member))
@@ -36,9 +36,9 @@ final class VerdictFactory {
     }
 
     /// Asks about the member with this id. The check can never hold without it.
-    static Verdict withMember(
+    static Verdict checkMemberById(
             ClusterState seen, MemberId id, BiFunction<ClusterHealth.Clear, Member, Verdict> question) {
-        return withQuorum(
+        return checkWithQuorum(
                 seen,
                 health -> health.member(id)
                         .map(member -> question.apply(health, member))
@@ -76,11 +76,11 @@ final class VerdictFactory {
         return sentences.substring(0, sentences.length() - 1);
     }
 
-    static Verdict withUnit(ClusterState seen, Address host, Function<HostView.UnitFacts, Verdict> question) {
+    static Verdict checkUnit(ClusterState seen, Address host, Function<HostView.UnitFacts, Verdict> question) {
         return seen.unit(host).map(question).orElseGet(() -> Verdict.not(explainUnseenHost(seen, host)));
     }
 
-    static Verdict withData(ClusterState seen, Address host, Function<HostView.DataDirectory, Verdict> question) {
+    static Verdict checkDataDir(ClusterState seen, Address host, Function<HostView.DataDirectory, Verdict> question) {
         return seen.data(host).map(question).orElseGet(() -> Verdict.not(explainUnseenHost(seen, host)));
     }
 

@@ -32,7 +32,7 @@ final class AdvicePlanner implements Planner {
     private final List<Runbook> runbooks;
     private final Inventory cluster;
     private final Optional<FactReader> reader;
-    private final Map<CacheKey, ClusterState> read = new HashMap<>();
+    private final Map<CacheKey, ClusterState> cachedFacts = new HashMap<>();
 
     AdvicePlanner(List<Runbook> runbooks, Inventory cluster, Optional<FactReader> reader) {
         this.runbooks = runbooks;
@@ -41,7 +41,7 @@ final class AdvicePlanner implements Planner {
     }
 
     @Override
-    public Planner withoutReading() {
+    public Planner withoutClusterReads() {
         return new AdvicePlanner(runbooks, cluster, Optional.empty());
     }
 
@@ -55,12 +55,12 @@ final class AdvicePlanner implements Planner {
         return runbooks.stream()
                 .filter(runbook -> runbook.phrase().head().equals(command.phraseStart()))
                 .findFirst()
-                .flatMap(runbook -> PlanFactory.findObjection(runbook, cluster, seen)
+                .flatMap(runbook -> PlanFactory.refuseBeforePlanning(runbook, cluster, seen)
                         .<Planned>map(refusal -> refusal)
-                        .or(() -> canPredict(runbook, seen) ? tryPlan(runbook, command, seen) : Optional.empty()));
+                        .or(() -> canPredictPlan(runbook, seen) ? tryPlan(runbook, command, seen) : Optional.empty()));
     }
 
-    private boolean canPredict(Runbook runbook, ClusterState seen) {
+    private boolean canPredictPlan(Runbook runbook, ClusterState seen) {
         // Without a login, a runbook answers with the commands to type. That is its plan, although it is a refusal.
         var printsCommands = runbook.touchesMembers() && seen.hosts().stream().allMatch(PlanFactory::hasNoLogin);
         var lacksFacts = reader.isEmpty()
@@ -90,9 +90,9 @@ final class AdvicePlanner implements Planner {
 
     private ClusterState readFacts(Runbook runbook, ClusterState seen) throws InterruptedException {
         var cacheKey = new CacheKey(runbook.name(), seen.at());
-        if (reader.isPresent() && !read.containsKey(cacheKey)) {
-            read.put(cacheKey, reader.get().read(runbook, seen));
+        if (reader.isPresent() && !cachedFacts.containsKey(cacheKey)) {
+            cachedFacts.put(cacheKey, reader.get().read(runbook, seen));
         }
-        return read.getOrDefault(cacheKey, seen);
+        return cachedFacts.getOrDefault(cacheKey, seen);
     }
 }

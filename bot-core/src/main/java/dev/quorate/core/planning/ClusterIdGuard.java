@@ -27,12 +27,12 @@ public final class ClusterIdGuard {
             case ClusterHealth.Clear clear ->
                 isOwnId(seen, clear.id()) ? Optional.empty() : Optional.of(refuseForeignId(seen, clear.id()));
             case ClusterHealth.NoQuorum _
-            when SplitBrain.detect(seen).isPresent() && findHostWithOwnLog(seen).isPresent() -> Optional.empty();
+            when SplitBrain.detect(seen).isPresent() && findHostWithOwnWal(seen).isPresent() -> Optional.empty();
             case ClusterHealth.NoQuorum _ ->
                 seen.hosts().stream()
                         .flatMap(host -> Lineage.logOn(host)
                                 .filter(id -> !isOwnId(seen, id))
-                                .map(id -> refuseForeignLog(seen, host, id))
+                                .map(id -> refuseForeignWal(seen, host, id))
                                 .stream())
                         .findFirst();
             case ClusterHealth.Blind _ -> refuseSplit(seen);
@@ -61,10 +61,10 @@ public final class ClusterIdGuard {
     /// A log of the cluster proves that these are its hosts, so any id that it has had may turn up on the others.
     private static boolean isOwnId(ClusterState seen, ClusterId id) {
         return seen.lineage().accepts(id)
-                || (seen.lineage().knows(id) && findHostWithOwnLog(seen).isPresent());
+                || (seen.lineage().knows(id) && findHostWithOwnWal(seen).isPresent());
     }
 
-    private static Optional<HostView> findHostWithOwnLog(ClusterState seen) {
+    private static Optional<HostView> findHostWithOwnWal(ClusterState seen) {
         return seen.hosts().stream()
                 .filter(host ->
                         Lineage.logOn(host).filter(seen.lineage()::accepts).isPresent())
@@ -78,9 +78,9 @@ public final class ClusterIdGuard {
 
     /// Next to a log of its own, pinning the other id would only turn the refusal around, unless the cluster has
     /// been restored by hand: then its own id is the one that the static list gives.
-    private static Refusal refuseForeignLog(ClusterState seen, HostView host, ClusterId found) {
+    private static Refusal refuseForeignWal(ClusterState seen, HostView host, ClusterId found) {
         var why = host.address() + " holds a log of" + describeMismatch(seen, found);
-        var own = findHostWithOwnLog(seen);
+        var own = findHostWithOwnWal(seen);
         if (own.isEmpty()) {
             return refusal(
                     seen,
@@ -102,7 +102,7 @@ public final class ClusterIdGuard {
                 .toList();
         if (SplitBrain.detect(seen).isPresent()
                 && ids.stream().noneMatch(seen.lineage()::accepts)
-                && findHostWithOwnLog(seen).isEmpty()) {
+                && findHostWithOwnWal(seen).isEmpty()) {
             return Optional.of(refuseForeignId(seen, ids.getFirst()));
         }
         if (ids.size() < 2 || !ids.stream().allMatch(seen.lineage()::knows)) {

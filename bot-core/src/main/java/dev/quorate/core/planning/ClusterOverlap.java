@@ -47,7 +47,7 @@ public sealed interface ClusterOverlap {
                         .sorted()
                         .findFirst()
                         .map(socket -> new Same("both have the endpoint " + socket)))
-                .orElseGet(() -> shareNoId(one.seen(), other.seen()) ? new Distinct() : new Unsure());
+                .orElseGet(() -> shareNoClusterId(one.seen(), other.seen()) ? new Distinct() : new Unsure());
     }
 
     private static Optional<ClusterOverlap> findSharedEtcd(ClusterState one, ClusterState other) {
@@ -113,7 +113,7 @@ public sealed interface ClusterOverlap {
     }
 
     /// Hosts that have lost all their data show no id. That is an answer too, if the others' hosts were seen.
-    private static boolean shareNoId(ClusterState one, ClusterState other) {
+    private static boolean shareNoClusterId(ClusterState one, ClusterState other) {
         return areDisjoint(clusterIds(one), clusterIds(other))
                 || (Collections.disjoint(clusterIds(one), clusterIds(other))
                         && reachedHosts(one).findAny().isPresent()

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 /// Puts on a new plan who has denied the same request, and why. Otherwise asking again would find an approver who has
 /// not heard the objection. The words are part of the plan, so a vote covers them and the audit record keeps them.
 public record EarlierDenials(RunRecorder recorder, Clock clock) {
-    private static final Duration REMEMBERED = Duration.ofDays(1);
+    private static final Duration MAX_DENIAL_AGE = Duration.ofDays(1);
 
     /// A plan can wait for a day before it is denied.
-    private static final Duration OLDEST_PLAN = REMEMBERED.plusDays(1);
+    private static final Duration MAX_PLAN_AGE = MAX_DENIAL_AGE.plusDays(1);
 
-    private static final int MOST_RUNS = 500;
-    private static final int MOST_SHOWN = 3;
+    private static final int MAX_RUNS = 500;
+    private static final int MAX_DENIALS_SHOWN = 3;
     private static final int LONGEST_REASON = 300;
 
     /// - `typed`: the request. If it is `ask again PLAN`, that plan's denial is shown however old it is
@@ -38,7 +38,7 @@ public record EarlierDenials(RunRecorder recorder, Clock clock) {
                         run.plan().denials().stream()));
         return plan.withMoreRemarks(Stream.concat(recentDenials(plan), named)
                 .distinct()
-                .limit(MOST_SHOWN)
+                .limit(MAX_DENIALS_SHOWN)
                 .map(denial -> Remark.of(Remark.Kind.DENIED, denial))
                 .toList());
     }
@@ -47,13 +47,13 @@ public record EarlierDenials(RunRecorder recorder, Clock clock) {
     private Stream<String> recentDenials(Plan plan) {
         var now = clock.now();
         return recorder.auditRecord().runs(plan.ask().cluster()).stream()
-                .limit(MOST_RUNS)
+                .limit(MAX_RUNS)
                 .map(recorder::progress)
-                .takeWhile(run -> run.request().posted().isAfter(now.minus(OLDEST_PLAN)))
+                .takeWhile(run -> run.request().posted().isAfter(now.minus(MAX_PLAN_AGE)))
                 .filter(run -> isSameRequest(run.plan(), plan))
                 .takeWhile(run -> run.state() != RunState.DONE)
                 .flatMap(run -> Vote.findDenial(run.votes()).stream())
-                .filter(no -> no.at().isAfter(now.minus(REMEMBERED)))
+                .filter(no -> no.at().isAfter(now.minus(MAX_DENIAL_AGE)))
                 .map(EarlierDenials::describeDenial);
     }
 

@@ -36,7 +36,7 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
     ClusterState withOnlySurvivor(Member survivor) {
         return transform(
                 FailureScenarios::asRefused,
-                host -> survivor.isAt(host.address()) ? asStopped(host, this::withLogEnd) : wipeIfMember(host),
+                host -> survivor.isAt(host.address()) ? asStopped(host, this::withWalEnd) : wipeIfMember(host),
                 seen.snapshots());
     }
 
@@ -100,7 +100,7 @@ record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
     }
 
     /// The log ends with an entry that is not marked as committed, as a follower's usually does.
-    private HostView.DataDirectory withLogEnd(HostView.DataDirectory data) {
+    private HostView.DataDirectory withWalEnd(HostView.DataDirectory data) {
         var index = seen.answered().stream()
                 .mapToLong(view -> view.status().raftIndex())
                 .max()

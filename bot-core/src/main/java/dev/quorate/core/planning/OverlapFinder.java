@@ -82,7 +82,8 @@ public record OverlapFinder(Clock clock) {
             List<ObservedCluster> all, List<Pair> pairs, Function<Pair, ClusterName> side) throws InterruptedException {
         var wanted = pairs.stream().filter(Pair::isUnsure).map(side).collect(Collectors.toSet());
         var chosen = all.stream().filter(one -> wanted.contains(one.name())).toList();
-        return BatchRunner.map(chosen, one -> new Observer(clock).observe(one.cluster(), Purpose.POLL)).stream()
+        return BatchRunner.mapThrottled(chosen, one -> new Observer(clock).observe(one.cluster(), Purpose.POLL))
+                .stream()
                 .collect(Collectors.toMap(ClusterState::name, seen -> seen));
     }
 

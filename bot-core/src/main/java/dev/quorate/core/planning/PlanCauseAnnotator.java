@@ -50,7 +50,7 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
     }
 
     private boolean advisesThisPlan(Finding finding) {
-        return curesIfYes(finding).orElse(finding.cures()).stream()
+        return curesForYesAnswer(finding).orElse(finding.cures()).stream()
                 .anyMatch(cure -> cure instanceof Cure.Command command && isRequested(command.request()));
     }
 
@@ -71,11 +71,12 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
 
     /// An answer is given whole, because its first step may only prepare the next.
     private static List<Cure> milderCures(Finding finding) {
-        return curesIfYes(finding).orElseGet(() -> List.of(finding.cures().getFirst()));
+        return curesForYesAnswer(finding)
+                .orElseGet(() -> List.of(finding.cures().getFirst()));
     }
 
     /// Whoever asks for the plan has answered the question with no, so the other answer is the milder one.
-    private static Optional<List<Cure>> curesIfYes(Finding finding) {
+    private static Optional<List<Cure>> curesForYesAnswer(Finding finding) {
         return !finding.cures().isEmpty() && finding.cures().getFirst() instanceof Cure.Choice choice
                 ? Optional.of(choice.yes())
                 : Optional.empty();

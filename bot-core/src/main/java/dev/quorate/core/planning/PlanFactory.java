@@ -55,7 +55,7 @@ public record PlanFactory(List<Runbook> runbooks) {
 
     /// Refuses before the runbook is asked: the cluster is another one, the bot is too slow to see it, or something
     /// else manages its members.
-    static Optional<Refusal> findObjection(Runbook runbook, Inventory cluster, ClusterState seen) {
+    static Optional<Refusal> refuseBeforePlanning(Runbook runbook, Inventory cluster, ClusterState seen) {
         var another = ClusterIdGuard.findRefusal(seen);
         if (another.isPresent() || !runbook.touchesMembers()) {
             return another;
@@ -65,14 +65,14 @@ public record PlanFactory(List<Runbook> runbooks) {
             var why = "My machine is too slow for me to tell how all members are.";
             return Optional.of(new Refusal(what, why, Remedy.beforeAskingAgain(SlowBotDetector.CURE)));
         }
-        return findManager(cluster, seen)
+        return findManagingDistro(cluster, seen)
                 .map(manager -> new Refusal(
                         what,
                         "Its etcd is run by " + manager.word() + ", which would undo my changes.",
                         manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear)));
     }
 
-    static Optional<Distribution> findManager(Inventory cluster, ClusterState seen) {
+    static Optional<Distribution> findManagingDistro(Inventory cluster, ClusterState seen) {
         return cluster.manager().or(() -> Distribution.detect(seen));
     }
 }

@@ -78,7 +78,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
     public Result check(ClusterPorts cluster, ClusterState observed, Optional<Lineage> lineage)
             throws InterruptedException {
         var seen = lineage.map(observed::with).orElse(observed);
-        var manager = PlanFactory.findManager(cluster.inventory(), seen);
+        var manager = PlanFactory.findManagingDistro(cluster.inventory(), seen);
         if (manager.isPresent()) {
             return new ManagedElsewhere(manager.get());
         }

@@ -26,7 +26,7 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
     public Attempt plan(ParsedCommand.PlanRequest planRequest, String asker, ClusterState seen, ClusterState withPast)
             throws InterruptedException {
         var runbook = planning.findRunbook(planRequest);
-        var objection = PlanFactory.findObjection(runbook, cluster.inventory(), withPast);
+        var objection = PlanFactory.refuseBeforePlanning(runbook, cluster.inventory(), withPast);
         if (objection.isPresent()) {
             return new Attempt(objection.get(), withPast);
         }

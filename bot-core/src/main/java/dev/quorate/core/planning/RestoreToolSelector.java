@@ -15,7 +15,7 @@ import java.util.function.Function;
 /// Makes sure that a restore plan names only tools that work. An observation only lists the candidates, because
 /// trying one may take the start of a container.
 record RestoreToolSelector(HostReader hosts) {
-    private static final Duration HOST = Duration.ofSeconds(20);
+    private static final Duration PROBE_DEADLINE = Duration.ofSeconds(20);
 
     /// Plans again without the tools that fail. A host without a working one keeps its tools, so that the preflight
     /// check of the plan says why they fail.
@@ -27,7 +27,7 @@ record RestoreToolSelector(HostReader hosts) {
             return planned;
         }
         var narrowed = seen;
-        for (var view : BatchRunner.mapAtOnce(named, tool -> dropFailingTools(tool, seen))) {
+        for (var view : BatchRunner.mapAllInParallel(named, tool -> dropFailingTools(tool, seen))) {
             narrowed = view.map(narrowed::with).orElse(narrowed);
         }
         return runbook.apply(narrowed);
@@ -48,7 +48,7 @@ record RestoreToolSelector(HostReader hosts) {
             return Optional.empty();
         }
         Function<String, Probe> probe = tool -> new Probe.RestoreTool(at, named.dataDirectory(), tool, named.owner());
-        var results = hosts.probe(at, facts.tools().stream().map(probe).toList(), HOST);
+        var results = hosts.probe(at, facts.tools().stream().map(probe).toList(), PROBE_DEADLINE);
         var working = facts.without(facts.tools().stream()
                 .filter(tool -> results.get(probe.apply(tool)) instanceof Probe.Result.Unmet)
                 .toList());

@@ -3,7 +3,7 @@ package dev.quorate.core.port;
 /// The disk on which the bot keeps what it must not lose: its audit record and the snapshots of the clusters.
 public interface Disk {
     /// For a bot that keeps nothing on a disk.
-    Disk ENDLESS = () -> new Space("memory", Long.MAX_VALUE, Long.MAX_VALUE);
+    Disk UNLIMITED = () -> new Space("memory", Long.MAX_VALUE, Long.MAX_VALUE);
 
     /// Returns the current disk space. Throws StoreException if it is unavailable; nothing is started then either.
     Space space();
@@ -11,14 +11,14 @@ public interface Disk {
     /// - `where`: the directory, as shown to people
     /// - `freeBytes`: the space available to us; `totalBytes`: the size of the whole file system
     record Space(String where, long freeBytes, long totalBytes) {
-        private static final long LEAST = 512L << 20;
-        private static final long MOST = 4L << 30;
-        private static final int TWENTIETH = 20;
+        private static final long MIN_RESERVE_BYTES = 512L << 20;
+        private static final long MAX_RESERVE_BYTES = 4L << 30;
+        private static final int RESERVE_DIVISOR = 20;
 
         /// Returns the free space required before anything is started: a twentieth of the disk, at least 512 MiB and
         /// at most 4 GiB. A large disk with 5 % left is not full.
         public long neededBytes() {
-            return Math.clamp(totalBytes / TWENTIETH, LEAST, MOST);
+            return Math.clamp(totalBytes / RESERVE_DIVISOR, MIN_RESERVE_BYTES, MAX_RESERVE_BYTES);
         }
 
         public boolean isLow() {

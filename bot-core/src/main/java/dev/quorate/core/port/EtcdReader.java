@@ -17,7 +17,7 @@ import java.util.Set;
 /// its own, with a deadline; nothing is retried underneath.
 public interface EtcdReader {
     /// A larger database is brought into memory before it is hashed, so that writes do not wait for the disk.
-    long LARGE_BYTES = 256L << 20;
+    long PREFETCH_ABOVE_BYTES = 256L << 20;
 
     /// Reads the status, does a linearizable read, then reads the member list and the alarms from the same endpoint.
     /// Never throws because of the endpoint; returns within the deadline.

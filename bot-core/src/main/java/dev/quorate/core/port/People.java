@@ -44,7 +44,7 @@ public interface People {
                 return new Account(
                         chat, words.substring(0, mask), Optional.of(words.substring(mask + Vote.SAID_BY.length())));
             }
-            var parts = words.split(SudoLogins.BEHIND, 2);
+            var parts = words.split(SudoLogins.LOGIN_SEPARATOR, 2);
             var login = Arrays.stream(parts).skip(1).findFirst();
             return new Account(chat, parts[0], Optional.empty(), login);
         }
@@ -63,7 +63,7 @@ public interface People {
         public String describe() {
             return id
                     + by.map(Vote.SAID_BY::concat)
-                            .or(() -> login.map(SudoLogins.BEHIND::concat))
+                            .or(() -> login.map(SudoLogins.LOGIN_SEPARATOR::concat))
                             .orElse("");
         }
 

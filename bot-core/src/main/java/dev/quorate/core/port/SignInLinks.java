@@ -6,7 +6,7 @@ import java.time.Duration;
 public interface SignInLinks {
 
     /// How long a link can be used.
-    Duration VALID = Duration.ofMinutes(5);
+    Duration LINK_LIFETIME = Duration.ofMinutes(5);
 
     /// Returns a new link that signs this account's person in once, to see the clusters of this room. Whoever has the
     /// link can use it, so it must be neither stored nor logged.

@@ -11,7 +11,7 @@ public interface SnapshotReader extends EtcdReader {
 
     /// Receives the number of bytes that have arrived, several times a second.
     interface TransferListener {
-        TransferListener TO_THE_END = _ -> true;
+        TransferListener ALWAYS_CONTINUE = _ -> true;
 
         /// Returns whether the transfer should continue.
         boolean shouldContinue(long bytes);

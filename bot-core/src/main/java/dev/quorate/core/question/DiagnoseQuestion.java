@@ -30,10 +30,10 @@ import java.util.stream.Stream;
 /// `diagnose [MEMBER]`: what is wrong, the evidence, what it means, and last the one thing to do.
 public record DiagnoseQuestion() implements Question {
     /// More causes than these are only named. The attached file has all of them.
-    private static final int EXPLAINED = 3;
+    private static final int MAX_CAUSES_EXPLAINED = 3;
 
-    private static final Duration LATELY = Duration.ofMinutes(30);
-    private static final int MOST_EVENTS = 6;
+    private static final Duration RECENT_EVENTS_WINDOW = Duration.ofMinutes(30);
+    private static final int MAX_EVENTS = 6;
 
     /// The answer for those findings of an observation that are `shown`, with nothing to follow.
     public static Report reportOn(ClusterState seen, List<Finding> all, Advice shown) {
@@ -131,7 +131,7 @@ public record DiagnoseQuestion() implements Question {
                         told.add(finding.code())
                                 ? FindingText.whole(finding)
                                 : List.of(Report.Row.text(finding.summary())));
-            } else if (finding.matters() && told.size() < EXPLAINED && told.add(finding.code())) {
+            } else if (finding.matters() && told.size() < MAX_CAUSES_EXPLAINED && told.add(finding.code())) {
                 rows.add(Report.Row.GAP);
                 rows.addAll(FindingText.cause(finding));
             } else {
@@ -148,13 +148,13 @@ public record DiagnoseQuestion() implements Question {
 
     /// What the watch has seen change lately.
     private static List<Report.Row> listRecentEvents(ClusterState seen) {
-        var events = seen.exam().past().since(seen.at().minus(LATELY));
+        var events = seen.exam().past().since(seen.at().minus(RECENT_EVENTS_WINDOW));
         if (events.isEmpty()) {
             return List.of();
         }
         var rows = new ArrayList<>(List.of(Report.Row.GAP, Report.Row.text("In the last minutes:")));
         events.stream()
-                .skip(Math.max(0, events.size() - MOST_EVENTS))
+                .skip(Math.max(0, events.size() - MAX_EVENTS))
                 .forEach(event -> rows.add(Report.Row.columns(Utc.clock(event.at()) + "  " + event.text())));
         return rows;
     }
@@ -184,7 +184,7 @@ public record DiagnoseQuestion() implements Question {
                         .map(Finding::code)
                         .distinct()
                         .count()
-                > EXPLAINED;
+                > MAX_CAUSES_EXPLAINED;
         return leavesOut || shown.stream().anyMatch(finding -> finding.layer() == Layer.UNKNOWN)
                 ? report.attaching(new DiagnosisFile(seen, all).toAttachment())
                 : report;

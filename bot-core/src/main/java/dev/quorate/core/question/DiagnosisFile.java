@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// copied wholesale, because a unit's environment may hold secrets that the bot does not know.
 
 record DiagnosisFile(ClusterState seen, List<Finding> findings) {
-    private static final List<String> SETTINGS = Stream.of(
+    private static final List<String> REPORTED_SETTINGS = Stream.of(
                     "NAME DATA_DIR WAL_DIR LISTEN_CLIENT_URLS LISTEN_PEER_URLS ADVERTISE_CLIENT_URLS"
                             + " INITIAL_ADVERTISE_PEER_URLS",
                     "INITIAL_CLUSTER INITIAL_CLUSTER_STATE FORCE_NEW_CLUSTER HEARTBEAT_INTERVAL ELECTION_TIMEOUT"
@@ -79,7 +79,7 @@ record DiagnosisFile(ClusterState seen, List<Finding> findings) {
             lines.add(unit.name() + " is " + unit.loadState() + ", " + unit.activeState() + " (" + unit.subState()
                     + "), " + unit.restarts() + " restarts");
             unit.dropIns().forEach(file -> lines.add("drop-in " + file.path()));
-            SETTINGS.forEach(name -> unit.setting(name).ifPresent(value -> lines.add(name + "=" + value)));
+            REPORTED_SETTINGS.forEach(name -> unit.setting(name).ifPresent(value -> lines.add(name + "=" + value)));
         });
         host.data().ifPresent(data -> {
             var state = data.exists()

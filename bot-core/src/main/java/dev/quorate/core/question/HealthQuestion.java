@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /// `health`: the state, then cause and next step, then one line per member.
 public record HealthQuestion() implements Question {
-    private static final int MOST_FINDINGS = 6;
+    private static final int MAX_FINDINGS = 6;
 
     @Override
     public Phrase phrase() {
@@ -52,12 +52,12 @@ public record HealthQuestion() implements Question {
         var ofCluster = findings.stream()
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
-        for (var finding : ofCluster.stream().limit(MOST_FINDINGS).toList()) {
+        for (var finding : ofCluster.stream().limit(MAX_FINDINGS).toList()) {
             var isNext = advice.first().equals(Optional.of(finding));
             rows.addAll(isNext ? FindingText.cause(finding) : summarize(finding));
         }
-        if (ofCluster.size() > MOST_FINDINGS) {
-            rows.add(Report.Row.text("`diagnose` has " + (ofCluster.size() - MOST_FINDINGS) + " more."));
+        if (ofCluster.size() > MAX_FINDINGS) {
+            rows.add(Report.Row.text("`diagnose` has " + (ofCluster.size() - MAX_FINDINGS) + " more."));
         }
         rows.addAll(advice.rows());
         seen.exam().runs().stream()

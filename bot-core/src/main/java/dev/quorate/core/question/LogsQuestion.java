@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
 /// All that was read is in the file.
 record LogsQuestion() implements Question {
     /// Both parts together must fit one message in every chat: what overflows goes into a file, which is not private.
-    private static final int ERROR_CHARACTERS = 1_100;
+    private static final int MAX_ERROR_CHARS = 1_100;
 
-    private static final int LAST_CHARACTERS = 700;
-    private static final int FRAME = "| ``\n".length();
+    private static final int MAX_TAIL_CHARS = 700;
+    private static final int LINE_MARKUP_CHARS = "| ``\n".length();
 
     @Override
     public Phrase phrase() {
@@ -56,12 +56,12 @@ record LogsQuestion() implements Question {
         var target = member.orElseThrow();
         return HostFinder.find(seen, target)
                 .map(host -> seen.exam().log(host).isEmpty()
-                        ? reportNoLog(host, seen)
-                        : reportLog(host, seen.exam().log(host)))
+                        ? reportNoLogLines(host, seen)
+                        : reportLogLines(host, seen.exam().log(host)))
                 .orElseGet(() -> Report.of(List.of(HostFinder.describeUnknown(seen, target))));
     }
 
-    private static Report reportNoLog(Address host, ClusterState seen) {
+    private static Report reportNoLogLines(Address host, ClusterState seen) {
         var why = seen.host(host).orElse(null) instanceof HostView.Unreached unreached
                 ? "I cannot reach the host: " + unreached.why() + "."
                 : seen.exam().of(host).isPresent() ? "I found no lines of etcd there." : "I could not read the host.";
@@ -73,14 +73,14 @@ record LogsQuestion() implements Question {
                 .offering(List.of("diagnose " + host));
     }
 
-    private static Report reportLog(Address host, List<LogLine> log) {
+    private static Report reportLogLines(Address host, List<LogLine> log) {
         var errors = log.stream().filter(LogLine::isTrouble).toList();
         var rows = new ArrayList<Row>();
         rows.add(Row.headline("Log of " + host + ": " + (errors.isEmpty() ? "none" : errors.size()) + " of the last "
                 + log.size() + " lines "
                 + Amounts.plural(errors.size(), "is an error or a warning.", "are errors or warnings.")));
         var fatal = FatalLine.in(log);
-        var left = ERROR_CHARACTERS;
+        var left = MAX_ERROR_CHARS;
         if (fatal.isPresent()) {
             var ending = List.of(
                     Row.text("The last fatal line, of " + Utc.day(fatal.get().at()) + ":"),
@@ -90,12 +90,14 @@ record LogsQuestion() implements Question {
                     .filter(line -> !line.gist().equals(fatal.get().gist()))
                     .toList();
             rows.addAll(others.isEmpty() ? ending.subList(0, 2) : ending);
-            left -= ending.stream().mapToInt(row -> row.text().length() + FRAME).sum();
+            left -= ending.stream()
+                    .mapToInt(row -> row.text().length() + LINE_MARKUP_CHARS)
+                    .sum();
             errors = others;
         }
         rows.addAll(quoteNewest(errors, left));
         rows.add(Row.text("The log ends on " + Utc.day(log.getLast().at()) + " with:"));
-        rows.addAll(quoteNewest(log, LAST_CHARACTERS));
+        rows.addAll(quoteNewest(log, MAX_TAIL_CHARS));
         var whole = log.stream()
                 .map(line -> (line.isTrouble() ? "! " : "  ") + Utc.day(line.at()) + "  " + sourcePrefix(line)
                         + line.text() + "\n")
@@ -114,7 +116,7 @@ record LogsQuestion() implements Question {
         for (var line : lines.reversed()) {
             if (shown.add(line.gist())) {
                 var text = formatLine(line);
-                left -= text.length() + FRAME;
+                left -= text.length() + LINE_MARKUP_CHARS;
                 if (left < 0) {
                     break;
                 }

@@ -33,24 +33,24 @@ public record MissingSourceQuestion(Kind kind) implements Question {
                 "a snapshot. It loses every write since that snapshot.");
 
         private final BotCommand.Verb verb;
-        private final String words;
+        private final String commandWords;
         private final String source;
 
-        Kind(BotCommand.Verb verb, String words, String source) {
+        Kind(BotCommand.Verb verb, String commandWords, String source) {
             this.verb = verb;
-            this.words = words;
+            this.commandWords = commandWords;
             this.source = source;
         }
 
         /// The command without `from` and its source.
-        public String words() {
-            return words;
+        public String commandWords() {
+            return commandWords;
         }
     }
 
     @Override
     public Phrase phrase() {
-        return Phrase.of(kind.words);
+        return Phrase.of(kind.commandWords);
     }
 
     @Override
@@ -72,7 +72,7 @@ public record MissingSourceQuestion(Kind kind) implements Question {
 
     public Refusal refusal(ClusterState seen, Planner planner, Advice advice) {
         var what = "I planned nothing for " + seen.name() + ".";
-        var why = "`" + kind.words + " from` needs a source: " + kind.source;
+        var why = "`" + kind.commandWords + " from` needs a source: " + kind.source;
         var advisor = new Advisor(planner, seen);
         var isNextStep =
                 Remedy.of(advice.nextStep()).commands().stream().anyMatch(command -> command.verb() == kind.verb);
@@ -80,13 +80,13 @@ public record MissingSourceQuestion(Kind kind) implements Question {
                 kind == Kind.RECOVER ? "I see no host that has any data." : "I have no snapshot of this cluster.";
         var remedy = isNextStep
                 ? Remedy.diagnose()
-                : completeCommand(seen)
+                : commandWithBestSource(seen)
                         .map(command -> offerCommand(command, seen, advisor))
                         .orElse(Remedy.byHand(noSource));
-        return advisor.completeRefusal(new Refusal(what, why, remedy), advice);
+        return advisor.addNextStep(new Refusal(what, why, remedy), advice);
     }
 
-    private Optional<BotCommand> completeCommand(ClusterState seen) {
+    private Optional<BotCommand> commandWithBestSource(ClusterState seen) {
         var rebuild = new RebuildSource(seen);
         return switch (kind) {
             case RECOVER -> rebuild.bestSurvivor().map(rebuild::recoverCommand);

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /// `snapshots`: those that the bot has saved, with the names that `restore cluster from` takes.
 record SnapshotsQuestion() implements Question {
-    private static final int MOST = 10;
+    private static final int MAX_LISTED = 10;
 
     @Override
     public Phrase phrase() {
@@ -53,14 +53,18 @@ record SnapshotsQuestion() implements Question {
                         ? "I have no snapshot of " + seen.name() + "."
                         : "My newest snapshot of " + seen.name() + " is "
                                 + all.getFirst().describeAge(seen.at()) + "."));
-        rows.addAll(explainLatest(catalog));
+        rows.addAll(explainLatestAlias(catalog));
         // Those that retention spares are the ones that somebody looks for.
-        var wanted = Stream.of(catalog.latest(), catalog.bestToRestore(), catalog.lastRestored())
+        var wanted = Stream.of(catalog.latest(), catalog.bestToRestore(), catalog.lastRestoreTested())
                 .flatMap(Optional::stream)
                 .collect(Collectors.toCollection(HashSet::new));
-        all.stream().limit(MOST).forEach(wanted::add);
-        all.stream().skip(MOST).filter(catalog::guardsAgainstLoss).limit(MOST).forEach(wanted::add);
-        wanted.addAll(oldestOfEachDay(all.stream().skip(MOST).toList()));
+        all.stream().limit(MAX_LISTED).forEach(wanted::add);
+        all.stream()
+                .skip(MAX_LISTED)
+                .filter(catalog::guardsAgainstLoss)
+                .limit(MAX_LISTED)
+                .forEach(wanted::add);
+        wanted.addAll(oldestOfEachDay(all.stream().skip(MAX_LISTED).toList()));
         var shown = all.stream().filter(wanted::contains).toList();
         shown.forEach(snapshot -> rows.add(Row.text(new SnapshotLine(snapshot, catalog, seen).text())));
         seen.schedule()
@@ -79,7 +83,7 @@ record SnapshotsQuestion() implements Question {
         }
         // `save snapshot` would say that a deletion was meant.
         var rescue = catalog.bestToRestore()
-                .filter(_ -> !catalog.wasReplaced(all.getFirst())
+                .filter(_ -> !catalog.wasReplacedByRestore(all.getFirst())
                         && catalog.findBeforeLoss(all.getFirst()).isPresent())
                 .map(best -> "preview " + BotCommand.restore(best).typed());
         if (rescue.isPresent()) {
@@ -93,7 +97,7 @@ record SnapshotsQuestion() implements Question {
         return Report.of(rows).offering(List.of(command));
     }
 
-    private static List<Row> explainLatest(SnapshotCatalog catalog) {
+    private static List<Row> explainLatestAlias(SnapshotCatalog catalog) {
         var rows = new ArrayList<Row>();
         catalog.latest().ifPresent(latest -> {
             if (!catalog.newerThan(latest).isEmpty()) {
@@ -113,7 +117,7 @@ record SnapshotsQuestion() implements Question {
         newestFirst.reversed().forEach(one -> byDay.putIfAbsent(one.at().truncatedTo(ChronoUnit.DAYS), one));
         var days = List.copyOf(byDay.values());
         return IntStream.range(0, days.size())
-                .filter(at -> at % Math.ceilDiv(days.size(), MOST) == 0)
+                .filter(at -> at % Math.ceilDiv(days.size(), MAX_LISTED) == 0)
                 .mapToObj(days::get)
                 .toList();
     }

@@ -25,10 +25,10 @@ import java.util.Set;
 
 /// `space`: what fills the database, by the prefix of the keys, and what would help.
 record SpaceQuestion() implements Question {
-    private static final int MOST_PREFIXES = 12;
+    private static final int MAX_PREFIXES = 12;
 
     /// A part below this percentage of the file is not worth a plan.
-    private static final int NOTABLE = 25;
+    private static final int MIN_SAVING_PERCENT = 25;
 
     @Override
     public Phrase phrase() {
@@ -100,7 +100,8 @@ record SpaceQuestion() implements Question {
             rows.add(formatRow("live", "history", "keys", "prefix"));
             for (var one : limitPrefixes(usage.prefixes())) {
                 var live = Amounts.bytes(one.liveBytes());
-                rows.add(formatRow(live, Amounts.bytes(one.historyBytes()), Formats.thousands(one.keys()), one.name()));
+                rows.add(formatRow(
+                        live, Amounts.bytes(one.historyBytes()), Formats.groupThousands(one.keys()), one.name()));
             }
         }
         rows.add(Row.GAP);
@@ -121,11 +122,11 @@ record SpaceQuestion() implements Question {
     }
 
     private static List<Usage.Prefix> limitPrefixes(List<Usage.Prefix> all) {
-        if (all.size() <= MOST_PREFIXES + 1) {
+        if (all.size() <= MAX_PREFIXES + 1) {
             return all;
         }
-        var rest = all.subList(MOST_PREFIXES, all.size());
-        var shown = new ArrayList<>(all.subList(0, MOST_PREFIXES));
+        var rest = all.subList(MAX_PREFIXES, all.size());
+        var shown = new ArrayList<>(all.subList(0, MAX_PREFIXES));
         shown.add(new Usage.Prefix(
                 "(all other keys)",
                 rest.stream().mapToLong(Usage.Prefix::keys).sum(),
@@ -139,14 +140,14 @@ record SpaceQuestion() implements Question {
             MemberDatabase largest, long fileBytes, ClusterHealth.Clear health, Usage.Read usage, List<Row> rows) {
         var seen = largest.seen();
         var used = usage.fileBytes() - usage.freeBytes();
-        var hasHistory = 100 * (used - usage.leastBytes()) >= NOTABLE * fileBytes
+        var hasHistory = 100 * (used - usage.leastBytes()) >= MIN_SAVING_PERCENT * fileBytes
                 && largest.isWorthShrinkingTo(usage.leastBytes());
         var isLeftToKubernetes = MemberDatabase.servesKubernetes(seen).orElse(false) && !health.isFull();
         if (largest.fills(usage.leastBytes(), 80)) {
             rows.add(Row.text(
                     "Live keys take most of the quota, and no compaction frees them. Delete those that nobody needs,"
                             + " or raise "
-                            + CompactionAdvice.locateQuota(seen) + " on every member."
+                            + CompactionAdvice.locateQuotaSetting(seen) + " on every member."
                             + (health.isFull() ? " Then:" : "")));
             return Optional.of("free space").filter(_ -> health.isFull());
         }

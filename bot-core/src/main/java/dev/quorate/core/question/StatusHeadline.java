@@ -27,16 +27,16 @@ public final class StatusHeadline {
             when Findings.isPausedByDefrag(seen, findings) ->
                 seen.name() + " is being defragmented: reads and writes wait.";
             case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
-            when cannotSee(seen, findings) -> "I cannot see " + seen.name() + ". It may be healthy.";
+            when mayBeBotSideOutage(seen, findings) -> "I cannot see " + seen.name() + ". It may be healthy.";
             case ClusterHealth.NoQuorum _ -> seen.name() + " is without quorum: reads and writes fail.";
             case ClusterHealth.Blind _ -> seen.name() + " is split: its members disagree about the cluster.";
         };
     }
 
     /// Whether an observation without a quorum says nothing about the cluster, since the fault may be the bot's.
-    public static boolean cannotSee(ClusterState seen, List<Finding> findings) {
+    public static boolean mayBeBotSideOutage(ClusterState seen, List<Finding> findings) {
         return (isBotFault(findings) && !isMajorityRefusing(seen))
-                || (seen.health() instanceof ClusterHealth.NoQuorum && seesNothing(seen));
+                || (seen.health() instanceof ClusterHealth.NoQuorum && isAllUnreachable(seen));
     }
 
     /// A slow bot misses answers, but a refused connection is no matter of time.
@@ -49,7 +49,7 @@ public final class StatusHeadline {
                 && 2 * refusing > seen.endpoints().size();
     }
 
-    private static boolean seesNothing(ClusterState seen) {
+    private static boolean isAllUnreachable(ClusterState seen) {
         return seen.endpoints().stream()
                         .allMatch(view -> view instanceof EndpointView.Silent silent
                                 && silent.kind() != EndpointView.Silence.REFUSED)
@@ -59,7 +59,8 @@ public final class StatusHeadline {
     /// A run of the bot's own really stops members, while its other faults only hide them.
     private static boolean isBotFault(List<Finding> findings) {
         return findings.stream()
-                .anyMatch(finding -> finding.layer() == Layer.BOT && finding.matters() && !Findings.isOwnRun(finding));
+                .anyMatch(finding ->
+                        finding.layer() == Layer.BOT && finding.matters() && !Findings.isAboutOpenRun(finding));
     }
 
     private static String of(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {

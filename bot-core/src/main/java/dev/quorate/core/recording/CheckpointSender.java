@@ -26,8 +26,8 @@ public record CheckpointSender(CheckpointRecipients witness, Notifier notifier) 
     }
 
     /// Called once these notices are recorded.
-    void sendRecorded(RunProgress run, List<Notice> notices) {
-        notifier.sendRecorded(recipientPlaces(run), notices);
+    void sendRecordedNotices(RunProgress run, List<Notice> notices) {
+        notifier.sendRecordedNotices(recipientPlaces(run), notices);
         notices.forEach(notice -> witness.log().accept(notice.text()));
     }
 

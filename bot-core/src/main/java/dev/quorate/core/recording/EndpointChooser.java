@@ -20,29 +20,29 @@ import java.util.stream.Collectors;
 /// Chooses the endpoint for the commands listed on a card, which a person may type by hand.
 public final class EndpointChooser {
     /// etcd's default client port.
-    private static final int CLIENTS = 2379;
+    private static final int DEFAULT_CLIENT_PORT = 2379;
 
-    private final Map<ClusterName, Function<Plan, Url>> choices;
+    private final Map<ClusterName, Function<Plan, Url>> chooserByCluster;
 
     public EndpointChooser(List<Inventory> inventories) {
         this(inventories.stream()
                 .collect(Collectors.toUnmodifiableMap(
-                        Inventory::name, inventory -> plan -> findUnaffected(plan, inventory.endpoints()))));
+                        Inventory::name, inventory -> plan -> findUnaffectedEndpoint(plan, inventory.endpoints()))));
     }
 
-    private EndpointChooser(Map<ClusterName, Function<Plan, Url>> choices) {
-        this.choices = choices;
+    private EndpointChooser(Map<ClusterName, Function<Plan, Url>> chooserByCluster) {
+        this.chooserByCluster = chooserByCluster;
     }
 
     /// A plan has the members' names for its hosts, and a person needs the configured one.
     public static EndpointChooser forClusters(List<ClusterPorts> clusters) {
-        var choices = new HashMap<ClusterName, Function<Plan, Url>>();
+        var chooserByCluster = new HashMap<ClusterName, Function<Plan, Url>>();
         for (var cluster : clusters) {
             Function<Plan, Url> unaffected =
-                    plan -> findUnaffected(plan, cluster.inventory().endpoints());
-            choices.put(cluster.inventory().name(), unaffected.andThen(cluster.names()::urlToDial));
+                    plan -> findUnaffectedEndpoint(plan, cluster.inventory().endpoints());
+            chooserByCluster.put(cluster.inventory().name(), unaffected.andThen(cluster.names()::urlToDial));
         }
-        return new EndpointChooser(choices);
+        return new EndpointChooser(chooserByCluster);
     }
 
     /// Returns the notices for an event. `now` and `sealed` are the progress and the audit record including that
@@ -54,12 +54,12 @@ public final class EndpointChooser {
     /// The endpoint that a person would point etcdctl at: the first that is not on a host being worked on.
     public Url chooseEndpoint(RunProgress progress) {
         var plan = progress.plan();
-        return Optional.ofNullable(choices.get(plan.ask().cluster()))
+        return Optional.ofNullable(chooserByCluster.get(plan.ask().cluster()))
                 .map(choice -> choice.apply(plan))
-                .orElseGet(() -> findUnaffected(plan, plannedEndpoints(plan)));
+                .orElseGet(() -> findUnaffectedEndpoint(plan, plannedEndpoints(plan)));
     }
 
-    private static Url findUnaffected(Plan plan, List<Url> endpoints) {
+    private static Url findUnaffectedEndpoint(Plan plan, List<Url> endpoints) {
         return endpoints.stream()
                 .filter(url ->
                         plan.focus().stream().noneMatch(focus -> focus.address().equals(url.address())))
@@ -70,7 +70,7 @@ public final class EndpointChooser {
     /// Derives endpoints from the plan: the cluster of an open run may have been removed from the configuration.
     private static List<Url> plannedEndpoints(Plan plan) {
         return plan.start().seats().stream()
-                .map(seat -> new Url(seat.peerUrl().scheme(), seat.peerUrl().host(), CLIENTS))
+                .map(seat -> new Url(seat.peerUrl().scheme(), seat.peerUrl().host(), DEFAULT_CLIENT_PORT))
                 .toList();
     }
 }

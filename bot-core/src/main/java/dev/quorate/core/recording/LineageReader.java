@@ -28,7 +28,7 @@ public final class LineageReader {
     private final AuditRecord audit;
 
     /// A run that is over never changes, so it is read once.
-    private final Map<RunId, PastRun> over = new ConcurrentHashMap<>();
+    private final Map<RunId, PastRun> finishedRuns = new ConcurrentHashMap<>();
 
     public LineageReader(AuditRecord audit) {
         this.audit = audit;
@@ -56,9 +56,9 @@ public final class LineageReader {
     }
 
     private PastRun readRun(RunId run) {
-        var past = Optional.ofNullable(over.get(run)).orElseGet(() -> PastRun.of(audit.entries(run)));
+        var past = Optional.ofNullable(finishedRuns.get(run)).orElseGet(() -> PastRun.of(audit.entries(run)));
         if (past.state().isOver()) {
-            over.put(run, past);
+            finishedRuns.put(run, past);
         }
         return past;
     }
@@ -66,28 +66,28 @@ public final class LineageReader {
     static Lineage derive(List<PastRun> runs, Optional<ClusterId> pinned) {
         var builder = new LineageBuilder();
         runs.forEach(builder::add);
-        pinned.ifPresent(builder::switchFamily);
+        pinned.ifPresent(builder::switchIdFamily);
         return new Lineage(
-                builder.had,
-                builder.own,
-                builder.reached,
-                builder.heldDown,
-                builder.setAside,
-                new RecordedSnapshotUses(builder.saved, builder.restored));
+                builder.idHistory,
+                builder.currentFamily,
+                builder.highestRevision,
+                builder.heldDownHosts,
+                builder.setAsideIds,
+                new RecordedSnapshotUses(builder.savedSnapshots, builder.restoredSnapshot));
     }
 
     private static final class LineageBuilder {
-        private final List<ClusterId> had = new ArrayList<>();
-        private final Set<Address> heldDown = new HashSet<>();
-        private final Map<String, ClusterId> setAside = new HashMap<>();
+        private final List<ClusterId> idHistory = new ArrayList<>();
+        private final Set<Address> heldDownHosts = new HashSet<>();
+        private final Map<String, ClusterId> setAsideIds = new HashMap<>();
 
-        /// The groups of ids that restores connect; `own` is the one that the cluster was last seen in.
-        private final List<Set<ClusterId>> families = new ArrayList<>();
+        /// The groups of ids that restores connect; `currentFamily` is the one that the cluster was last seen in.
+        private final List<Set<ClusterId>> idFamilies = new ArrayList<>();
 
-        private Set<ClusterId> own = new HashSet<>();
-        private long reached;
-        private final Map<String, Provenance.Purpose> saved = new HashMap<>();
-        private Optional<String> restored = Optional.empty();
+        private Set<ClusterId> currentFamily = new HashSet<>();
+        private long highestRevision;
+        private final Map<String, Provenance.Purpose> savedSnapshots = new HashMap<>();
+        private Optional<String> restoredSnapshot = Optional.empty();
 
         void add(PastRun run) {
             switch (run.kind()) {
@@ -95,57 +95,60 @@ public final class LineageReader {
                 case RESTORE, SPLIT_RECOVERY -> addRestore(run);
             }
             if (run.kind() == PastRun.Kind.RECOVERY && run.isDone()) {
-                continueAs(run.id());
+                setCurrentId(run.id());
             }
             if (run.isDone()) {
-                heldDown.removeAll(run.hosts());
+                heldDownHosts.removeAll(run.hosts());
             }
-            heldDown.addAll(run.hostsHeldDown());
-            saved.putAll(run.snapshots().saved());
-            reached = Math.max(reached, run.revision());
+            heldDownHosts.addAll(run.hostsHeldDown());
+            savedSnapshots.putAll(run.snapshots().saved());
+            highestRevision = Math.max(highestRevision, run.revision());
         }
 
         private void addRestore(PastRun run) {
             run.replaced().ifPresent(this::addServingId);
-            if (!families.contains(own)) {
-                families.add(own);
+            if (!idFamilies.contains(currentFamily)) {
+                idFamilies.add(currentFamily);
             }
             if (run.touched()) {
-                own.add(run.id());
+                currentFamily.add(run.id());
             }
             if (run.served()) {
-                restored = run.snapshots().restored();
-                run.replaced().ifPresent(old -> run.suffix().ifPresent(suffix -> setAside.put(suffix, old)));
-                continueAs(run.id());
+                restoredSnapshot = run.snapshots().restored();
+                run.replaced().ifPresent(old -> run.suffix().ifPresent(suffix -> setAsideIds.put(suffix, old)));
+                setCurrentId(run.id());
             }
         }
 
         /// A plan for an id that has come back does not make it the current one again.
         private void addServingId(ClusterId id) {
-            switchFamily(id);
-            if (!had.contains(id)) {
-                had.add(id);
+            switchIdFamily(id);
+            if (!idHistory.contains(id)) {
+                idHistory.add(id);
             }
         }
 
         /// Only the configuration leads from one family to another.
-        void switchFamily(ClusterId id) {
-            if (own.contains(id)) {
+        void switchIdFamily(ClusterId id) {
+            if (currentFamily.contains(id)) {
                 return;
             }
-            own = families.stream()
+            currentFamily = idFamilies.stream()
                     .filter(family -> family.contains(id))
                     .findFirst()
                     .orElseGet(() -> new HashSet<>(Set.of(id)));
-            if (!families.contains(own)) {
-                families.add(own);
+            if (!idFamilies.contains(currentFamily)) {
+                idFamilies.add(currentFamily);
             }
-            continueAs(had.reversed().stream().filter(own::contains).findFirst().orElse(id));
+            setCurrentId(idHistory.reversed().stream()
+                    .filter(currentFamily::contains)
+                    .findFirst()
+                    .orElse(id));
         }
 
-        private void continueAs(ClusterId id) {
-            if (had.isEmpty() || !had.getLast().equals(id)) {
-                had.add(id);
+        private void setCurrentId(ClusterId id) {
+            if (idHistory.isEmpty() || !idHistory.getLast().equals(id)) {
+                idHistory.add(id);
             }
         }
     }

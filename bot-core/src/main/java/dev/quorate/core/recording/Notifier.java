@@ -33,7 +33,7 @@ public final class Notifier {
     private final List<Supplier<Optional<String>>> warnings = new CopyOnWriteArrayList<>();
 
     /// The watch's messages that went past the outbox. Their edits must take the same way, to stay in order.
-    private final Set<String> unstored = ConcurrentHashMap.newKeySet();
+    private final Set<String> sentWithoutOutbox = ConcurrentHashMap.newKeySet();
 
     private final Outbox outbox;
     private final Clock clock;
@@ -69,7 +69,7 @@ public final class Notifier {
     }
 
     /// Checks whether the run's lines are seen at this place. A script reads only its thread; people read their room.
-    public boolean showsRun(RunProgress run, Place place) {
+    public boolean isRunVisibleAt(RunProgress run, Place place) {
         return run.places().stream()
                 .anyMatch(shown ->
                         isLive(place) ? shown.equals(place) : shown.room().equals(place.room()));
@@ -144,11 +144,11 @@ public final class Notifier {
     }
 
     /// Delivers notices that are already recorded with their outbox entries. One failing chat does not affect others.
-    void sendRecorded(List<Place> places, List<Notice> notices) {
-        places.forEach(place -> sendRecorded(place, notices));
+    void sendRecordedNotices(List<Place> places, List<Notice> notices) {
+        places.forEach(place -> sendRecordedNotices(place, notices));
     }
 
-    private void sendRecorded(Place place, List<Notice> notices) {
+    private void sendRecordedNotices(Place place, List<Notice> notices) {
         switch (chats.get(place.chat())) {
             case null -> {
                 var texts = notices.stream().map(Notice::text).toList();
@@ -181,13 +181,13 @@ public final class Notifier {
     /// Sends a message of the watch, even if the store cannot be written.
     public void tellIncident(Place place, Notice.Incident incident) {
         var message = place.room() + " " + incident.id();
-        if (!unstored.contains(message)) {
+        if (!sentWithoutOutbox.contains(message)) {
             try {
                 tell(place, incident);
                 return;
             } catch (AuditRecord.StoreException e) {
                 LOG.error("a message of the watch goes to {} without being stored", place.room(), e);
-                unstored.add(message);
+                sentWithoutOutbox.add(message);
             }
         }
         if (chats.get(place.chat()) instanceof ChatPort.Queued queued) {

@@ -76,7 +76,7 @@ record PastRun(
                 run.passedPointsOfNoReturn().stream().anyMatch(step -> step <= run.verified())
                         || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
                 kind == Kind.RESTORE && !run.hasChangedAnything() ? 0 : highestRevision(plan),
-                gaveBackServingCluster(run) ? List.of() : affectedHosts(run),
+                undidLiveRestore(run) ? List.of() : affectedHosts(run),
                 plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
                 entries.getLast().at());
@@ -104,7 +104,7 @@ record PastRun(
     }
 
     /// Only the restore of a cluster that serves begins with a snapshot.
-    private static boolean gaveBackServingCluster(RunProgress run) {
+    private static boolean undidLiveRestore(RunProgress run) {
         var plan = run.plan();
         return plan.makesItAnew()
                 && plan.step(1).effects().pace() == Effects.Pace.DOWNLOADS_DATA
@@ -152,7 +152,7 @@ record PastRun(
         if (plan.makesItAnew()) {
             return Kind.RESTORE;
         }
-        if (!plan.splitSides().isEmpty()) {
+        if (!plan.hostsBySplitSide().isEmpty()) {
             return Kind.SPLIT_RECOVERY;
         }
         return (plan.ask().runbook().startsWith("recover-") && !plan.onlyClears()) ? Kind.RECOVERY : Kind.ORDINARY;

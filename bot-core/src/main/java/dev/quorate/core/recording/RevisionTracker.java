@@ -14,7 +14,7 @@ import java.util.Optional;
 /// earlier id returns: if either happens, the data was lost or replaced.
 public record RevisionTracker(RevisionStore store, LineageReader lineages) {
     /// Adds the cluster's past to the observation, and stores nothing.
-    public ClusterState addPast(ClusterState seen, Inventory cluster) {
+    public ClusterState addClusterHistory(ClusterState seen, Inventory cluster) {
         var runs = lineages.readPastRuns(seen.name());
         var recorded = LineageReader.derive(runs, cluster.id());
         var before = findValidHighMark(store.last(seen.name()), runs, recorded);
@@ -23,9 +23,9 @@ public record RevisionTracker(RevisionStore store, LineageReader lineages) {
         return seen.with(before).with(withHighest.withFoundersIn(seen));
     }
 
-    /// Like `addPast`. If the observation goes further, it becomes the stored high mark.
-    public ClusterState addPastAndSave(ClusterState seen, Inventory cluster) {
-        var known = addPast(seen, cluster);
+    /// Like `addClusterHistory`. If the observation goes further, it becomes the stored high mark.
+    public ClusterState addHistoryAndSave(ClusterState seen, Inventory cluster) {
+        var known = addClusterHistory(seen, cluster);
         if (seen.health() instanceof ClusterHealth.Clear health && isNewHighMark(known, health)) {
             var index = seen.answered().stream()
                     .mapToLong(view -> view.status().raftIndex())
@@ -51,13 +51,13 @@ public record RevisionTracker(RevisionStore store, LineageReader lineages) {
     private static Optional<Sighting> findValidHighMark(
             Optional<Sighting> stored, List<PastRun> runs, Lineage lineage) {
         var latest = runs.reversed().stream().filter(PastRun::replacesHistory).findFirst();
-        return stored.filter(then -> latest.filter(run -> invalidatesMark(run, then, lineage))
+        return stored.filter(then -> latest.filter(run -> invalidatesHighMark(run, then, lineage))
                         .isEmpty())
                 .or(() -> latest.filter(run -> run.kind() == PastRun.Kind.RESTORE)
                         .map(run -> new Sighting(run.id(), run.revision(), 0, run.at())));
     }
 
-    private static boolean invalidatesMark(PastRun run, Sighting then, Lineage lineage) {
+    private static boolean invalidatesHighMark(PastRun run, Sighting then, Lineage lineage) {
         var isEarlier = run.at().isAfter(then.at());
         return run.kind() == PastRun.Kind.RESTORE
                 ? !run.id().equals(then.cluster()) && (isEarlier || lineage.supersedes(run.id(), then.cluster()))

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class RunRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(RunRecorder.class);
 
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter RUN_ID_TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final AuditRecord audit;
@@ -48,13 +48,13 @@ public final class RunRecorder {
     private final Clock clock;
     private final LineageReader lineages;
     /// Written under the lock only.
-    private final Map<RunId, RunProgress> open = new ConcurrentSkipListMap<>();
+    private final Map<RunId, RunProgress> openRunsById = new ConcurrentSkipListMap<>();
 
     /// Runs whose last append failed, possibly after it took effect, so the event may or may not be recorded. They are
     /// reread before anything else is decided.
-    private final Set<RunId> doubtful = new TreeSet<>();
+    private final Set<RunId> uncertainRuns = new TreeSet<>();
 
-    private final Map<RunState, Long> closed = new ConcurrentHashMap<>();
+    private final Map<RunState, Long> closedRunCounts = new ConcurrentHashMap<>();
 
     private volatile Consumer<RunProgress> onProposed = _ -> {};
 
@@ -79,16 +79,16 @@ public final class RunRecorder {
 
     /// Reads what was open when the bot went down.
     public synchronized Collection<RunProgress> loadOpenRuns() {
-        open.clear();
-        doubtful.clear();
-        audit.openRuns().forEach(run -> open.put(run, RunProgress.of(audit.entries(run))));
-        return List.copyOf(open.values());
+        openRunsById.clear();
+        uncertainRuns.clear();
+        audit.openRuns().forEach(run -> openRunsById.put(run, RunProgress.of(audit.entries(run))));
+        return List.copyOf(openRunsById.values());
     }
 
     public synchronized RunProgress propose(Request request, Place place, List<Place> mirrors) {
         var plan = request.plan();
-        var run =
-                new RunId(STAMP.format(plan.observedAt()) + "-" + plan.digest().brief());
+        var run = new RunId(RUN_ID_TIME_FORMAT.format(plan.observedAt()) + "-"
+                + plan.digest().brief());
         var entry = new RunEntry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
         var proposed = writeAndNotify(entry, RunProgress.of(List.of(entry)));
         onProposed.accept(proposed);
@@ -97,8 +97,8 @@ public final class RunRecorder {
 
     /// Records what needs neither a vote nor a run, and shows no card for it.
     public synchronized void recordWithoutRun(Request request, Place place, String summary) {
-        var run = new RunId(
-                STAMP.format(request.posted()) + "-" + request.plan().digest().brief());
+        var run = new RunId(RUN_ID_TIME_FORMAT.format(request.posted()) + "-"
+                + request.plan().digest().brief());
         var proposal = audit.append(run, 0, clock.now(), new RunEvent.Proposed(request, place));
         audit.append(run, 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
         onProposed.accept(RunProgress.of(List.of(proposal)));
@@ -130,10 +130,10 @@ public final class RunRecorder {
     private RunProgress writeAndNotify(RunEntry entry, RunProgress after) {
         var notified = new ArrayList<Notice>();
         var attested = new ArrayList<Notice>();
-        doubtful.add(entry.run());
+        uncertainRuns.add(entry.run());
         audit.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
             var notices = endpointChooser.createNotices(entry.event(), after, end);
-            var before = open.getOrDefault(entry.run(), after);
+            var before = openRunsById.getOrDefault(entry.run(), after);
             notified.addAll(ThreadNoticeFilter.abridgeForTerminal(entry.event(), before, after, end, notices));
             attested.addAll(checkpoints.createNotices(after, end));
             var outgoing = new ArrayList<Outbox.Outgoing>();
@@ -146,40 +146,40 @@ public final class RunRecorder {
             outgoing.addAll(checkpoints.outboxEntries(after, attested));
             return outgoing;
         });
-        doubtful.remove(entry.run());
+        uncertainRuns.remove(entry.run());
         updateCache(after);
-        notifier.sendRecorded(after.places(), notified);
-        checkpoints.sendRecorded(after, attested);
+        notifier.sendRecordedNotices(after.places(), notified);
+        checkpoints.sendRecordedNotices(after, attested);
         return after;
     }
 
     private void updateCache(RunProgress now) {
         if (now.state().isOver()) {
-            open.remove(now.run());
-            closed.merge(now.state(), 1L, Long::sum);
+            openRunsById.remove(now.run());
+            closedRunCounts.merge(now.state(), 1L, Long::sum);
         } else {
-            open.put(now.run(), now);
+            openRunsById.put(now.run(), now);
         }
     }
 
     /// Rereads the doubtful runs. Throws a StoreException if the audit record cannot be read; then nothing is
     /// decided.
     private void rereadUncertainRuns() {
-        for (var run : List.copyOf(doubtful)) {
+        for (var run : List.copyOf(uncertainRuns)) {
             var entries = audit.entries(run);
             if (entries.isEmpty()) {
                 dropLostRun(run);
             } else {
                 updateCache(RunProgress.of(entries));
             }
-            doubtful.remove(run);
+            uncertainRuns.remove(run);
         }
     }
 
     /// Drops a run that the database has lost, as happens on a failover to a lagging server. If kept, the run would
     /// break all code that goes through the open runs.
     private void dropLostRun(RunId run) {
-        Optional.ofNullable(open.remove(run)).ifPresent(lost -> {
+        Optional.ofNullable(openRunsById.remove(run)).ifPresent(lost -> {
             LOG.error("run {} was on record and is not any more", run);
             var text = "Plan " + lost.digest().brief()
                     + " is not in my record any more: the database has lost it. Ask again for a plan.";
@@ -189,7 +189,7 @@ public final class RunRecorder {
 
     public synchronized RunProgress progress(RunId run) {
         rereadUncertainRuns();
-        return Optional.ofNullable(open.get(run)).orElseGet(() -> read(run));
+        return Optional.ofNullable(openRunsById.get(run)).orElseGet(() -> read(run));
     }
 
     private RunProgress read(RunId run) {
@@ -202,7 +202,7 @@ public final class RunRecorder {
 
     public synchronized List<RunProgress> openRuns() {
         rereadUncertainRuns();
-        return List.copyOf(open.values());
+        return List.copyOf(openRunsById.values());
     }
 
     public synchronized List<RunProgress> openRuns(ClusterName cluster) {
@@ -239,7 +239,7 @@ public final class RunRecorder {
 
     /// Takes no lock, so that a store that hangs delays no scrape.
     public RunActivity activity() {
-        return new RunActivity(List.copyOf(open.values()), closed);
+        return new RunActivity(List.copyOf(openRunsById.values()), closedRunCounts);
     }
 
     public LineageReader lineages() {
@@ -249,7 +249,7 @@ public final class RunRecorder {
     /// Posts to the run's rooms something that cannot be recorded. Takes no lock, because the lock's holder may be
     /// waiting for the very store whose outage is being reported.
     public void reportFailure(RunId run, String text) {
-        Optional.ofNullable(open.get(run))
+        Optional.ofNullable(openRunsById.get(run))
                 .ifPresent(known -> known.places().forEach(place -> notifier.reportFailure(place, run.value(), text)));
     }
 

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /// only once: doubly encoded data does not look like text after the first decoding.
 final class Base64SecretMatcher {
     /// Enough for `password=x` and little more.
-    private static final int SHORTEST = 16;
+    private static final int MIN_LENGTH = 16;
 
-    private static final SecretScanner INSIDE = SecretScanner.withEntropy();
+    private static final SecretScanner DECODED_TEXT_SCANNER = SecretScanner.withEntropy();
 
     private Base64SecretMatcher() {}
 
@@ -20,18 +20,18 @@ final class Base64SecretMatcher {
             return null;
         }
         var end = TextScan.skipWhile(text, at, Base64SecretMatcher::isBase64Char);
-        if (end - at < SHORTEST) {
+        if (end - at < MIN_LENGTH) {
             return null;
         }
         var decoded = decodeText(text, at, end);
-        return decoded != null && INSIDE.findNext(decoded, 0) != null
+        return decoded != null && DECODED_TEXT_SCANNER.findNext(decoded, 0) != null
                 ? new Span("base64", at, TextScan.skipWhile(text, end, c -> c == '='))
                 : null;
     }
 
     /// Checks whether the first four characters decode to three characters of plain text.
     private static boolean startsAsText(String text, int at) {
-        if (at + SHORTEST > text.length()) {
+        if (at + MIN_LENGTH > text.length()) {
             return false;
         }
         var bits = 0;

@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 /// id has 16 hex digits. A machine id has 32, as has a member's name on Container Linux. Longer values and base64 are
 /// spared if their name says that they are a digest.
 final class HighEntropyMatcher {
-    private static final int SHORTEST = 32;
-    private static final int LONGEST = 4096;
-    private static final int MACHINE_ID = 32;
-    private static final double BITS_OF_MIXED_CASE = 4.0;
-    private static final double BITS_OF_ONE_CASE = 3.9;
+    private static final int MIN_LENGTH = 32;
+    private static final int MAX_LENGTH = 4096;
+    private static final int MACHINE_ID_LENGTH = 32;
+    private static final double MIN_MIXED_CASE_BITS = 4.0;
+    private static final double MIN_ONE_CASE_BITS = 3.9;
 
     /// File names are mostly lowercase.
     private static final int LOWER_FOR_EACH_UPPER = 6;
 
-    private static final List<String> DIGESTS =
+    private static final List<String> DIGEST_NAMES =
             List.of("sha", "digest", "hash", "sum", "commit", "revision", "id", "name", "version");
 
-    private static final List<String> DIGESTS_IN_BASE64 = List.of("sha", "digest", "fingerprint", "checksum");
-    private static final List<String> KEYS = List.of("key", "auth", "sig", "cookie", "session");
+    private static final List<String> BASE64_DIGEST_NAMES = List.of("sha", "digest", "fingerprint", "checksum");
+    private static final List<String> KEY_NAMES = List.of("key", "auth", "sig", "cookie", "session");
 
     private HighEntropyMatcher() {}
 
@@ -30,12 +30,12 @@ final class HighEntropyMatcher {
         if (at == 0 || isValueChar(text.charAt(at - 1))) {
             return null;
         }
-        var sign = findSignBefore(text, at);
+        var sign = findAssignmentSign(text, at);
         if (sign < 0) {
             return null;
         }
         var end = TextScan.skipWhile(text, at, HighEntropyMatcher::isValueChar);
-        var isCandidate = end - at >= SHORTEST && end - at <= LONGEST;
+        var isCandidate = end - at >= MIN_LENGTH && end - at <= MAX_LENGTH;
         return isCandidate && looksRandom(text.substring(at, end), readNameBefore(text, sign))
                 ? new Span("random", at, TextScan.skipWhile(text, end, c -> c == '='))
                 : null;
@@ -43,20 +43,20 @@ final class HighEntropyMatcher {
 
     private static boolean looksRandom(String value, String name) {
         if (value.chars().allMatch(c -> Character.digit(c, 16) >= 0)) {
-            var isNamedAsSecret = value.length() > MACHINE_ID
-                    ? DIGESTS.stream().noneMatch(name::contains)
-                    : KEYS.stream().anyMatch(name::contains);
+            var isNamedAsSecret = value.length() > MACHINE_ID_LENGTH
+                    ? DIGEST_NAMES.stream().noneMatch(name::contains)
+                    : KEY_NAMES.stream().anyMatch(name::contains);
             return isNamedAsSecret && !isAllDigits(value);
         }
         var lower = value.chars().anyMatch(c -> c >= 'a' && c <= 'z');
         var upper = value.chars().anyMatch(c -> c >= 'A' && c <= 'Z');
         var digit = value.chars().anyMatch(c -> c >= '0' && c <= '9');
-        if (!digit || isPath(value) || DIGESTS_IN_BASE64.stream().anyMatch(name::contains)) {
+        if (!digit || isPath(value) || BASE64_DIGEST_NAMES.stream().anyMatch(name::contains)) {
             return false;
         }
         return (lower && upper)
-                ? entropyBits(value) >= BITS_OF_MIXED_CASE
-                : isOneWord(value) && entropyBits(value) >= BITS_OF_ONE_CASE;
+                ? entropyBits(value) >= MIN_MIXED_CASE_BITS
+                : isOneWord(value) && entropyBits(value) >= MIN_ONE_CASE_BITS;
     }
 
     /// A value in base64 may begin with a slash as well.
@@ -85,7 +85,7 @@ final class HighEntropyMatcher {
     }
 
     /// Finds the `=` or `:` before the value. Only quotes and a blank may come between them.
-    private static int findSignBefore(String text, int at) {
+    private static int findAssignmentSign(String text, int at) {
         for (var i = at - 1; i >= 0 && i >= at - 4; i--) {
             var c = text.charAt(i);
             if (c == '=' || c == ':') {

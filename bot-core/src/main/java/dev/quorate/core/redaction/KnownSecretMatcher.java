@@ -16,42 +16,44 @@ import java.util.function.BinaryOperator;
 final class KnownSecretMatcher {
     static final KnownSecretMatcher NONE = new KnownSecretMatcher(Map.of());
 
-    private static final int HEAD = 12;
-    private static final int ASCII = 128;
-    private static final BinaryOperator<String> LONGER = BinaryOperator.maxBy(Comparator.comparingInt(String::length));
+    private static final int PREFIX_LENGTH = 12;
+    private static final int ASCII_SIZE = 128;
+    private static final BinaryOperator<String> PICK_LONGER =
+            BinaryOperator.maxBy(Comparator.comparingInt(String::length));
 
     /// Maps each form to search for to its secret.
-    private final Map<String, String> forms;
+    private final Map<String, String> secretsByForm;
 
-    private final int[] symbols = new int[ASCII];
-    private final List<int[]> next = new ArrayList<>();
-    private final List<List<String>> ends = new ArrayList<>();
-    private int width = 1;
+    private final int[] symbols = new int[ASCII_SIZE];
+    private final List<int[]> transitions = new ArrayList<>();
+    private final List<List<String>> formsByState = new ArrayList<>();
+    private int alphabetSize = 1;
 
-    private KnownSecretMatcher(Map<String, String> forms) {
-        this.forms = forms;
-        forms.keySet().stream()
+    private KnownSecretMatcher(Map<String, String> secretsByForm) {
+        this.secretsByForm = secretsByForm;
+        secretsByForm.keySet().stream()
                 .map(KnownSecretMatcher::prefixOf)
                 .forEach(head -> head.chars().forEach(this::assignSymbol));
         addNode();
-        forms.keySet().forEach(this::addToTrie);
+        secretsByForm.keySet().forEach(this::addToTrie);
         addFailureLinks();
     }
 
     KnownSecretMatcher withSecrets(Collection<String> secrets) {
-        var all = new LinkedHashMap<>(forms);
+        var all = new LinkedHashMap<>(secretsByForm);
         secrets.forEach(secret -> SecretEncodings.of(secret).forEach(all::putIfAbsent));
-        return all.size() == forms.size() ? this : new KnownSecretMatcher(all);
+        return all.size() == secretsByForm.size() ? this : new KnownSecretMatcher(all);
     }
 
     boolean occursIn(String text) {
-        if (forms.isEmpty()) {
+        if (secretsByForm.isEmpty()) {
             return false;
         }
         var at = 0;
         for (var state = 0; at < text.length(); at++) {
-            state = next.get(state)[symbolOf(text.charAt(at))];
-            if (!ends.get(state).isEmpty() && !findFormsAt(text, at + 1, state).isEmpty()) {
+            state = transitions.get(state)[symbolOf(text.charAt(at))];
+            if (!formsByState.get(state).isEmpty()
+                    && !findFormsAt(text, at + 1, state).isEmpty()) {
                 return true;
             }
         }
@@ -59,14 +61,14 @@ final class KnownSecretMatcher {
     }
 
     /// Replaces each stretch of text covered by one or more secrets with one marker, that of the first secret.
-    String redact(String text, Redactor redaction) {
+    String redact(String text, Redactor redactor) {
         var out = new StringBuilder(text.length());
         var done = 0;
         for (var match : findLongestMatches(text).entrySet()) {
             int start = match.getKey();
             var form = match.getValue();
             if (start >= done) {
-                out.append(text, done, start).append(redaction.markerFor("own", forms.getOrDefault(form, form)));
+                out.append(text, done, start).append(redactor.markerFor("own", secretsByForm.getOrDefault(form, form)));
             }
             done = Math.max(done, start + form.length());
         }
@@ -78,70 +80,70 @@ final class KnownSecretMatcher {
         var matches = new TreeMap<Integer, String>();
         var state = 0;
         for (var at = 0; at < text.length(); at++) {
-            state = next.get(state)[symbolOf(text.charAt(at))];
-            for (var form : ends.get(state).isEmpty() ? List.<String>of() : findFormsAt(text, at + 1, state)) {
-                matches.merge(at + 1 - prefixOf(form).length(), form, LONGER);
+            state = transitions.get(state)[symbolOf(text.charAt(at))];
+            for (var form : formsByState.get(state).isEmpty() ? List.<String>of() : findFormsAt(text, at + 1, state)) {
+                matches.merge(at + 1 - prefixOf(form).length(), form, PICK_LONGER);
             }
         }
         return matches;
     }
 
     private List<String> findFormsAt(String text, int end, int state) {
-        return ends.get(state).stream()
+        return formsByState.get(state).stream()
                 .filter(form -> text.startsWith(form, end - prefixOf(form).length()))
                 .toList();
     }
 
     private static String prefixOf(String form) {
-        return form.substring(0, Math.min(HEAD, form.length()));
+        return form.substring(0, Math.min(PREFIX_LENGTH, form.length()));
     }
 
     /// Outside ASCII, two characters may share a symbol; the full comparison tells them apart.
     private int symbolOf(int c) {
-        return symbols[c & (ASCII - 1)];
+        return symbols[c & (ASCII_SIZE - 1)];
     }
 
     private void assignSymbol(int c) {
         if (symbolOf(c) == 0) {
-            symbols[c & (ASCII - 1)] = width++;
+            symbols[c & (ASCII_SIZE - 1)] = alphabetSize++;
         }
     }
 
     private int addNode() {
-        next.add(new int[width]);
-        ends.add(new ArrayList<>());
-        return next.size() - 1;
+        transitions.add(new int[alphabetSize]);
+        formsByState.add(new ArrayList<>());
+        return transitions.size() - 1;
     }
 
     private void addToTrie(String form) {
         var state = 0;
         for (var c : prefixOf(form).toCharArray()) {
-            var along = next.get(state);
+            var along = transitions.get(state);
             if (along[symbolOf(c)] == 0) {
                 along[symbolOf(c)] = addNode();
             }
             state = along[symbolOf(c)];
         }
-        ends.get(state).add(form);
+        formsByState.get(state).add(form);
     }
 
     /// Adds the failure links: a missing transition continues from the longest suffix that begins another form.
     private void addFailureLinks() {
-        var shorter = new int[next.size()];
+        var shorter = new int[transitions.size()];
         var waiting = new ArrayDeque<Integer>();
-        for (var child : next.get(0)) {
+        for (var child : transitions.get(0)) {
             if (child != 0) {
                 waiting.add(child);
             }
         }
         while (!waiting.isEmpty()) {
             int state = waiting.remove();
-            var fallback = next.get(shorter[state]);
-            ends.get(state).addAll(ends.get(shorter[state]));
-            for (var symbol = 0; symbol < width; symbol++) {
-                var child = next.get(state)[symbol];
+            var fallback = transitions.get(shorter[state]);
+            formsByState.get(state).addAll(formsByState.get(shorter[state]));
+            for (var symbol = 0; symbol < alphabetSize; symbol++) {
+                var child = transitions.get(state)[symbol];
                 if (child == 0) {
-                    next.get(state)[symbol] = fallback[symbol];
+                    transitions.get(state)[symbol] = fallback[symbol];
                 } else {
                     shorter[child] = fallback[symbol];
                     waiting.add(child);

@@ -4,32 +4,32 @@ package dev.quorate.core.redaction;
 /// middle of the key. Not thread-safe.
 public final class LineRedactor {
     /// A block whose end got lost must not hide the rest of a journal. A key of 16,384 bits has some 200 lines.
-    private static final int LONGEST = 250;
+    private static final int MAX_KEY_LINES = 250;
 
-    private final Redactor redaction;
-    private int inside;
-    private boolean wasBody;
+    private final Redactor redactor;
+    private int linesInsideKey;
+    private boolean wasKeyBody;
 
-    public LineRedactor(Redactor redaction) {
-        this.redaction = redaction;
+    public LineRedactor(Redactor redactor) {
+        this.redactor = redactor;
     }
 
     /// Returns the next line, redacted and escaped.
     public String redactNext(String line) {
         var seen = InvisibleCharStripper.strip(line);
-        if (inside > 0) {
-            inside = PrivateKeyMatcher.leavesKeyOpen(seen)
+        if (linesInsideKey > 0) {
+            linesInsideKey = PrivateKeyMatcher.leavesKeyOpen(seen)
                     ? 1
-                    : PrivateKeyMatcher.endsKey(seen) || inside == LONGEST ? 0 : inside + 1;
-            return redaction.markerFor("key", seen.strip());
+                    : PrivateKeyMatcher.endsKey(seen) || linesInsideKey == MAX_KEY_LINES ? 0 : linesInsideKey + 1;
+            return redactor.markerFor("key", seen.strip());
         }
-        inside = PrivateKeyMatcher.leavesKeyOpen(seen) ? 1 : 0;
-        return isKeyBody(seen) ? redaction.markerFor("key", seen.strip()) : redaction.redactLine(line);
+        linesInsideKey = PrivateKeyMatcher.leavesKeyOpen(seen) ? 1 : 0;
+        return isKeyBody(seen) ? redactor.markerFor("key", seen.strip()) : redactor.redactLine(line);
     }
 
     private boolean isKeyBody(String line) {
         var part = line.strip();
-        wasBody = PrivateKeyMatcher.isKeyBody(part) || (wasBody && PrivateKeyMatcher.isBase64Only(part));
-        return wasBody;
+        wasKeyBody = PrivateKeyMatcher.isKeyBody(part) || (wasKeyBody && PrivateKeyMatcher.isBase64Only(part));
+        return wasKeyBody;
     }
 }

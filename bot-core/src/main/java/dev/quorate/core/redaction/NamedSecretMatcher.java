@@ -20,14 +20,14 @@ final class NamedSecretMatcher {
 
     /// Endings of names that are not secrets: `password-file` and `auth-token-ttl` only describe one, and
     /// `initial-cluster-token` only tells clusters apart.
-    private static final List<String> HARMLESS_ENDS =
+    private static final List<String> HARMLESS_SUFFIXES =
             List.of("file", "path", "dir", "ttl", "count", "length", "type", "clustertoken");
 
     /// The words that make a following separate `key` the name of a secret.
     private static final List<String> WORDS_BEFORE_KEY = List.of("api ", "access ", "private ", "secret ");
 
-    private static final List<String> SCHEMES = List.of("bearer", "basic", "digest", "token");
-    private static final List<String> NO_SECRETS =
+    private static final List<String> AUTH_SCHEMES = List.of("bearer", "basic", "digest", "token");
+    private static final List<String> HARMLESS_VALUES =
             List.of("true", "false", "null", "nil", "none", "redacted", "simple", "");
     private static final int SHORTEST_TOKEN = 8;
 
@@ -42,7 +42,7 @@ final class NamedSecretMatcher {
         }
         var end = TextScan.skipWhile(text, start, c -> TextScan.isTokenPart(c) || "+/=.~".indexOf(c) >= 0);
         var token = text.substring(start, end);
-        return token.length() >= SHORTEST_TOKEN && !isProse(token)
+        return token.length() >= SHORTEST_TOKEN && !isLowercaseWord(token)
                 ? new Span(length == 6 ? "bearer" : "basic", start, end)
                 : null;
     }
@@ -53,11 +53,11 @@ final class NamedSecretMatcher {
         }
         var nameEnd = TextScan.skipWhile(text, at, NamedSecretMatcher::isNamePart);
         var start = findValueStart(text, nameEnd, text.startsWith("--", at));
-        if (start < 0 || text.startsWith(SecretScanner.HIDDEN, start) || !isSecretName(text, at, nameEnd)) {
+        if (start < 0 || text.startsWith(SecretScanner.MARKER_PREFIX, start) || !isSecretName(text, at, nameEnd)) {
             return null;
         }
         var end = findValueEnd(text, start);
-        return end > start && !NO_SECRETS.contains(TextScan.normalizeName(text.substring(start, end)))
+        return end > start && !HARMLESS_VALUES.contains(TextScan.normalizeName(text.substring(start, end)))
                 ? new Span("secret", start, end)
                 : null;
     }
@@ -67,7 +67,7 @@ final class NamedSecretMatcher {
         return plain.equals("key")
                 ? WORDS_BEFORE_KEY.stream().anyMatch(word -> TextScan.matchesAt(text, at - word.length(), word))
                 : SECRET_NAMES.stream().anyMatch(plain::contains)
-                        && HARMLESS_ENDS.stream().noneMatch(plain::endsWith);
+                        && HARMLESS_SUFFIXES.stream().noneMatch(plain::endsWith);
     }
 
     /// Returns where the value starts: after `=`, `:` or `=>`, skipping quotes, blanks and a list's `[`. A blank alone
@@ -76,7 +76,7 @@ final class NamedSecretMatcher {
         var at = TextScan.skipWhile(text, nameEnd, c -> TextScan.isBlank(c) || isQuote(c));
         if (at < text.length() && (text.charAt(at) == '=' || text.charAt(at) == ':')) {
             var start = skipQuotes(text, TextScan.skipWhile(text, at, c -> c == '=' || c == ':' || c == '>'));
-            return TextScan.isAt(text, start, '[') && !text.startsWith(SecretScanner.HIDDEN, start)
+            return TextScan.hasCharAt(text, start, '[') && !text.startsWith(SecretScanner.MARKER_PREFIX, start)
                     ? skipQuotes(text, start + 1)
                     : start;
         }
@@ -98,7 +98,7 @@ final class NamedSecretMatcher {
             return end > start && text.charAt(end - 1) == '\\' ? end - 1 : end;
         }
         var end = TextScan.skipWhile(text, start, NamedSecretMatcher::isValuePart);
-        if (SCHEMES.contains(TextScan.normalizeName(text.substring(start, end)))) {
+        if (AUTH_SCHEMES.contains(TextScan.normalizeName(text.substring(start, end)))) {
             end = TextScan.skipWhile(
                     text, TextScan.skipWhile(text, end, TextScan::isBlank), NamedSecretMatcher::isValuePart);
         }
@@ -117,7 +117,7 @@ final class NamedSecretMatcher {
         return c > ' ' && ",;&\"')}]<>".indexOf(c) < 0;
     }
 
-    private static boolean isProse(String token) {
+    private static boolean isLowercaseWord(String token) {
         return token.chars().allMatch(c -> (c >= 'a' && c <= 'z') || c == '.');
     }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// Private keys in the armor of PEM, OpenSSH, SSH2 and PGP, and those of PuTTY.
 final class PrivateKeyMatcher {
     private static final int LONGEST_LABEL = 80;
-    private static final String PUTTY = "Private-Lines:";
+    private static final String PUTTY_START = "Private-Lines:";
     private static final String PUTTY_END = "Private-MAC:";
 
     /// The length range of a key's lines, except for the last line.
@@ -17,13 +17,13 @@ final class PrivateKeyMatcher {
     private PrivateKeyMatcher() {}
 
     /// The span extends to the key's end marker, or to the end of the text.
-    static @Nullable Span matchArmored(String text, int at) {
+    static @Nullable Span matchPemKey(String text, int at) {
         var body = findBodyStart(text, at);
         return body < 0 ? null : new Span("key", at, findEnd(text, body));
     }
 
     static @Nullable Span matchPutty(String text, int at) {
-        if (!text.startsWith(PUTTY, at)) {
+        if (!text.startsWith(PUTTY_START, at)) {
             return null;
         }
         var end = text.indexOf(PUTTY_END, at);
@@ -33,7 +33,7 @@ final class PrivateKeyMatcher {
 
     /// Whether a key begins in this line and does not end in it.
     static boolean leavesKeyOpen(String line) {
-        if (line.contains(PUTTY) && !line.contains(PUTTY_END)) {
+        if (line.contains(PUTTY_START) && !line.contains(PUTTY_END)) {
             return true;
         }
         for (var at = line.indexOf("----"); at >= 0; at = line.indexOf("----", at)) {

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// unchanged. Thread-safe.
 public final class Redactor {
     private static final int LONGEST_QUOTE = 300;
-    private static final int MOST_LINES = 3;
+    private static final int MAX_LINES = 3;
 
     private final SecretKeySpec key;
-    private final SecretScanner all = SecretScanner.withEntropy();
-    private final SecretScanner shapes = SecretScanner.withoutEntropy();
+    private final SecretScanner fullScanner = SecretScanner.withEntropy();
+    private final SecretScanner patternScanner = SecretScanner.withoutEntropy();
     private volatile KnownSecretMatcher own = KnownSecretMatcher.NONE;
 
     public Redactor() {
@@ -57,7 +57,7 @@ public final class Redactor {
         var said = redactLines(text.lines())
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
-                .limit(MOST_LINES)
+                .limit(MAX_LINES)
                 .collect(Collectors.joining("; "));
         var cut = said.length() > LONGEST_QUOTE ? said.substring(0, LONGEST_QUOTE) + "..." : said;
         return cut.endsWith(".") && !cut.endsWith("...") ? cut.substring(0, cut.length() - 1) : cut;
@@ -71,12 +71,12 @@ public final class Redactor {
 
     /// Redacts text of any number of lines and changes nothing else in it.
     public String redact(String text) {
-        return redact(text, all);
+        return redact(text, fullScanner);
     }
 
     /// Redacts our own text, in which a long random value is a hash and is kept.
     public String redactExceptHashes(String text) {
-        return redact(text, shapes);
+        return redact(text, patternScanner);
     }
 
     private String redact(String text, SecretScanner scanner) {

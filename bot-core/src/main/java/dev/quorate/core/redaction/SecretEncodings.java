@@ -10,7 +10,7 @@ import java.util.Map;
 /// The forms in which one of our secrets may reappear: verbatim, in JSON, in a URL, or inside base64 data.
 final class SecretEncodings {
     /// Redacting a shorter secret would hide half of every log.
-    private static final int SHORTEST = 6;
+    private static final int MIN_SECRET_LENGTH = 6;
 
     /// The minimum length of a base64 form, without the characters that depend on neighboring bytes.
     private static final int SHORTEST_ENCODED = 8;
@@ -25,7 +25,7 @@ final class SecretEncodings {
     static Map<String, String> of(String secret) {
         var lines = secret.strip().lines().map(String::strip).toList();
         var forms = new LinkedHashMap<String, String>();
-        if (lines.size() == 1 && lines.getFirst().length() >= SHORTEST) {
+        if (lines.size() == 1 && lines.getFirst().length() >= MIN_SECRET_LENGTH) {
             addEncodings(lines.getFirst(), forms);
         } else if (lines.size() > 1) {
             lines.stream()

@@ -37,7 +37,7 @@ final class TextScan {
         return text.regionMatches(true, at, with, 0, with.length());
     }
 
-    static boolean isAt(String text, int at, char c) {
+    static boolean hasCharAt(String text, int at, char c) {
         return at < text.length() && text.charAt(at) == c;
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class TokenMatcher {
     private static final int SHORTEST_AWS = 20;
     private static final int LONGEST_AWS = 21;
-    private static final List<String> AWS = List.of("AKIA", "ASIA", "AROA", "AIDA", "ABIA", "ACCA");
+    private static final List<String> AWS_KEY_PREFIXES = List.of("AKIA", "ASIA", "AROA", "AIDA", "ABIA", "ACCA");
 
     private TokenMatcher() {}
 
@@ -27,7 +27,7 @@ final class TokenMatcher {
 
     static @Nullable Span matchSlack(String text, int at) {
         var prefix = TextScan.matchesAt(text, at, "xapp-")
-                || (TextScan.matchesAt(text, at, "xox") && TextScan.isAt(text, at + 4, '-'));
+                || (TextScan.matchesAt(text, at, "xox") && TextScan.hasCharAt(text, at + 4, '-'));
         if (!prefix) {
             return null;
         }
@@ -36,7 +36,7 @@ final class TokenMatcher {
     }
 
     static @Nullable Span matchAws(String text, int at) {
-        if (AWS.stream().noneMatch(prefix -> text.startsWith(prefix, at))) {
+        if (AWS_KEY_PREFIXES.stream().noneMatch(prefix -> text.startsWith(prefix, at))) {
             return null;
         }
         var end = TextScan.skipWhile(text, at, c -> (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'));
@@ -58,6 +58,6 @@ final class TokenMatcher {
     /// Returns the index of the dot that ends a part of at least this length, or -1.
     private static int findPartEnd(String text, int at, int least) {
         var end = TextScan.skipWhile(text, at, TextScan::isTokenPart);
-        return end - at >= least && TextScan.isAt(text, end, '.') ? end : -1;
+        return end - at >= least && TextScan.hasCharAt(text, end, '.') ? end : -1;
     }
 }

@@ -11,11 +11,11 @@ final class UrlSecretMatcher {
     private static final int LONGEST_USER_INFO = 300;
     private static final int SHORTEST_TOKEN = 8;
 
-    private static final String DISCOVERY = "discovery.etcd.io/";
+    private static final String DISCOVERY_PREFIX = "discovery.etcd.io/";
 
     /// The prefixes of secret path parts, with their classes. Anyone with a discovery token can add a member to the
     /// cluster that bootstraps from it.
-    private static final List<Map.Entry<String, String>> PATHS = List.of(
+    private static final List<Map.Entry<String, String>> SECRET_PATH_PREFIXES = List.of(
             Map.entry("/v2/keys/discovery/", "discovery"),
             Map.entry("/v2/keys/_etcd/registry/", "discovery"),
             Map.entry("/_etcd/registry/", "discovery"),
@@ -31,17 +31,17 @@ final class UrlSecretMatcher {
 
     static @Nullable Span matchUserInfo(String text, int at) {
         var start = skipPattern(text, at, "://");
-        if (start < 0 || text.startsWith(SecretScanner.HIDDEN, start)) {
+        if (start < 0 || text.startsWith(SecretScanner.MARKER_PREFIX, start)) {
             return null;
         }
         var end = TextScan.skipWhile(text, start, c -> c > ' ' && "/?#@\"'<>".indexOf(c) < 0);
-        return end > start && end - start <= LONGEST_USER_INFO && TextScan.isAt(text, end, '@')
+        return end > start && end - start <= LONGEST_USER_INFO && TextScan.hasCharAt(text, end, '@')
                 ? new Span("userinfo", start, end)
                 : null;
     }
 
     static @Nullable Span matchPath(String text, int at) {
-        for (var path : PATHS) {
+        for (var path : SECRET_PATH_PREFIXES) {
             var start = skipPattern(text, at, path.getKey());
             if (start >= 0) {
                 return matchToken(text, start, path.getValue());
@@ -52,7 +52,7 @@ final class UrlSecretMatcher {
 
     /// Matches the public discovery service, with or without a scheme.
     static @Nullable Span matchDiscovery(String text, int at) {
-        var start = skipPattern(text, at, DISCOVERY);
+        var start = skipPattern(text, at, DISCOVERY_PREFIX);
         return start < 0 ? null : matchToken(text, start, "discovery");
     }
 
@@ -71,7 +71,7 @@ final class UrlSecretMatcher {
                 at = TextScan.skipWhile(text, at, c -> c >= '0' && c <= '9');
                 continue;
             }
-            if (wanted == '/' && TextScan.isAt(text, at, '\\')) {
+            if (wanted == '/' && TextScan.hasCharAt(text, at, '\\')) {
                 at++;
             }
             if (at >= text.length() || Character.toLowerCase(text.charAt(at)) != wanted) {

@@ -21,12 +21,12 @@ public final class MemoryAuditRecord implements AuditRecord {
 
     private final MemoryOutbox outbox = new MemoryOutbox();
     private final MemoryInbox inbox = new MemoryInbox();
-    private final MemoryRevisionStore sightings = new MemoryRevisionStore();
+    private final MemoryRevisionStore revisions = new MemoryRevisionStore();
     private final MemoryIncidentRecord incidents = new MemoryIncidentRecord();
 
     /// Returns a store with an outbox and an inbox of its own.
     public Store toStore() {
-        return new Store(this, outbox, inbox, Disk.ENDLESS, HostOutputSpool.NONE, sightings, incidents);
+        return new Store(this, outbox, inbox, Disk.UNLIMITED, HostOutputSpool.NONE, revisions, incidents);
     }
 
     @Override

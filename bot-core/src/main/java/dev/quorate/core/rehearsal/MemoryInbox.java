@@ -65,7 +65,7 @@ public final class MemoryInbox implements Inbox {
     }
 
     private void forgetExpired(Instant now) {
-        deliveries.values().removeIf(stored -> stored.at().isBefore(now.minus(REMEMBERED)));
+        deliveries.values().removeIf(stored -> stored.at().isBefore(now.minus(DELIVERY_RETENTION)));
     }
 
     private static DeliveryKey keyOf(IncomingMessage incoming) {

@@ -48,7 +48,7 @@ final class MemoryIncidentRecord implements IncidentRecord {
     @Override
     public List<IncidentId> openDuring(RunId run) {
         return findMatching(incident ->
-                incident.plans().stream().anyMatch(plan -> plan.run().equals(run)));
+                incident.requestedPlans().stream().anyMatch(plan -> plan.run().equals(run)));
     }
 
     @Override

@@ -14,11 +14,11 @@ import java.util.TreeMap;
 public final class MemoryOutbox implements Outbox {
     private final Map<String, NavigableMap<Long, OutboxEntry>> entries = new HashMap<>();
     private final Map<String, Map<String, String>> metadata = new HashMap<>();
-    private long last;
+    private long lastNumber;
 
     @Override
     public synchronized void put(Instant at, List<Outgoing> outgoing) {
-        outgoing.forEach(one -> entriesOf(one.place().chat()).put(++last, new OutboxEntry(last, at, one)));
+        outgoing.forEach(one -> entriesOf(one.place().chat()).put(++lastNumber, new OutboxEntry(lastNumber, at, one)));
     }
 
     @Override

@@ -9,22 +9,22 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The last and the highest revision of each cluster in memory, lost when the bot ends.
 final class MemoryRevisionStore implements RevisionStore {
-    private final Map<ClusterName, Sighting> seen = new ConcurrentHashMap<>();
-    private final Map<ClusterName, Sighting> highest = new ConcurrentHashMap<>();
+    private final Map<ClusterName, Sighting> lastSightings = new ConcurrentHashMap<>();
+    private final Map<ClusterName, Sighting> highestSightings = new ConcurrentHashMap<>();
 
     @Override
     public Optional<Sighting> last(ClusterName cluster) {
-        return Optional.ofNullable(seen.get(cluster));
+        return Optional.ofNullable(lastSightings.get(cluster));
     }
 
     @Override
     public void save(ClusterName cluster, Sighting sighting) {
-        seen.put(cluster, sighting);
-        highest.merge(cluster, sighting, (old, fresh) -> old.revision() > fresh.revision() ? old : fresh);
+        lastSightings.put(cluster, sighting);
+        highestSightings.merge(cluster, sighting, (old, fresh) -> old.revision() > fresh.revision() ? old : fresh);
     }
 
     @Override
     public Optional<Sighting> highest(ClusterName cluster) {
-        return Optional.ofNullable(highest.get(cluster));
+        return Optional.ofNullable(highestSightings.get(cluster));
     }
 }

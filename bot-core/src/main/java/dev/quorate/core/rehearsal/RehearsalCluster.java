@@ -73,7 +73,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     /// etcd dies and its data is gone; systemd restarts it in vain.
-    public synchronized void wipe(int number) {
+    public synchronized void wipeMemberData(int number) {
         world.host(number).wipeData();
         world.runUntilStable();
         databases.finishPendingWork();
@@ -81,25 +81,25 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized EndpointView observe(Url endpoint, Duration deadline) {
-        advance();
+        advanceSimulation();
         return etcd.observe(endpoint, deadline);
     }
 
     @Override
     public synchronized DataHash readHash(Url endpoint, long revision, Duration deadline) {
-        advance();
+        advanceSimulation();
         return etcd.hash(endpoint, revision, deadline);
     }
 
     @Override
     public synchronized Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        advance();
+        advanceSimulation();
         return SimulatedVitals.read(endpoint, parts, world, databases, clock.now());
     }
 
     @Override
     public synchronized CallOutcome call(EtcdCall call, Url via, Duration deadline) {
-        advance();
+        advanceSimulation();
         return etcd.call(call, via, deadline, made -> deliverCall(made, deadline));
     }
 
@@ -120,7 +120,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
-        advance();
+        advanceSimulation();
         return hosts.observe(host, focus);
     }
 
@@ -134,20 +134,20 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized CallOutcome execute(Action.OnHost action, Duration deadline) {
-        advance();
+        advanceSimulation();
         return hosts.act(action, made -> deliverAction(made, deadline));
     }
 
     @Override
     public synchronized WalResult readWal(Address address, String dataDirectory, Duration deadline) {
-        advance();
-        return hosts.readLog(address, host -> host.readLog(dataDirectory, databases.fileBytes(address)));
+        advanceSimulation();
+        return hosts.readWal(address, host -> host.readWal(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
     public synchronized WalResult readWalInUse(Address address, String dataDirectory, Duration deadline) {
-        advance();
-        return hosts.readLog(address, host -> host.readLogInUse(dataDirectory, databases.fileBytes(address)));
+        advanceSimulation();
+        return hosts.readWal(address, host -> host.readWalInUse(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
@@ -193,7 +193,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
-        return hosts.hasLogged(host, entry);
+        return hosts.hasWalEntry(host, entry);
     }
 
     @Override
@@ -202,7 +202,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     @Override
     public void prefetchDatabase(Address host, String dataDirectory, Duration deadline) {}
 
-    synchronized void advance() {
+    synchronized void advanceSimulation() {
         databases.finishPendingWork();
         world.restartFailedUnits();
     }

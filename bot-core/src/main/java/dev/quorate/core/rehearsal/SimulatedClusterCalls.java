@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /// Answers membership calls at one member: as etcd 3.4 with its strict reconfiguration check does, or as
 /// etcd 2, which has no such check by default.
 record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duration deadline) {
-    private static final CallOutcome UNHEALTHY = new CallOutcome.NotNow("etcdserver: unhealthy cluster");
+    private static final CallOutcome UNHEALTHY_CLUSTER = new CallOutcome.NotNow("etcdserver: unhealthy cluster");
 
     static boolean isUnsupportedInV2(EtcdCall call) {
         return switch (call) {
@@ -35,7 +35,7 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
         };
     }
 
-    private boolean isStrict() {
+    private boolean hasStrictReconfig() {
         return world.version.generation() == Generation.V3;
     }
 
@@ -58,8 +58,8 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
         if (via.data.findMember(id).isEmpty()) {
             return new CallOutcome.Refused("member " + id + " is not in the list");
         }
-        return isStrict() && isNeededForQuorum(id)
-                ? UNHEALTHY
+        return hasStrictReconfig() && isNeededForQuorum(id)
+                ? UNHEALTHY_CLUSTER
                 : proposeChange(new Change.RemoveMember(id), "removed " + id);
     }
 
@@ -71,8 +71,8 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
             return new CallOutcome.Refused("there is a learner already");
         }
         var quorum = world.raft.quorum(via.data);
-        return isStrict() && quorum.healthy() < quorum.voters()
-                ? UNHEALTHY
+        return hasStrictReconfig() && quorum.healthy() < quorum.voters()
+                ? UNHEALTHY_CLUSTER
                 : proposeChange(learner ? new Change.AddLearner(url) : new Change.AddVoter(url), "added " + url);
     }
 
@@ -103,7 +103,7 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
             return noAnswer();
         }
         world.raft.commit(via.leader.get(), clearAlarms(Alarm.Kind.NOSPACE));
-        world.acts.add("Disarm NOSPACE");
+        world.appliedActions.add("Disarm NOSPACE");
         return new CallOutcome.Done(List.of("disarmed NOSPACE"));
     }
 
@@ -135,7 +135,7 @@ record SimulatedClusterCalls(SimulationState world, SimulatedMember via, Duratio
     }
 
     private CallOutcome proposeChange(Change change, String words) {
-        world.acts.add(change.toString());
+        world.appliedActions.add(change.toString());
         var isCommitted = world.raft.propose(change, via);
         world.runUntilStable();
         return isCommitted ? new CallOutcome.Done(List.of(words)) : noAnswer();

@@ -20,17 +20,17 @@ import java.util.Set;
 /// The members' database files: what fills them, and how compacting and defragmenting change that. As in etcd, a
 /// defragmentation outlasts its caller, and its member keeps voting. Guarded by its cluster.
 class SimulatedDatabaseFiles {
-    static final long EMPTY_FILE = 20_480;
+    static final long EMPTY_FILE_BYTES = 20_480;
 
     final SimulationState world;
     final Clock clock;
-    final Map<SimulatedMemberData, Long> files = new HashMap<>();
+    final Map<SimulatedMemberData, Long> fileSizes = new HashMap<>();
 
     long live = 16_384;
     long history;
     long quota = 2L << 30;
-    boolean kubernetes;
-    Duration pause = Duration.ZERO;
+    boolean holdsKubernetes;
+    Duration defragPause = Duration.ZERO;
     int mostBlocked;
 
     private final Map<Address, Duration> blockedUntil = new HashMap<>();
@@ -41,11 +41,11 @@ class SimulatedDatabaseFiles {
     }
 
     long fileBytes(Address host) {
-        return dataOn(host).map(files::get).orElse(Math.max(EMPTY_FILE, usedBytes()));
+        return dataOn(host).map(fileSizes::get).orElse(Math.max(EMPTY_FILE_BYTES, usedBytes()));
     }
 
     void setFileSize(Address host, long bytes) {
-        dataOn(host).ifPresent(data -> files.put(data, bytes));
+        dataOn(host).ifPresent(data -> fileSizes.put(data, bytes));
     }
 
     Optional<SimulatedMemberData> dataOn(Address address) {
@@ -65,22 +65,22 @@ class SimulatedDatabaseFiles {
     }
 
     Contents readContents(Address host, Set<Vitals.Part> parts) {
-        var keys = new Usage.Prefix(kubernetes ? "/registry/pods/" : "/service/", 40, live, history);
+        var keys = new Usage.Prefix(holdsKubernetes ? "/registry/pods/" : "/service/", 40, live, history);
         return new Contents(
-                Optional.of(kubernetes).filter(_ -> parts.contains(Vitals.Part.KUBERNETES)),
+                Optional.of(holdsKubernetes).filter(_ -> parts.contains(Vitals.Part.KUBERNETES)),
                 Optional.<Usage>of(new Usage.Read(fileBytes(host), fileBytes(host) - usedBytes(), List.of(keys)))
                         .filter(_ -> parts.contains(Vitals.Part.USAGE)),
                 dataOn(host)
                         .filter(_ -> parts.contains(Vitals.Part.KEY_HISTORY))
                         .map(data -> KeyHistory.read(
-                                new KeyCount(data.revision, data.newest.keys),
-                                data.compacted,
-                                revision -> OptionalLong.of(data.newest.atRevision(revision).keys))));
+                                new KeyCount(data.revision, data.newestChange.keyCount),
+                                data.compactRevision,
+                                revision -> OptionalLong.of(data.newestChange.atRevision(revision).keyCount))));
     }
 
     CallOutcome compact(SimulatedMember via, long revision) {
-        via.leader.ifPresent(leader -> world.raft.commit(leader, data -> data.compacted = revision));
-        world.acts.add("Compact " + revision);
+        via.leader.ifPresent(leader -> world.raft.commit(leader, data -> data.compactRevision = revision));
+        world.appliedActions.add("Compact " + revision);
         history = 0;
         return new CallOutcome.Done(List.of("compacted to revision " + revision));
     }
@@ -93,8 +93,8 @@ class SimulatedDatabaseFiles {
         if (member.host.freeBytes < usedBytes()) {
             return new CallOutcome.Refused("The data disk of " + host + " is full.");
         }
-        world.acts.add("Defragment " + host + (member.isLeader() ? " as leader" : ""));
-        blockedUntil.put(host, clock.elapsed().plus(pause));
+        world.appliedActions.add("Defragment " + host + (member.isLeader() ? " as leader" : ""));
+        blockedUntil.put(host, clock.elapsed().plus(defragPause));
         mostBlocked = Math.max(mostBlocked, blockedUntil.size());
         finishPendingWork();
         return isBlocked(host)

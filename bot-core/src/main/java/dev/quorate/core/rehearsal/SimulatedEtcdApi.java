@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 
 /// The members' API, each at its own endpoint. Guarded by its cluster.
 final class SimulatedEtcdApi {
-    private static final long CRC = 0xffff_ffffL;
-    private static final Duration AT_ONCE = Duration.ofMillis(1);
+    private static final long CRC_MASK = 0xffff_ffffL;
+    private static final Duration RESPONSE_TIME = Duration.ofMillis(1);
 
     private static final int CHECKSUM_BYTES = 32;
 
@@ -45,14 +45,14 @@ final class SimulatedEtcdApi {
                 world.findHost(endpoint.address()).filter(host -> host.isCutOff).isPresent();
         if (member.isEmpty() && !isCutOff) {
             return new EndpointView.Silent(
-                    endpoint, evidence(endpoint, AT_ONCE), EndpointView.Silence.REFUSED, "connection refused");
+                    endpoint, evidence(endpoint, RESPONSE_TIME), EndpointView.Silence.REFUSED, "connection refused");
         }
         if (member.filter(SimulatedMember::answersClients).isEmpty() || databases.isBlocked(endpoint.address())) {
             return new EndpointView.Silent(
                     endpoint, evidence(endpoint, deadline), EndpointView.Silence.TIMEOUT, describeTimeout(deadline));
         }
         return new EndpointView.Answered(
-                endpoint, evidence(endpoint, AT_ONCE), status(member.get()), readLinearizable(member.get()));
+                endpoint, evidence(endpoint, RESPONSE_TIME), status(member.get()), readLinearizable(member.get()));
     }
 
     /// Members of etcd 2 hash what they have now, as the real ones do.
@@ -72,7 +72,7 @@ final class SimulatedEtcdApi {
         var corrupt =
                 world.findHost(endpoint.address()).filter(host -> host.corrupt).isPresent();
         return new DataHash.Hashed(
-                hashed, 0, corrupt ? (hashed ^ endpoint.host().hashCode()) & CRC : hashed);
+                hashed, 0, corrupt ? (hashed ^ endpoint.host().hashCode()) & CRC_MASK : hashed);
     }
 
     Shared hasChange(StoredChange change, Url endpoint) {
@@ -94,7 +94,7 @@ final class SimulatedEtcdApi {
                         one.id(),
                         one.learner()
                                 || (VersionEffect.PROMOTION_NOT_SAVED.in(world.version)
-                                        && data.promoted.contains(one.id())),
+                                        && data.promotedIds.contains(one.id())),
                         one.peerUrls().getFirst().toString()))
                 .toList());
     }
@@ -126,7 +126,7 @@ final class SimulatedEtcdApi {
                 var bytes = databases.fileBytes(via.host.address) + CHECKSUM_BYTES;
                 var outcome = snapshots.save(file, via.data.revision, bytes, via.data.alarms);
                 if (outcome instanceof CallOutcome.Done) {
-                    world.saved.put(snapshots().getFirst().sha256(), via.data.copy(clock.now()));
+                    world.snapshotContents.put(snapshots().getFirst().sha256(), via.data.copy(clock.now()));
                 }
                 yield outcome;
             }
@@ -164,7 +164,7 @@ final class SimulatedEtcdApi {
         return new EndpointView.Status(
                 data.cluster,
                 data.member,
-                member.host.runs,
+                member.host.runningVersion,
                 member.leader.map(leader -> leader.data.member).orElse(MemberId.NOBODY),
                 data.term,
                 data.index,

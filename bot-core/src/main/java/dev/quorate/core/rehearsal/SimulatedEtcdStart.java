@@ -12,7 +12,7 @@ record SimulatedEtcdStart(SimulationState world, SimulatedHost host, Map<String,
 
     void run() {
         host.writeJournal("Starting " + SimulatedHost.UNIT + " - etcd2...");
-        host.runs = host.installed;
+        host.runningVersion = host.installedVersion;
         if (host.cannotStart() || (host.data.isPresent() && host.startsAsProxy())) {
             host.exitWithError("");
         } else if (host.startsAsProxy()) {

@@ -27,14 +27,14 @@ import java.util.function.Consumer;
 /// perhaps an etcd in it. Guarded by its cluster.
 final class SimulatedHost {
     static final String UNIT = "etcd2.service";
-    static final String DATA = "/var/lib/etcd2";
+    static final String DATA_DIR = "/var/lib/etcd2";
     private static final String USER = "etcd";
-    private static final String PROXY = "proxy";
-    private static final String DISCOVERY = "http://10.0.1.254:7379/v2/keys/discovery/lab";
-    static final String CLOUDINIT = "/etc/systemd/system/etcd2.service.d/20-cloudinit.conf";
+    private static final String PROXY_DIR = "proxy";
+    private static final String DISCOVERY_URL = "http://10.0.1.254:7379/v2/keys/discovery/lab";
+    static final String CLOUDINIT_DROP_IN = "/etc/systemd/system/etcd2.service.d/20-cloudinit.conf";
     private static final long MIB = 1024 * 1024;
     /// Two segments.
-    private static final long LOG_BYTES = 128 * MIB;
+    private static final long WAL_BYTES = 128 * MIB;
 
     /// The host's initial role. A proxy arrived after the discovery token was full. A spare is installed and
     /// configured, but nothing starts it.
@@ -46,28 +46,28 @@ final class SimulatedHost {
 
     private final Kind kind;
     /// What the next start runs, and what the last one did.
-    Version installed;
-    Version runs;
+    Version installedVersion;
+    Version runningVersion;
 
     final Address address;
     final String name;
     final String machineId;
-    int boots = 1;
+    int bootCount = 1;
     boolean reachable = true;
     /// No packet gets in or out.
     boolean isCutOff;
 
     boolean frozen;
     /// etcd exits at each start, whatever its settings.
-    boolean broken;
+    boolean failsAtStart;
     /// Its data differs from that of the others.
     boolean corrupt;
     /// Whether its data disk is mounted. `data` lies on that disk.
     boolean mounted = true;
 
-    String owner = USER;
+    String dataOwner = USER;
     boolean running;
-    boolean wanted;
+    boolean shouldRun;
     boolean masked;
     boolean enabled;
     boolean needsReload;
@@ -77,35 +77,35 @@ final class SimulatedHost {
     /// Empty if nothing runs, or a proxy.
     Optional<SimulatedMember> process = Optional.empty();
     /// Why etcd last exited; empty if it did not say.
-    String lastWords = "";
+    String exitMessage = "";
 
-    final TreeMap<String, String> files = new TreeMap<>();
+    final TreeMap<String, String> dropIns = new TreeMap<>();
     /// The units that depend on etcd's, by name.
     final TreeMap<String, SimulatedDependentUnit> dependents = new TreeMap<>();
 
     /// Our settings files.
     final TreeMap<String, String> settingsFiles = new TreeMap<>();
     /// The other entries in the data directory.
-    final TreeSet<String> entries = new TreeSet<>();
+    final TreeSet<String> dataDirEntries = new TreeSet<>();
     /// The checksums of the snapshots that were sent here, by file name.
     final TreeMap<String, String> snapshots = new TreeMap<>();
     /// The data that was set aside, by suffix.
-    final TreeMap<String, SimulatedMemberData> aside = new TreeMap<>();
+    final TreeMap<String, SimulatedMemberData> dataSetAside = new TreeMap<>();
     /// The readers of the unit's journal.
-    final List<Consumer<String>> readers = new CopyOnWriteArrayList<>();
+    final List<Consumer<String>> journalReaders = new CopyOnWriteArrayList<>();
     /// The drop-ins as systemd last read them.
-    private final LinkedHashMap<String, String> loaded = new LinkedHashMap<>();
+    private final LinkedHashMap<String, String> loadedDropIns = new LinkedHashMap<>();
 
     SimulatedHost(int number, Kind kind, Version version) {
         this.kind = kind;
-        installed = version;
-        runs = version;
-        wanted = kind != Kind.SPARE;
+        installedVersion = version;
+        runningVersion = version;
+        shouldRun = kind != Kind.SPARE;
         enabled = kind != Kind.SPARE;
         address = new Address("10.0.1." + number);
         name = "node" + number;
         machineId = Fingerprint.sha256("machine " + number).substring(0, 32);
-        files.put(CLOUDINIT, cloudinitDropIn());
+        dropIns.put(CLOUDINIT_DROP_IN, cloudinitDropIn());
         reloadSystemd();
     }
 
@@ -117,7 +117,7 @@ final class SimulatedHost {
         text.append(environmentLine("ETCD_ADVERTISE_CLIENT_URLS", clientUrl()));
         return kind == Kind.SPARE
                 ? text.toString()
-                : text.append(environmentLine("ETCD_DISCOVERY", DISCOVERY)).toString();
+                : text.append(environmentLine("ETCD_DISCOVERY", DISCOVERY_URL)).toString();
     }
 
     static String environmentLine(String variable, Object value) {
@@ -133,52 +133,52 @@ final class SimulatedHost {
     }
 
     boolean hasDataAside(String suffix) {
-        return aside.containsKey(suffix)
-                || entries.contains("member." + suffix)
-                || entries.contains(PROXY + "." + suffix);
+        return dataSetAside.containsKey(suffix)
+                || dataDirEntries.contains("member." + suffix)
+                || dataDirEntries.contains(PROXY_DIR + "." + suffix);
     }
 
     Optional<SimulatedMemberData> dataIn(String directory) {
-        return Optional.ofNullable(aside.get(directory.replace(DATA + "/member.", "")));
+        return Optional.ofNullable(dataSetAside.get(directory.replace(DATA_DIR + "/member.", "")));
     }
 
     void setAside(String suffix) {
-        data.ifPresent(own -> aside.put(suffix, own));
+        data.ifPresent(own -> dataSetAside.put(suffix, own));
         data = Optional.empty();
         corrupt = false;
-        rename(PROXY, PROXY + "." + suffix);
+        rename(PROXY_DIR, PROXY_DIR + "." + suffix);
     }
 
     void copyData(String suffix, Instant now) {
-        data.ifPresent(own -> aside.putIfAbsent(suffix, own.copy(now)));
-        entries.add("member." + suffix + ".sha256");
+        data.ifPresent(own -> dataSetAside.putIfAbsent(suffix, own.copy(now)));
+        dataDirEntries.add("member." + suffix + ".sha256");
     }
 
     void putBack(String suffix) {
-        data = Optional.ofNullable(aside.remove(suffix));
-        rename(PROXY + "." + suffix, PROXY);
+        data = Optional.ofNullable(dataSetAside.remove(suffix));
+        rename(PROXY_DIR + "." + suffix, PROXY_DIR);
     }
 
     private void rename(String from, String to) {
-        if (entries.remove(from)) {
-            entries.add(to);
+        if (dataDirEntries.remove(from)) {
+            dataDirEntries.add(to);
         }
     }
 
     /// Whether etcd would start as a proxy: its data says so, or its discovery token is full and it has no data.
     boolean startsAsProxy() {
-        return entries.contains(PROXY)
+        return dataDirEntries.contains(PROXY_DIR)
                 || (kind == Kind.PROXY && data.isEmpty() && environment().containsKey("ETCD_DISCOVERY"));
     }
 
     void becomeProxy() {
-        entries.add(PROXY);
+        dataDirEntries.add(PROXY_DIR);
         running = true;
     }
 
     /// Whether systemd is about to start etcd.
     boolean isAboutToStart() {
-        return wanted && !running && !masked;
+        return shouldRun && !running && !masked;
     }
 
     void runEtcd(SimulatedMemberData own) {
@@ -202,29 +202,29 @@ final class SimulatedHost {
     /// etcd ends with an error, and systemd will start it again.
     void exitWithError(String words) {
         stopEtcd();
-        lastWords = words;
+        exitMessage = words;
         restarts++;
         writeJournal(UNIT + ": Main process exited, code=exited, status=1/FAILURE");
     }
 
     Optional<String> downgradeError(SimulatedMemberData of) {
         return of.clusterVersion
-                .filter(cluster -> runs.compareTo(cluster) < 0)
-                .map(cluster -> "cluster cannot be downgraded (current version: " + runs
+                .filter(cluster -> runningVersion.compareTo(cluster) < 0)
+                .map(cluster -> "cluster cannot be downgraded (current version: " + runningVersion
                         + " is lower than determined cluster version: " + VersionStep.line(cluster) + ").");
     }
 
     /// Sends a line of the unit's journal to the current readers.
     void writeJournal(String line) {
-        readers.forEach(reader -> reader.accept(line));
+        journalReaders.forEach(reader -> reader.accept(line));
     }
 
     String bootId() {
-        return Fingerprint.sha256(name + " boot " + boots).substring(0, 32);
+        return Fingerprint.sha256(name + " boot " + bootCount).substring(0, 32);
     }
 
     boolean cannotStart() {
-        return broken || !mounted || !owner.equals(USER);
+        return failsAtStart || !mounted || !dataOwner.equals(USER);
     }
 
     boolean isAnswering() {
@@ -235,8 +235,8 @@ final class SimulatedHost {
     SortedMap<String, String> environment() {
         var variables = new TreeMap<String, String>();
         variables.put("ETCD_NAME", machineId);
-        variables.put("ETCD_DATA_DIR", DATA);
-        loaded.values().stream().flatMap(String::lines).forEach(line -> {
+        variables.put("ETCD_DATA_DIR", DATA_DIR);
+        loadedDropIns.values().stream().flatMap(String::lines).forEach(line -> {
             if (line.startsWith("Environment=\"") && line.endsWith("\"")) {
                 var assignment = line.substring("Environment=\"".length(), line.length() - 1);
                 var equals = assignment.indexOf('=');
@@ -250,10 +250,10 @@ final class SimulatedHost {
 
     /// A file in /etc hides one of the same name in /run. Their paths sort that way.
     void reloadSystemd() {
-        loaded.clear();
+        loadedDropIns.clear();
         var byName = new TreeMap<String, String>();
-        files.keySet().forEach(path -> byName.putIfAbsent(fileName(path), path));
-        byName.values().forEach(path -> loaded.put(path, files.getOrDefault(path, "")));
+        dropIns.keySet().forEach(path -> byName.putIfAbsent(fileName(path), path));
+        byName.values().forEach(path -> loadedDropIns.put(path, dropIns.getOrDefault(path, "")));
         needsReload = false;
     }
 
@@ -261,19 +261,19 @@ final class SimulatedHost {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    WalResult readLog(String directory, long databaseBytes) {
+    WalResult readWal(String directory, long databaseBytes) {
         return running
                 ? new WalResult.NotRead(address + ": a process holds files in " + directory + "; stop it first.")
-                : readLogInUse(directory, databaseBytes);
+                : readWalInUse(directory, databaseBytes);
     }
 
-    WalResult readLogInUse(String directory, long databaseBytes) {
+    WalResult readWalInUse(String directory, long databaseBytes) {
         return visibleData()
-                .filter(_ -> directory.equals(DATA))
+                .filter(_ -> directory.equals(DATA_DIR))
                 .<WalResult>map(own -> new WalResult.Read(
                         own.logEnd(),
                         Optional.of(own.readDatabase().withSize(databaseBytes))
-                                .filter(_ -> runs.generation() == Generation.V3)))
+                                .filter(_ -> runningVersion.generation() == Generation.V3)))
                 .orElseGet(() -> new WalResult.NotRead(address + ": " + directory + " holds no log."));
     }
 
@@ -283,12 +283,12 @@ final class SimulatedHost {
 
     HostView.Facts facts(boolean withFocus) {
         var wal = visibleData().map(own -> new HostView.WalIdentity(own.member, own.cluster));
-        var names = new TreeSet<>(entries);
+        var names = new TreeSet<>(dataDirEntries);
         wal.ifPresent(_ -> names.add("member"));
-        aside.keySet().forEach(suffix -> names.add("member." + suffix));
-        var directory = new HostView.DataDirectory(DATA, true, "700", owner, List.copyOf(names), wal)
+        dataSetAside.keySet().forEach(suffix -> names.add("member." + suffix));
+        var directory = new HostView.DataDirectory(DATA_DIR, true, "700", dataOwner, List.copyOf(names), wal)
                 .at(visibleData().map(SimulatedMemberData::times));
-        var absent = List.of(new Symptoms.AbsentMount("/dev/sdb1", DATA, "", true));
+        var absent = List.of(new Symptoms.AbsentMount("/dev/sdb1", DATA_DIR, "", true));
         var units = dependents.entrySet().stream()
                 .map(unit -> unit.getValue().toUnitFacts(unit.getKey()))
                 .toList();
@@ -300,8 +300,8 @@ final class SimulatedHost {
                 new HostView.Unit(unitFacts()),
                 masked && !withFocus ? Optional.empty() : Optional.of(directory),
                 freeBytes,
-                data.isPresent() ? LOG_BYTES : 0,
-                Optional.of(installed),
+                data.isPresent() ? WAL_BYTES : 0,
+                Optional.of(installedVersion),
                 List.of("/usr/bin/etcdutl", "/usr/bin/etcdctl"),
                 mounted ? Symptoms.NONE : new Symptoms(absent, new TreeSet<>(), "", 0, new TreeSet<>(), List.of()),
                 Map.of(),
@@ -314,20 +314,20 @@ final class SimulatedHost {
                 masked ? "/run/systemd/system.control/" + UNIT : "/usr/lib/systemd/system/" + UNIT,
                 masked ? "" : USER,
                 masked ? "masked" : "loaded",
-                running ? "active" : wanted && !masked ? "activating" : "inactive",
-                running ? "running" : wanted && !masked ? "auto-restart" : "dead",
+                running ? "active" : shouldRun && !masked ? "activating" : "inactive",
+                running ? "running" : shouldRun && !masked ? "auto-restart" : "dead",
                 masked ? "no" : "always",
                 restarts,
                 needsReload,
-                files.entrySet().stream()
+                dropIns.entrySet().stream()
                         .map(file -> new HostView.DropIn(file.getKey(), Fingerprint.sha256(file.getValue())))
                         .sorted(Comparator.comparing(HostView.DropIn::fileName))
                         .toList(),
-                masked ? List.of() : List.copyOf(loaded.keySet()),
+                masked ? List.of() : List.copyOf(loadedDropIns.keySet()),
                 masked ? new TreeMap<>() : environment(),
                 List.of(),
                 masked ? List.of() : List.of("/usr/bin/etcd"),
-                running ? 1000 + boots : 0,
+                running ? 1000 + bootCount : 0,
                 masked ? "masked-runtime" : enabled ? "enabled" : "disabled",
                 Optional.empty(),
                 settingsFiles.entrySet().stream()

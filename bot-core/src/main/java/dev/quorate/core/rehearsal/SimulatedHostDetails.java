@@ -25,7 +25,7 @@ final class SimulatedHostDetails {
         var state = host.frozen ? HostExam.EtcdProcess.State.STOPPED : HostExam.EtcdProcess.State.RUNNING;
         return host.running
                 ? exam.with(new HostExam.EtcdProcess(
-                        1000L + host.boots, state, now, MEMORY_BYTES / 64, 32, 65_536, Optional.empty()))
+                        1000L + host.bootCount, state, now, MEMORY_BYTES / 64, 32, 65_536, Optional.empty()))
                 : exam;
     }
 
@@ -37,12 +37,12 @@ final class SimulatedHostDetails {
                     : "ready to serve client requests";
             return List.of(new LogLine(now, text));
         }
-        if (!host.wanted) {
+        if (!host.shouldRun) {
             return host.enabled ? List.of(systemdLine(now, "Stopped " + SimulatedHost.UNIT + " - etcd2.")) : List.of();
         }
         var log = new ArrayList<>(List.of(systemdLine(now, "Starting " + SimulatedHost.UNIT + " - etcd2...")));
-        if (!host.lastWords.isEmpty()) {
-            log.add(new LogLine(now, host.lastWords));
+        if (!host.exitMessage.isEmpty()) {
+            log.add(new LogLine(now, host.exitMessage));
         }
         log.add(systemdLine(now, SimulatedHost.UNIT + ": Main process exited, code=exited, status=1/FAILURE"));
         return log;

@@ -16,9 +16,9 @@ final class SimulatedMember {
     /// The quota in the settings that it was started with.
     final Optional<Long> quota;
     /// The changes that were proposed here while there was no leader.
-    final List<Change> pending = new ArrayList<>();
+    final List<Change> pendingChanges = new ArrayList<>();
     /// How far each member has followed while this one led.
-    final Map<MemberId, Long> matched = new HashMap<>();
+    final Map<MemberId, Long> matchIndexes = new HashMap<>();
 
     Optional<SimulatedMember> leader = Optional.empty();
     /// etcd answers no client until it has had a leader once.
@@ -49,14 +49,15 @@ final class SimulatedMember {
     }
 
     boolean knowsAsRemoved(SimulatedMember other) {
-        return data.cluster.equals(other.data.cluster) && data.removed.contains(other.data.member);
+        return data.cluster.equals(other.data.cluster) && data.removedIds.contains(other.data.member);
     }
 
     /// Puts its name and client URL into the leader's member list, once after each start.
-    void publishIn(SimulatedMemberData leaders) {
+    void publishAttributes(SimulatedMemberData leaderData) {
         if (!isReady) {
-            leaders.findMember(data.member)
-                    .ifPresent(own -> leaders.putMember(
+            leaderData
+                    .findMember(data.member)
+                    .ifPresent(own -> leaderData.putMember(
                             new Member(own.id(), name, own.peerUrls(), List.of(host.clientUrl()), own.learner())));
         }
     }

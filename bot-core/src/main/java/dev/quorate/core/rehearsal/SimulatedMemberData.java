@@ -29,32 +29,32 @@ import java.util.stream.Stream;
 final class SimulatedMemberData {
     final ClusterId cluster;
     final MemberId member;
-    private final Instant born;
-    Instant written;
+    private final Instant createdAt;
+    Instant writtenAt;
 
     /// The end of the log.
     long term = 1;
 
     long index;
-    SimulatedRevision newest = SimulatedRevision.NONE;
+    SimulatedRevision newestChange = SimulatedRevision.NONE;
     long revision = 1;
-    long compacted;
+    long compactRevision;
     /// Sorted by id.
     List<Member> members = List.of();
 
-    List<MemberId> removed = List.of();
+    List<MemberId> removedIds = List.of();
     /// The members that joined as learners and were promoted.
-    List<MemberId> promoted = List.of();
+    List<MemberId> promotedIds = List.of();
 
     List<Alarm> alarms = List.of();
     /// Its patch is 0. Empty until a leader has seen all members run.
     Optional<Version> clusterVersion = Optional.empty();
 
-    SimulatedMemberData(ClusterId cluster, MemberId member, Instant born) {
+    SimulatedMemberData(ClusterId cluster, MemberId member, Instant createdAt) {
         this.cluster = cluster;
         this.member = member;
-        this.born = born;
-        written = born;
+        this.createdAt = createdAt;
+        writtenAt = createdAt;
     }
 
     /// Makes the data of one member of a new cluster, with the ids that etcd would compute. Empty if etcd would
@@ -88,30 +88,30 @@ final class SimulatedMemberData {
     SimulatedMemberData copy(Instant now) {
         var copy = new SimulatedMemberData(cluster, member, now);
         copy.copyFromLeader(this, now);
-        copy.written = written;
+        copy.writtenAt = writtenAt;
         return copy;
     }
 
     /// Takes over all that the leader has, whatever was here.
     void copyFromLeader(SimulatedMemberData leader, Instant now) {
         if (index != leader.index || term != leader.term) {
-            written = now;
+            writtenAt = now;
         }
         term = leader.term;
         index = leader.index;
-        newest = leader.newest;
+        newestChange = leader.newestChange;
         revision = leader.revision;
-        compacted = leader.compacted;
+        compactRevision = leader.compactRevision;
         members = leader.members;
-        removed = leader.removed;
-        promoted = leader.promoted;
+        removedIds = leader.removedIds;
+        promotedIds = leader.promotedIds;
         alarms = leader.alarms;
         clusterVersion = leader.clusterVersion;
     }
 
     void appendChange(int number, Instant now) {
-        newest = new SimulatedRevision(newest, ++revision, new LogEntry(term, ++index, number));
-        written = now;
+        newestChange = new SimulatedRevision(newestChange, ++revision, new LogEntry(term, ++index, number));
+        writtenAt = now;
     }
 
     /// Raft's rule for a vote.
@@ -139,7 +139,7 @@ final class SimulatedMemberData {
     }
 
     /// Committing the log for a lone start also gives a learner its vote.
-    void commitAlone() {
+    void commitForLoneStart() {
         findMember(member).filter(Member::learner).ifPresent(own -> {
             putMember(new Member(member, own.name(), own.peerUrls(), own.clientUrls(), false));
             index++;
@@ -148,7 +148,7 @@ final class SimulatedMemberData {
 
     void removeMember(MemberId id) {
         members = members.stream().filter(one -> !one.id().equals(id)).toList();
-        removed = appendDistinct(removed, id);
+        removedIds = appendDistinct(removedIds, id);
     }
 
     static <T> List<T> appendDistinct(List<T> list, T element) {
@@ -157,14 +157,15 @@ final class SimulatedMemberData {
 
     /// After a compaction, a key that is missing may have been deleted.
     Shared hasChange(StoredChange change) {
-        if (newest.atRevision(change.revision()).toStoredChange().key().equals(change.key())) {
+        if (newestChange.atRevision(change.revision()).toStoredChange().key().equals(change.key())) {
             return Shared.YES;
         }
-        return change.revision() < compacted ? Shared.UNKNOWN : Shared.NO;
+        return change.revision() < compactRevision ? Shared.UNKNOWN : Shared.NO;
     }
 
-    Shared hasLogged(LogEntry entry) {
-        return newest.history()
+    Shared hasWalEntry(LogEntry entry) {
+        return newestChange
+                .history()
                 .takeWhile(change -> change.entry.index() >= entry.index())
                 .filter(change -> change.entry.index() == entry.index())
                 .findFirst()
@@ -177,7 +178,7 @@ final class SimulatedMemberData {
     }
 
     DataTimes times() {
-        return new DataTimes(written, Optional.of(born));
+        return new DataTimes(writtenAt, Optional.of(createdAt));
     }
 
     /// Returns what reading the database file would show. The log of restored data does not have the last write.
@@ -186,12 +187,12 @@ final class SimulatedMemberData {
         var losesPromotions = clusterVersion
                 .filter(line -> line.sameMinor(new Version(3, 5, 0)))
                 .isPresent();
-        var last = Optional.of(newest).filter(change -> change.revision > 1);
+        var last = Optional.of(newestChange).filter(change -> change.revision > 1);
         var file = new DatabaseEnd(revision, index, last.map(SimulatedRevision::toStoredChange))
                 .withMembers(members.stream()
                         .map(one -> new StoredMembers.One(
                                 one.id(),
-                                one.learner() || (losesPromotions && promoted.contains(one.id())),
+                                one.learner() || (losesPromotions && promotedIds.contains(one.id())),
                                 one.peerUrls().getFirst().toString()))
                         .toList())
                 .alarmed(alarms)

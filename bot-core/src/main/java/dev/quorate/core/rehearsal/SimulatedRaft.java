@@ -24,8 +24,8 @@ final class SimulatedRaft {
 
     private final List<SimulatedHost> hosts;
     private final Clock clock;
-    private int added;
-    private int changes;
+    private int membersAdded;
+    private int changeCount;
 
     SimulatedRaft(List<SimulatedHost> hosts, Clock clock) {
         this.hosts = hosts;
@@ -80,8 +80,8 @@ final class SimulatedRaft {
                 .sorted(isAtWorst ? Comparator.comparingLong(one -> one.data.revision) : BY_ID)
                 .forEach(this::campaign);
         for (var process : connectedMembers()) {
-            if (process.leader.isPresent() && !process.pending.isEmpty()) {
-                var change = process.pending.removeFirst();
+            if (process.leader.isPresent() && !process.pendingChanges.isEmpty()) {
+                var change = process.pendingChanges.removeFirst();
                 commit(process.leader.get(), data -> apply(change, data));
                 return;
             }
@@ -114,7 +114,7 @@ final class SimulatedRaft {
 
     /// A new leader knows nothing of what the others once had.
     private void becomeLeader(SimulatedMember winner) {
-        winner.matched.clear();
+        winner.matchIndexes.clear();
         var term = peersOf(winner.data).stream()
                 .mapToLong(peer -> peer.data.term)
                 .max()
@@ -131,26 +131,26 @@ final class SimulatedRaft {
         }
         if (leader.data.term != term) {
             leader.data.term = term;
-            leader.data.written = clock.now();
+            leader.data.writtenAt = clock.now();
         }
-        followers.forEach(follower -> follower.publishIn(leader.data));
+        followers.forEach(follower -> follower.publishAttributes(leader.data));
         raiseClusterVersion(leader.data, followers);
         for (var follower : followers) {
             follower.data.copyFromLeader(leader.data, clock.now());
             follower.leader = Optional.of(leader);
             follower.isReady = true;
-            leader.matched.put(follower.data.member, leader.data.index);
+            leader.matchIndexes.put(follower.data.member, leader.data.index);
         }
     }
 
     /// Returns the fatal log line of a member that cannot follow this leader.
     private Optional<String> explainCannotFollow(SimulatedMember peer, SimulatedMember leader) {
-        var matched = leader.matched.getOrDefault(peer.data.member, 0L);
+        var matched = leader.matchIndexes.getOrDefault(peer.data.member, 0L);
         if (matched > peer.data.index) {
             return Optional.of("panic: tocommit(" + matched + ") is out of range [lastIndex(" + peer.data.index
                     + ")]. Was the raft log corrupted, truncated, or lost?");
         }
-        if (!isAtWorst && !leader.data.newest.includes(peer.data.newest)) {
+        if (!isAtWorst && !leader.data.newestChange.includes(peer.data.newestChange)) {
             return Optional.of("panic: entry " + peer.data.index + " conflict with committed entry");
         }
         return peer.host.downgradeError(leader.data);
@@ -160,7 +160,7 @@ final class SimulatedRaft {
     private static void raiseClusterVersion(SimulatedMemberData data, List<SimulatedMember> followers) {
         if (followers.size() >= data.members.size()) {
             data.clusterVersion = followers.stream()
-                    .map(follower -> follower.host.runs)
+                    .map(follower -> follower.host.runningVersion)
                     .min(Comparator.naturalOrder())
                     .map(oldest -> new Version(oldest.major(), oldest.minor(), 0));
         }
@@ -177,9 +177,9 @@ final class SimulatedRaft {
 
     /// Returns whether the change was committed. If not, it stays pending for as long as this process lives.
     boolean propose(Change change, SimulatedMember via) {
-        via.pending.add(change);
+        via.pendingChanges.add(change);
         electAndReplicate();
-        return via.pending.isEmpty();
+        return via.pendingChanges.isEmpty();
     }
 
     private void apply(Change change, SimulatedMemberData data) {
@@ -189,7 +189,7 @@ final class SimulatedRaft {
             case Change.AddVoter(var url) -> data.putMember(newMember(url, false));
             case Change.Promote(var url) ->
                 data.findMember(url).ifPresent(member -> {
-                    data.promoted = SimulatedMemberData.appendDistinct(data.promoted, member.id());
+                    data.promotedIds = SimulatedMemberData.appendDistinct(data.promotedIds, member.id());
                     data.putMember(
                             new Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(), false));
                 });
@@ -204,11 +204,12 @@ final class SimulatedRaft {
     }
 
     int nextChangeNumber() {
-        return ++changes;
+        return ++changeCount;
     }
 
     Member newMember(Url peerUrl, boolean learner) {
-        var id = MemberId.parse(Fingerprint.sha256(peerUrl + " " + added++).substring(0, 16))
+        var id = MemberId.parse(
+                        Fingerprint.sha256(peerUrl + " " + membersAdded++).substring(0, 16))
                 .orElseThrow();
         return new Member(id, "", List.of(peerUrl), List.of(), learner);
     }

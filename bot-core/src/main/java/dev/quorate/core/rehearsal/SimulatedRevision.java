@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One revision, linked to all before it. It creates a key that is named after its `number`. No other change has that
-/// number, so two histories differ from their fork on, although they use the same revisions.
+/// One revision, linked to all before it. It creates a key that is named after its `changeNumber`. No other change
+/// has that number, so two histories differ from their fork on, although they use the same revisions.
 final class SimulatedRevision {
     /// What a member has before the first write.
     static final SimulatedRevision NONE = new SimulatedRevision(null, 1, new LogEntry(0, 0, 0));
@@ -17,22 +17,22 @@ final class SimulatedRevision {
     final LogEntry entry;
 
     /// How many keys there are after it.
-    final long keys;
+    final long keyCount;
 
     private final @Nullable SimulatedRevision previous;
 
     SimulatedRevision(@Nullable SimulatedRevision previous, long revision, LogEntry entry) {
-        this(previous, revision, entry, previous == null ? 0 : previous.keys + 1);
+        this(previous, revision, entry, previous == null ? 0 : previous.keyCount + 1);
     }
 
-    private SimulatedRevision(@Nullable SimulatedRevision previous, long revision, LogEntry entry, long keys) {
-        this.keys = keys;
+    private SimulatedRevision(@Nullable SimulatedRevision previous, long revision, LogEntry entry, long keyCount) {
+        this.keyCount = keyCount;
         this.previous = previous;
         this.revision = revision;
         this.entry = entry;
     }
 
-    int number() {
+    int changeNumber() {
         return entry.checksum();
     }
 
@@ -47,20 +47,20 @@ final class SimulatedRevision {
     }
 
     boolean includes(SimulatedRevision other) {
-        return atRevision(other.revision).number() == other.number();
+        return atRevision(other.revision).changeNumber() == other.changeNumber();
     }
 
     /// The same change, as a snapshot has it.
-    SimulatedRevision withoutEntry() {
-        return new SimulatedRevision(previous, revision, new LogEntry(0, 0, number()), keys);
+    SimulatedRevision withoutRaftEntry() {
+        return new SimulatedRevision(previous, revision, new LogEntry(0, 0, changeNumber()), keyCount);
     }
 
     /// The same change, as one that deletes keys until so many are left.
-    SimulatedRevision withKeyCount(long left) {
-        return new SimulatedRevision(previous, revision, entry, left);
+    SimulatedRevision withKeyCount(long keysLeft) {
+        return new SimulatedRevision(previous, revision, entry, keysLeft);
     }
 
     StoredChange toStoredChange() {
-        return new StoredChange(HexFormat.of().toHexDigits(number()), revision, revision);
+        return new StoredChange(HexFormat.of().toHexDigits(changeNumber()), revision, revision);
     }
 }

@@ -11,29 +11,29 @@ import java.util.regex.Pattern;
 
 /// The snapshots that were kept, by file name, the newest last. Guarded by its cluster.
 final class SimulatedSnapshots {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
+    private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
 
     private final Clock clock;
-    private final LinkedHashMap<String, Snapshot> kept = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Snapshot> byFileName = new LinkedHashMap<>();
 
     SimulatedSnapshots(Clock clock) {
         this.clock = clock;
     }
 
     CallOutcome save(String file, long revision, long bytes, List<Alarm> alarms) {
-        if (!NAME.matcher(file).matches()) {
+        if (!FILE_NAME.matcher(file).matches()) {
             return new CallOutcome.Refused("\"" + file + "\" is no name for a snapshot file.");
         }
-        if (kept.containsKey(file)) {
+        if (byFileName.containsKey(file)) {
             return new CallOutcome.Refused("There is a snapshot " + file + " already, and I overwrite none.");
         }
         var sha256 = Fingerprint.sha256("snapshot of revision " + revision + (alarms.isEmpty() ? "" : alarms));
-        kept.put(file, new Snapshot(clock.now(), "snapshots/" + file, bytes, sha256, revision, alarms));
+        byFileName.put(file, new Snapshot(clock.now(), "snapshots/" + file, bytes, sha256, revision, alarms));
         return new CallOutcome.Done(List.of("saved " + file));
     }
 
     /// The newest first.
     List<Snapshot> snapshots() {
-        return kept.sequencedValues().reversed().stream().toList();
+        return byFileName.sequencedValues().reversed().stream().toList();
     }
 }

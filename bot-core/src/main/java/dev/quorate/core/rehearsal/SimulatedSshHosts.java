@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 
 /// The hosts as one sees them over SSH. Guarded by its cluster.
 final class SimulatedSshHosts {
-    private static final Probe.Result MET = new Probe.Result.Met();
-    private static final Duration AT_ONCE = Duration.ofMillis(1);
+    private static final Probe.Result PROBE_MET = new Probe.Result.Met();
+    private static final Duration RESPONSE_TIME = Duration.ofMillis(1);
 
     private final SimulationState world;
     private final Clock clock;
@@ -34,7 +34,7 @@ final class SimulatedSshHosts {
     }
 
     HostView observe(Address address, Optional<HostFocus> focus) {
-        var evidence = new Evidence(clock.now(), "ssh " + address, AT_ONCE);
+        var evidence = new Evidence(clock.now(), "ssh " + address, RESPONSE_TIME);
         return findReachable(address)
                 .<HostView>map(host -> new HostView.Reached(address, evidence, host.facts(focus.isPresent())))
                 .orElseGet(() -> new HostView.Unreached(
@@ -59,7 +59,7 @@ final class SimulatedSshHosts {
     private CallOutcome applyAction(SimulatedHost host, Action.OnHost action) {
         var outcome = new SimulatedSystemd(world, clock.now()).act(host, action);
         if (outcome instanceof CallOutcome.Done) {
-            world.acts.add(action.getClass().getSimpleName() + " " + action.host());
+            world.appliedActions.add(action.getClass().getSimpleName() + " " + action.host());
             world.runUntilStable();
         }
         return outcome;
@@ -75,12 +75,12 @@ final class SimulatedSshHosts {
     private Probe.Result probe(Probe probe, SimulatedHost host) {
         return switch (probe) {
             case Probe.Space(_, var path, var bytes) ->
-                host.freeBytes >= bytes ? MET : new Probe.Result.Unmet("the disk of " + path + " is too full");
-            case Probe.Listener _ -> host.running ? MET : new Probe.Result.Unmet("nothing listens");
+                host.freeBytes >= bytes ? PROBE_MET : new Probe.Result.Unmet("the disk of " + path + " is too full");
+            case Probe.Listener _ -> host.running ? PROBE_MET : new Probe.Result.Unmet("nothing listens");
             case Probe.Connection(_, var to) ->
                 world.findHost(to.address())
                         .filter(peer -> !peer.isCutOff)
-                        .map(peer -> peer.running ? MET : new Probe.Result.Reset())
+                        .map(peer -> peer.running ? PROBE_MET : new Probe.Result.Reset())
                         .orElseGet(() -> new Probe.Result.Unmet("No route to host"));
             case Probe.Reload _,
                     Probe.Directory _,
@@ -98,20 +98,20 @@ final class SimulatedSshHosts {
                     Probe.WithoutV2 _,
                     Probe.Flags _,
                     Probe.RestoreTool _,
-                    Probe.BackupTool _ -> MET;
+                    Probe.BackupTool _ -> PROBE_MET;
         };
     }
 
-    WalResult readLog(Address address, Function<SimulatedHost, WalResult> reader) {
+    WalResult readWal(Address address, Function<SimulatedHost, WalResult> reader) {
         return findReachable(address)
                 .map(reader)
                 .orElseGet(() -> new WalResult.NotRead(describeNoRoute(address) + ". Bring the host up."));
     }
 
-    Shared hasLogged(Address address, LogEntry entry) {
+    Shared hasWalEntry(Address address, LogEntry entry) {
         return findReachable(address)
                 .flatMap(SimulatedHost::visibleData)
-                .map(data -> data.hasLogged(entry))
+                .map(data -> data.hasWalEntry(entry))
                 .orElse(Shared.UNKNOWN);
     }
 
@@ -122,7 +122,7 @@ final class SimulatedSshHosts {
     /// An unreachable host sends no lines.
     HostReader.JournalTail followJournal(Address address, String unit, Consumer<String> line) {
         var host = findReachable(address).filter(_ -> unit.equals(SimulatedHost.UNIT));
-        host.ifPresent(found -> found.readers.add(line));
+        host.ifPresent(found -> found.journalReaders.add(line));
         return new JournalSubscription(host, line);
     }
 
@@ -136,7 +136,7 @@ final class SimulatedSshHosts {
 
         @Override
         public void close() {
-            host.ifPresent(found -> found.readers.remove(line));
+            host.ifPresent(found -> found.journalReaders.remove(line));
         }
     }
 

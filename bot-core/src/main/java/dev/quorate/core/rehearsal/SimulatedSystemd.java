@@ -22,11 +22,11 @@ record SimulatedSystemd(SimulationState world, Instant now) {
             case Action.SetAside(_, _, var suffix) -> setAside(host, suffix);
             case Action.PutBack(_, _, var suffix) -> putBack(host, suffix);
             case Action.WriteDropIn(_, _, var path, var content) -> {
-                host.files.put(path, content);
+                host.dropIns.put(path, content);
                 yield markNeedsReload(host);
             }
             case Action.RemoveDropIn(_, _, var path) -> {
-                host.files.remove(path);
+                host.dropIns.remove(path);
                 yield markNeedsReload(host);
             }
             case Action.UnmaskAndReload _ -> unmask(host);
@@ -51,7 +51,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
                 yield success();
             }
             case Action.ChangeOwner(_, _, var owner) -> {
-                host.owner = owner;
+                host.dataOwner = owner;
                 yield success();
             }
             case Action.Disable _ -> enable(host, false);
@@ -59,12 +59,12 @@ record SimulatedSystemd(SimulationState world, Instant now) {
             case Action.CopyData(_, _, var suffix) -> copy(host, suffix);
             // A simulated member commits each entry at once.
             case Action.CommitLog _ -> {
-                host.data.ifPresent(SimulatedMemberData::commitAlone);
+                host.data.ifPresent(SimulatedMemberData::commitForLoneStart);
                 yield success();
             }
             case Action.BackUpData(_, _, var suffix) -> backUp(host, suffix);
             case Action.SendSnapshot sent -> {
-                host.entries.add(sent.name());
+                host.dataDirEntries.add(sent.name());
                 host.snapshots.put(sent.name(), sent.sha256());
                 yield success();
             }
@@ -74,7 +74,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
 
     private static CallOutcome setAside(SimulatedHost host, String suffix) {
         if (host.running) {
-            return refuse(host, "a process holds files in " + SimulatedHost.DATA + "; stop it first");
+            return refuse(host, "a process holds files in " + SimulatedHost.DATA_DIR + "; stop it first");
         }
         if (host.data.isPresent() && host.hasDataAside(suffix)) {
             return refuseBothExist(host, suffix);
@@ -88,14 +88,14 @@ record SimulatedSystemd(SimulationState world, Instant now) {
             return host.hasDataAside(suffix) ? refuseBothExist(host, suffix) : success();
         }
         if (!host.hasDataAside(suffix)) {
-            return refuse(host, SimulatedHost.DATA + " holds no member." + suffix);
+            return refuse(host, SimulatedHost.DATA_DIR + " holds no member." + suffix);
         }
         host.putBack(suffix);
         return success();
     }
 
     private static CallOutcome refuseBothExist(SimulatedHost host, String suffix) {
-        return refuse(host, "both member and member." + suffix + " exist in " + SimulatedHost.DATA);
+        return refuse(host, "both member and member." + suffix + " exist in " + SimulatedHost.DATA_DIR);
     }
 
     private static CallOutcome markNeedsReload(SimulatedHost host) {
@@ -104,12 +104,12 @@ record SimulatedSystemd(SimulationState world, Instant now) {
     }
 
     private static CallOutcome stop(SimulatedHost host) {
-        if (host.wanted) {
+        if (host.shouldRun) {
             host.writeJournal("Stopping " + SimulatedHost.UNIT + " - etcd2...");
             host.writeJournal("Stopped " + SimulatedHost.UNIT + " - etcd2.");
         }
         host.stopEtcd();
-        host.wanted = false;
+        host.shouldRun = false;
         return success();
     }
 
@@ -118,7 +118,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
         if (host.masked) {
             return refuse(host, "Unit " + SimulatedHost.UNIT + " is masked.");
         }
-        host.wanted = true;
+        host.shouldRun = true;
         return success();
     }
 
@@ -126,7 +126,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
         var outcome = success();
         for (var unit : host.dependents.entrySet()) {
             if (names.contains(unit.getKey())) {
-                unit.getValue().startAlone(host);
+                unit.getValue().startIgnoringRequires(host);
                 if (unit.getValue().state == DependentUnits.State.FAILED) {
                     outcome = refuse(host, unit.getKey() + " failed to start");
                 }
@@ -150,8 +150,8 @@ record SimulatedSystemd(SimulationState world, Instant now) {
         if (host.data.isEmpty()) {
             return refuse(host, "there is no member to back up");
         }
-        host.entries.add("backup." + suffix);
-        host.entries.add("backup." + suffix + ".sha256");
+        host.dataDirEntries.add("backup." + suffix);
+        host.dataDirEntries.add("backup." + suffix + ".sha256");
         return success();
     }
 
@@ -167,19 +167,19 @@ record SimulatedSystemd(SimulationState world, Instant now) {
     /// simulation is taken to be current.
     private CallOutcome restore(SimulatedHost host, Action.RestoreData made) {
         var source = made.fromAside().isPresent()
-                ? host.dataIn(SimulatedHost.DATA + "/" + made.fromAside().get())
+                ? host.dataIn(SimulatedHost.DATA_DIR + "/" + made.fromAside().get())
                 : Optional.ofNullable(host.snapshots.get(made.snapshotName()))
-                        .filter(_ -> host.entries.contains(made.snapshotName()))
-                        .map(sha256 -> world.saved.getOrDefault(sha256, world.agreed));
+                        .filter(_ -> host.dataDirEntries.contains(made.snapshotName()))
+                        .map(sha256 -> world.snapshotContents.getOrDefault(sha256, world.lastLeaderData));
         if (host.data.isPresent() || source.isEmpty()) {
             return refuse(host, "member exists, or the snapshot does not");
         }
         var snapshot = source.get();
         host.data = SimulatedMemberData.bootstrap(made.token(), made.initialCluster(), made.memberName(), now);
         host.data.ifPresent(data -> {
-            data.newest = snapshot.newest.withoutEntry();
+            data.newestChange = snapshot.newestChange.withoutRaftEntry();
             data.revision = snapshot.revision + made.bump();
-            data.compacted = made.bump() > 0 ? data.revision : snapshot.compacted;
+            data.compactRevision = made.bump() > 0 ? data.revision : snapshot.compactRevision;
             data.alarms = snapshot.alarms;
         });
         return success();

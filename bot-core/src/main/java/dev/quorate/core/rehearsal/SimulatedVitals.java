@@ -54,11 +54,11 @@ final class SimulatedVitals {
         put.accept(Metric.APPLIED, data.index);
         put.accept(Metric.WAL_FSYNC, data.index);
         put.accept(Metric.REVISION, data.revision);
-        put.accept(Metric.KEYS, data.newest.keys);
+        put.accept(Metric.KEYS, data.newestChange.keyCount);
         put.accept(Metric.LEADER_CHANGES, 1L);
         put.accept(Metric.OPEN_FILES, 32L);
         put.accept(Metric.MOST_FILES, 65_536L);
-        put.accept(Metric.COMPACTED, data.compacted);
+        put.accept(Metric.COMPACTED, data.compactRevision);
         data.clusterVersion.ifPresent(version -> put.accept(Metric.CLUSTER_VERSION, (long) version.minor()));
         values.put(new Metrics.Series(Metric.WAL_FSYNC, MemberId.NOBODY, 0.004), (double) data.index);
         return new Metrics(now, values);

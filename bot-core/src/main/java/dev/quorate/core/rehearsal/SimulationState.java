@@ -18,21 +18,21 @@ import java.util.stream.IntStream;
 /// The state of the simulation: the hosts, and the members that run on them. It settles as time passes. Guarded by its
 /// cluster.
 final class SimulationState {
-    static final ClusterId FIRST_ID = new ClusterId(0x181c969f82c4656L);
+    static final ClusterId FIRST_CLUSTER_ID = new ClusterId(0x181c969f82c4656L);
     private static final long FIRST_REVISION = 41;
     /// How far the index of the first log is ahead of its revision.
-    static final long AHEAD = 10;
+    static final long INDEX_OVER_REVISION = 10;
 
     final SimulatedRaft raft;
     final List<SimulatedHost> hosts;
     /// What all members run at first.
     final Version version;
     /// Every changing action that took effect, in order.
-    final List<String> acts = new ArrayList<>();
+    final List<String> appliedActions = new ArrayList<>();
     /// The content of the saved snapshots, by checksum.
-    final Map<String, SimulatedMemberData> saved = new HashMap<>();
+    final Map<String, SimulatedMemberData> snapshotContents = new HashMap<>();
     /// The data of the last member that led. Whoever asks about "the cluster" means this one.
-    SimulatedMemberData agreed;
+    SimulatedMemberData lastLeaderData;
 
     /// Is told of each process that has started, before it meets a leader.
     Consumer<SimulatedMember> onStart = _ -> {};
@@ -51,22 +51,22 @@ final class SimulationState {
                 .toList();
         raft = new SimulatedRaft(hosts, clock);
         members = Collections.frequency(kinds, SimulatedHost.Kind.MEMBER);
-        var first = new SimulatedMemberData(FIRST_ID, MemberId.NOBODY, clock.now());
+        var first = new SimulatedMemberData(FIRST_CLUSTER_ID, MemberId.NOBODY, clock.now());
         first.term = 2;
-        first.index = AHEAD + 1;
+        first.index = INDEX_OVER_REVISION + 1;
         while (first.revision < FIRST_REVISION) {
             first.appendChange(raft.nextChangeNumber(), clock.now());
         }
         hosts.subList(0, members).forEach(host -> first.putMember(raft.newMember(host.peerUrl(), false)));
-        hosts.subList(0, members).forEach(host -> host.runEtcd(copyFor(host, first)));
-        agreed = first;
+        hosts.subList(0, members).forEach(host -> host.runEtcd(newFollowerData(host, first)));
+        lastLeaderData = first;
         runUntilStable();
     }
 
     /// Returns the data of the member on this host, as a follower of `first`.
-    SimulatedMemberData copyFor(SimulatedHost host, SimulatedMemberData first) {
+    SimulatedMemberData newFollowerData(SimulatedHost host, SimulatedMemberData first) {
         var data = new SimulatedMemberData(
-                FIRST_ID, first.findMember(host.peerUrl()).orElseThrow().id(), clock.now());
+                FIRST_CLUSTER_ID, first.findMember(host.peerUrl()).orElseThrow().id(), clock.now());
         data.copyFromLeader(first, clock.now());
         return data;
     }
@@ -96,7 +96,7 @@ final class SimulationState {
 
     Optional<SimulatedMember> leader() {
         return raft.leaders().stream()
-                .filter(leader -> leader.data.equals(agreed))
+                .filter(leader -> leader.data.equals(lastLeaderData))
                 .findFirst();
     }
 
@@ -126,9 +126,9 @@ final class SimulationState {
     }
 
     private void recordState() {
-        agreed = leader().or(() -> raft.leaders().stream().findFirst())
+        lastLeaderData = leader().or(() -> raft.leaders().stream().findFirst())
                 .map(leader -> leader.data)
-                .orElse(agreed);
+                .orElse(lastLeaderData);
         onSettled.run();
     }
 

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 public record AuditCheckpoint(long position, String head, String ofRun) {
     public static final AuditCheckpoint EMPTY = new AuditCheckpoint(0, "");
 
-    private static final int SPOKEN = 32;
-    private static final Pattern TEXT = Pattern.compile("([0-9]{1,15}):([0-9a-f]{16,64})(?::([0-9a-f]{16,64}))?");
+    private static final int SHORT_HASH_LENGTH = 32;
+    private static final Pattern TEXT_FORMAT =
+            Pattern.compile("([0-9]{1,15}):([0-9a-f]{16,64})(?::([0-9a-f]{16,64}))?");
 
     /// Creates a checkpoint at which no run ended.
     public AuditCheckpoint(long position, String head) {
@@ -23,7 +24,7 @@ public record AuditCheckpoint(long position, String head, String ofRun) {
 
     /// Parses `412:9f3c2ab1...` or `412:9f3c2ab1...:77b0e1d2...`, with 16 to 64 digits each.
     public static Optional<AuditCheckpoint> parse(String text) {
-        var match = TEXT.matcher(text);
+        var match = TEXT_FORMAT.matcher(text);
         return match.matches()
                 ? Optional.of(new AuditCheckpoint(
                         Long.parseLong(match.group(1)),
@@ -38,6 +39,6 @@ public record AuditCheckpoint(long position, String head, String ofRun) {
     }
 
     private static String shortenHash(String hash) {
-        return hash.substring(0, Math.min(SPOKEN, hash.length()));
+        return hash.substring(0, Math.min(SHORT_HASH_LENGTH, hash.length()));
     }
 }

@@ -57,6 +57,6 @@ public sealed interface NextRunAction {
 
     private static boolean isEndOfRollback(RunProgress progress) {
         var step = progress.mark().step();
-        return step < 1 || progress.plan().isPastRepair(step) || progress.isRollbackLimit(step);
+        return step < 1 || progress.plan().isAfterLastChange(step) || progress.isRollbackLimit(step);
     }
 }

@@ -78,8 +78,8 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
         if (!absent.isEmpty()) {
             return Optional.of(absent.getFirst().directory() + " is not mounted");
         }
-        if (lastStepWithEffect(HostEffect.PROCESS).isPresent() && !isWithoutEtcd()) {
-            return holdsLogOfAMember()
+        if (lastStepWithEffect(HostEffect.PROCESS).isPresent() && !lacksPodManifest()) {
+            return holdsMemberWal()
                     ? Optional.empty()
                     : Optional.of("its data directory does not hold the log of its member");
         }
@@ -95,7 +95,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     }
 
     /// Without a quorum there is no list, and the cluster's id decides.
-    private boolean holdsLogOfAMember() {
+    private boolean holdsMemberWal() {
         return seen.wal(host)
                 .filter(log -> log.cluster().equals(plan().clusterId()))
                 .filter(log -> !(seen.health() instanceof ClusterHealth.Clear health)
@@ -139,16 +139,18 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     }
 
     private List<RepeatedStep> stepsToRepeat() {
-        var masked = lastStepWithEffect(HostEffect.MASK).orElse(0);
-        var started = lastStepWithEffect(HostEffect.PROCESS).orElse(0);
-        if (started > masked && started + 1 == run.mark().step() && mayLackItsOverride(started)) {
-            return Stream.concat(repeatStepsSince(masked).stream(), Stream.of(repeatStart(started)))
+        var maskStep = lastStepWithEffect(HostEffect.MASK).orElse(0);
+        var startStep = lastStepWithEffect(HostEffect.PROCESS).orElse(0);
+        if (startStep > maskStep && startStep + 1 == run.mark().step() && mayLackForceFlag(startStep)) {
+            return Stream.concat(repeatStepsSince(maskStep).stream(), Stream.of(repeatStart(startStep)))
                     .toList();
         }
-        if (started > masked) {
-            return isWithoutEtcd() ? List.of() : List.of(repeatStart(started));
+        if (startStep > maskStep) {
+            return lacksPodManifest() ? List.of() : List.of(repeatStart(startStep));
         }
-        return masked == 0 || hasStartedAsPlanned() || mustKeepVoting(masked) ? List.of() : repeatStepsSince(masked);
+        return maskStep == 0 || hasStartedAsPlanned() || isMemberHealthyAgain(maskStep)
+                ? List.of()
+                : repeatStepsSince(maskStep);
     }
 
     /// Returns the start again, if the run has started etcd on this host, and it is stopped with its own data intact.
@@ -157,7 +159,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                 .filter(_ -> seen.unit(host)
                         .filter(unit -> unit.stopped() && !unit.masked())
                         .isPresent())
-                .filter(_ -> !isWithoutEtcd() && findObstacle().isEmpty())
+                .filter(_ -> !lacksPodManifest() && findObstacle().isEmpty())
                 .filter(_ -> new StartSafety(seen, StartRequest.toRejoin(host, seen))
                         .defect()
                         .isEmpty())
@@ -170,7 +172,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     }
 
     /// Without its manifest, kubelet starts no etcd.
-    private boolean isWithoutEtcd() {
+    private boolean lacksPodManifest() {
         return seen.unit(host)
                 .filter(unit -> unit.isPod() && !unit.startsAtBoot())
                 .isPresent();
@@ -183,35 +185,35 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                 return false;
             }
             if (hostEffectOf(number) == HostEffect.PROCESS) {
-                return !mayLackItsOverride(number);
+                return !mayLackForceFlag(number);
             }
         }
         return false;
     }
 
     /// A boot starts the survivor without force-new-cluster. It answers then, and waits for the others for ever.
-    private boolean mayLackItsOverride(int number) {
+    private boolean mayLackForceFlag(int number) {
         return actionOf(number).change() instanceof Change.StandAlone
                 && !(seen.health() instanceof ClusterHealth.Clear);
     }
 
     /// A member that was to be given up has come back healthy. The check before the next step says so.
-    private boolean mustKeepVoting(int masked) {
-        var step = plan().step(masked);
+    private boolean isMemberHealthyAgain(int maskStep) {
+        var step = plan().step(maskStep);
         return step.risk() != Risk.DISASTER
                 && step.before() instanceof ClusterCheck.StillDown(var member)
                 && seen.health() instanceof ClusterHealth.Clear health
                 && health.member(member).filter(health::healthy).isPresent();
     }
 
-    private List<RepeatedStep> repeatStepsSince(int masked) {
+    private List<RepeatedStep> repeatStepsSince(int maskStep) {
         var repeats = new ArrayList<RepeatedStep>();
         repeats.add(new RepeatedStep(
-                masked,
+                maskStep,
                 new Check.Anything(),
-                actionOf(masked),
-                plan().step(masked).after()));
-        for (var number = masked + 1; number <= lastDoneStep(); number++) {
+                actionOf(maskStep),
+                plan().step(maskStep).after()));
+        for (var number = maskStep + 1; number <= lastDoneStep(); number++) {
             var step = plan().step(number);
             var stays = lastStepWithEffect(HostEffect.DATA).orElse(0) < number && !hasJoined(run, host, seen);
             if (hostEffectOf(number) == HostEffect.READY_TO_START || comparesStoredData(number)) {
@@ -245,11 +247,14 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     private int lastDoneStep() {
         var next = run.mark().step();
         var isRenamed = next <= run.begun()
-                && actionOf(next).as(Action.SetAside.class).filter(this::isDone).isPresent();
+                && actionOf(next)
+                        .as(Action.SetAside.class)
+                        .filter(this::isSetAsideDone)
+                        .isPresent();
         return isRenamed ? next : next - 1;
     }
 
-    private boolean isDone(Action.SetAside aside) {
+    private boolean isSetAsideDone(Action.SetAside aside) {
         var entry = new HostCheck.DataEntry(aside.host(), aside.dataDirectory(), "member." + aside.suffix());
         return entry.on(seen) instanceof Verdict.Holds;
     }

@@ -148,7 +148,7 @@ public record RunProgress(
     /// as a unit that was masked but could not be stopped. If it has an undo, that first checks whether there is
     /// anything to undo.
     public int firstStepToUndo() {
-        return mark.isUndo() || phase.mayHaveActed() || isHalfDone() || isPastRollback() || followsLoneStart()
+        return mark.isUndo() || phase.mayHaveActed() || isHalfDone() || isOnlyComparisonLeft() || mayFollowLoneStart()
                 ? mark.step()
                 : mark.step() - 1;
     }
@@ -158,7 +158,7 @@ public record RunProgress(
         return request.plan().step(step).pointOfNoReturn() || (verified >= step && mayHaveServedAlone(step));
     }
 
-    private boolean followsLoneStart() {
+    private boolean mayFollowLoneStart() {
         return mark.step() > 1 && mayHaveServedAlone(mark.step() - 1);
     }
 
@@ -170,8 +170,8 @@ public record RunProgress(
 
     /// Whether all changes are done and verified, and only the data comparison is left. Removing the member that
     /// joined would not repair another member's data.
-    private boolean isPastRollback() {
-        return request.plan().isPastRepair(mark.step());
+    private boolean isOnlyComparisonLeft() {
+        return request.plan().isAfterLastChange(mark.step());
     }
 
     private boolean isHalfDone() {

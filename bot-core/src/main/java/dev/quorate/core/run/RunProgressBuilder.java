@@ -20,23 +20,23 @@ final class RunProgressBuilder {
     private final Request request;
     private final Digest digest;
     private final Place place;
-    private final List<Place> mirrors;
+    private final List<Place> mirrorPlaces;
     private final List<Vote> votes = new ArrayList<>();
     private PlanSupporters support;
     private RunState state = RunState.WAITING;
     private Mark mark = Mark.forward(1);
     private RunProgress.StepPhase phase = RunProgress.StepPhase.UNTOUCHED;
-    private int verified;
-    private int begun;
+    private int verifiedStep;
+    private int lastBegunStep;
     private Fingerprint baseline;
     private int deferrals;
-    private int misses;
+    private int triesWithoutEffect;
     private boolean stopAsked;
     private final List<Integer> left = new ArrayList<>();
-    private List<String> choices = List.of();
-    private String last = "";
-    private Instant permitted = Instant.EPOCH;
-    private Instant updated;
+    private List<String> offeredCommands = List.of();
+    private String statusText = "";
+    private Instant permittedAt = Instant.EPOCH;
+    private Instant updatedAt;
     private long sequence;
     private Quorum quorum;
 
@@ -46,9 +46,9 @@ final class RunProgressBuilder {
         digest = request.plan().digest();
         support = PlanSupporters.of(request);
         place = proposed.place();
-        mirrors = proposed.mirrors();
+        mirrorPlaces = proposed.mirrors();
         baseline = request.plan().fingerprint();
-        updated = first.at();
+        updatedAt = first.at();
         sequence = first.sequence();
         quorum = request.plan().start().quorum();
     }
@@ -58,23 +58,23 @@ final class RunProgressBuilder {
         request = from.request();
         digest = from.digest();
         place = from.place();
-        mirrors = from.mirrors();
+        mirrorPlaces = from.mirrors();
         votes.addAll(from.votes());
         support = from.support();
         state = from.state();
         mark = from.mark();
         phase = from.phase();
-        verified = from.verified();
-        begun = from.begun();
+        verifiedStep = from.verified();
+        lastBegunStep = from.begun();
         baseline = from.baseline();
         deferrals = from.deferrals();
-        misses = from.misses();
+        triesWithoutEffect = from.misses();
         stopAsked = from.stopAsked();
         left.addAll(from.left());
-        choices = from.choices();
-        last = from.last();
-        permitted = from.permitted();
-        updated = from.updated();
+        offeredCommands = from.choices();
+        statusText = from.last();
+        permittedAt = from.permitted();
+        updatedAt = from.updated();
         sequence = from.sequence();
         quorum = from.quorum();
     }
@@ -85,7 +85,7 @@ final class RunProgressBuilder {
                     "event " + entry.sequence() + " of " + run + " does not follow " + sequence);
         }
         sequence = entry.sequence();
-        updated = entry.at();
+        updatedAt = entry.at();
         switch (entry.event()) {
             case RunEvent.Proposed _ -> throw new IllegalArgumentException(run + " was proposed twice");
             case RunEvent.Voted(var vote) -> {
@@ -101,18 +101,18 @@ final class RunProgressBuilder {
             case RunEvent.VoteRefused _, RunEvent.Heard _, RunEvent.Spilled _, RunEvent.Repeated _ -> {}
             case RunEvent.Permitted _ -> {
                 resumeRunning();
-                permitted = entry.at();
+                permittedAt = entry.at();
             }
             case RunEvent.Intended(var at) -> {
                 moveTo(at, RunProgress.StepPhase.INTENDED);
-                begun = Math.max(begun, at.step());
+                lastBegunStep = Math.max(lastBegunStep, at.step());
             }
             case RunEvent.Acted(var at, _) -> moveTo(at, RunProgress.StepPhase.ACTED);
-            case RunEvent.Advanced(_, var how) -> last = how;
+            case RunEvent.Advanced(_, var how) -> statusText = how;
             case RunEvent.Unknown(var at, var why) -> failAt(at, RunProgress.StepPhase.UNKNOWN, why);
             case RunEvent.NotDone(var at, var proof) -> {
                 failAt(at, RunProgress.StepPhase.UNTOUCHED, proof);
-                misses++;
+                triesWithoutEffect++;
             }
             case RunEvent.Deferred(var at, var why, _) -> {
                 failAt(at, RunProgress.StepPhase.UNTOUCHED, why);
@@ -132,16 +132,16 @@ final class RunProgressBuilder {
             case RunEvent.Skipped _ -> skipUndo();
             case RunEvent.Parked(var left) -> {
                 state = RunState.PAUSED;
-                last = left;
+                statusText = left;
             }
             case RunEvent.Recovered _ -> state = state == RunState.PAUSED ? RunState.RUNNING : state;
             case RunEvent.Resumed(var person, var account) -> {
-                if (mayContinue(person, account)) {
+                if (recordSupportToContinue(person, account)) {
                     resumeRunning();
                 }
             }
             case RunEvent.RetryAsked(var person, var account) -> {
-                if (mayContinue(person, account)) {
+                if (recordSupportToContinue(person, account)) {
                     retryStep();
                 }
             }
@@ -151,12 +151,12 @@ final class RunProgressBuilder {
     }
 
     private boolean hasChangedAnything() {
-        return RunProgress.changesAnything(request.plan(), begun);
+        return RunProgress.changesAnything(request.plan(), lastBegunStep);
     }
 
     /// Before the first change, continuing takes as many people as the approval did, and someone other than the asker
     /// must give the command. Records of older versions have no account here; any command let the run continue.
-    private boolean mayContinue(String person, String account) {
+    private boolean recordSupportToContinue(String person, String account) {
         if (account.isEmpty() || hasChangedAnything()) {
             return true;
         }
@@ -173,19 +173,19 @@ final class RunProgressBuilder {
 
     private void failAt(Mark at, RunProgress.StepPhase now, String why) {
         moveTo(at, now);
-        last = why;
+        statusText = why;
     }
 
     private void applyVerified(RunEvent.Verified event) {
         var at = event.mark();
         if (!at.isUndo()) {
-            verified = at.step();
+            verifiedStep = at.step();
         }
         moveTo(at.isUndo() ? Mark.back(at.step() - 1) : Mark.forward(at.step() + 1), RunProgress.StepPhase.UNTOUCHED);
-        baseline = StateDrift.nextBaseline(request.plan(), begun, baseline, event.seen());
+        baseline = StateDrift.nextBaseline(request.plan(), lastBegunStep, baseline, event.seen());
         deferrals = 0;
-        misses = 0;
-        last = event.proof();
+        triesWithoutEffect = 0;
+        statusText = event.proof();
         quorum = event.quorum();
     }
 
@@ -194,18 +194,18 @@ final class RunProgressBuilder {
         var facts = new TreeMap<>(baseline.facts());
         facts.put("boot/" + host, boot);
         baseline = new Fingerprint(facts);
-        misses = 0;
+        triesWithoutEffect = 0;
         if (phase == RunProgress.StepPhase.ACTED
                 && request.plan().step(mark.step()).action().effects().host().equals(Optional.of(host))) {
             phase = RunProgress.StepPhase.UNKNOWN;
-            last = host + " rebooted";
+            statusText = host + " rebooted";
         }
     }
 
     private void haltIn(RunState now, String why, List<String> offered) {
         state = now;
-        last = why;
-        choices = offered;
+        statusText = why;
+        offeredCommands = offered;
         stopAsked = false;
         support = support.withMayContinue(false);
     }
@@ -213,10 +213,10 @@ final class RunProgressBuilder {
     private void resumeRunning() {
         state = RunState.RUNNING;
         support = support.withMayContinue(true);
-        choices = List.of();
+        offeredCommands = List.of();
         stopAsked = false;
         deferrals = 0;
-        misses = 0;
+        triesWithoutEffect = 0;
     }
 
     /// Retries a step: a failed one starts over, a successful action is only verified again, and an unknown outcome is
@@ -253,7 +253,28 @@ final class RunProgressBuilder {
 
     RunProgress build() {
         return new RunProgress(
-                run, request, digest, place, mirrors, state, votes, support, mark, phase, verified, begun, baseline,
-                deferrals, misses, stopAsked, left, choices, last, permitted, updated, sequence, quorum);
+                run,
+                request,
+                digest,
+                place,
+                mirrorPlaces,
+                state,
+                votes,
+                support,
+                mark,
+                phase,
+                verifiedStep,
+                lastBegunStep,
+                baseline,
+                deferrals,
+                triesWithoutEffect,
+                stopAsked,
+                left,
+                offeredCommands,
+                statusText,
+                permittedAt,
+                updatedAt,
+                sequence,
+                quorum);
     }
 }

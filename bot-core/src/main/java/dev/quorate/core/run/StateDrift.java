@@ -60,7 +60,7 @@ public final class StateDrift {
 
     /// Whether a member that this run has removed is in the member list again. The cluster has then lost data.
     public static boolean hasRemovedMemberBack(RunProgress run, List<Fingerprint.Difference> differences) {
-        return differences.stream().anyMatch(one -> isListedAgain(run.plan(), run.begun(), run.baseline(), one));
+        return differences.stream().anyMatch(one -> isRemovedMemberBack(run.plan(), run.begun(), run.baseline(), one));
     }
 
     /// Whether all that differs is that a cluster without quorum has one again, and which members run for that.
@@ -69,7 +69,7 @@ public final class StateDrift {
                         .anyMatch(one -> one.was().equals(Fingerprint.NO_QUORUM)
                                 && ClusterId.parse(one.is()).isPresent())
                 && differences.stream()
-                        .allMatch(one -> isAboutMembers(one) || one.kind().equals("run"));
+                        .allMatch(one -> isClusterFact(one) || one.kind().equals("run"));
     }
 
     private static boolean isNewBoot(Fingerprint.Difference difference) {
@@ -92,33 +92,33 @@ public final class StateDrift {
                 };
     }
 
-    /// `begun` is the last step that may have acted, 0 for none. The id of a member
+    /// `lastBegun` is the last step that may have acted, 0 for none. The id of a member
     /// that the plan added is found in either observation by its peer URL.
     public static List<Fingerprint.Difference> findUnexplained(
-            Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+            Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
         var differences = baseline.differences(now);
         if (differences.isEmpty()) {
             return differences;
         }
-        var ours = changedMemberIds(plan, begun, baseline);
-        ours.addAll(changedMemberIds(plan, begun, now));
-        var touched = touchedHosts(plan, begun);
-        var leaving = removedMemberHosts(plan, begun);
-        var reborn = mayHaveRegainedQuorum(plan, begun, baseline)
+        var ours = changedMemberIds(plan, lastBegun, baseline);
+        ours.addAll(changedMemberIds(plan, lastBegun, now));
+        var touched = touchedHosts(plan, lastBegun);
+        var leaving = removedMemberHosts(plan, lastBegun);
+        var ignoresClusterFacts = mayHaveRegainedQuorum(plan, lastBegun, baseline)
                 || (plan.renewsCertificates() && hasNoQuorum(plan.fingerprint()))
-                || isLockedOutAsPlanned(plan, begun)
-                || isQuorumLostAsPlanned(plan, begun, now)
-                || isSplitOver(plan, begun, baseline, now)
-                || isStoppedOnPurpose(plan, begun, baseline, now);
+                || isLockedOutAsPlanned(plan, lastBegun)
+                || isQuorumLostAsPlanned(plan, lastBegun, now)
+                || isSplitOver(plan, lastBegun, baseline, now)
+                || isStoppedOnPurpose(plan, lastBegun, baseline, now);
         return differences.stream()
-                .filter(difference -> !(reborn && isAboutMembers(difference)))
+                .filter(difference -> !(ignoresClusterFacts && isClusterFact(difference)))
                 .filter(difference -> !(difference.kind().equals("run")
                         && (leaving.contains(difference.subject()) || plan.renewsCertificates())))
-                .filter(difference ->
-                        !isExplained(difference, ours, touched) || isListedAgain(plan, begun, baseline, difference))
+                .filter(difference -> !isExplained(difference, ours, touched)
+                        || isRemovedMemberBack(plan, lastBegun, baseline, difference))
                 .filter(difference -> !isStartedByBoot(plan, now, difference))
-                .filter(difference -> !isDisarmed(plan, begun, difference))
-                .filter(difference -> !isPromoted(plan, begun, difference))
+                .filter(difference -> !isPlannedAlarmChange(plan, lastBegun, difference))
+                .filter(difference -> !isPlannedPromotion(plan, lastBegun, difference))
                 .filter(difference -> !isHarmlessManifest(plan, difference))
                 .toList();
     }
@@ -129,14 +129,14 @@ public final class StateDrift {
     /// the missing one. Nor does a quorum forbid it that has come back during a recovery, or the sides of a split
     /// that the undo starts again.
     public static List<Fingerprint.Difference> findBlockingUndo(
-            Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
-        var touched = touchedHosts(plan, begun);
+            Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
+        var touched = touchedHosts(plan, lastBegun);
         var isLost = hasNoQuorum(now);
-        var mayBeSplit = !plan.splitSides().isEmpty()
-                && plan.steps().stream().limit(begun).noneMatch(Step::pointOfNoReturn);
+        var mayBeSplit = !plan.hostsBySplitSide().isEmpty()
+                && plan.steps().stream().limit(lastBegun).noneMatch(Step::pointOfNoReturn);
         var isBack = hasNoQuorum(baseline)
                 && plan.clusterId().hex().equals(now.facts().get("cluster"));
-        return findUnexplained(plan, begun, baseline, now).stream()
+        return findUnexplained(plan, lastBegun, baseline, now).stream()
                 .filter(difference -> switch (difference.kind()) {
                     case "cluster", "member" -> !isLost && !isBack && !mayBeSplit;
                     case "machine" ->
@@ -155,9 +155,9 @@ public final class StateDrift {
     /// Returns the next baseline after a step was verified: the new fingerprint, but with the old facts where the
     /// new ones are unexplained. A change during a step thus stops the run before its next step, unless it is gone
     /// by then.
-    static Fingerprint nextBaseline(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+    static Fingerprint nextBaseline(Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
         var facts = new TreeMap<>(now.facts());
-        findUnexplained(plan, begun, baseline, now).forEach(strange -> {
+        findUnexplained(plan, lastBegun, baseline, now).forEach(strange -> {
             if (strange.was().isEmpty()) {
                 facts.remove(strange.key());
             } else {
@@ -169,23 +169,23 @@ public final class StateDrift {
 
     /// etcd never gives out a removed id again. If it is back, the others have fallen back to old disks, or have
     /// founded the cluster again. The data of the removed member may then be the only copy.
-    private static boolean isListedAgain(
-            Plan plan, int begun, Fingerprint baseline, Fingerprint.Difference difference) {
+    private static boolean isRemovedMemberBack(
+            Plan plan, int lastBegun, Fingerprint baseline, Fingerprint.Difference difference) {
         return !hasNoQuorum(baseline)
                 && difference.kind().equals("member")
                 && difference.was().isEmpty()
-                && explainedFacts(plan, begun)
+                && explainedFacts(plan, lastBegun)
                         .anyMatch(fact ->
                                 fact instanceof Fact.Exit(var id) && id.hex().equals(difference.subject()));
     }
 
     /// etcd may raise an alarm for more members until the step that disarms it. That alarm is the reason for the plan.
     /// NOSPACE also returns after that step, as long as the database is full.
-    private static boolean isDisarmed(Plan plan, int begun, Fingerprint.Difference difference) {
+    private static boolean isPlannedAlarmChange(Plan plan, int lastBegun, Fingerprint.Difference difference) {
         var mayReturn = difference.key().endsWith("/" + Alarm.Kind.NOSPACE);
         var steps = difference.is().isEmpty()
-                ? plan.steps().subList(0, begun)
-                : plan.steps().subList(mayReturn ? 0 : begun, plan.steps().size());
+                ? plan.steps().subList(0, lastBegun)
+                : plan.steps().subList(mayReturn ? 0 : lastBegun, plan.steps().size());
         return difference.kind().equals("alarm")
                 && steps.stream()
                         .flatMap(step -> step.effects().explains().stream())
@@ -202,12 +202,12 @@ public final class StateDrift {
     }
 
     /// Whether a learner that existed before this plan was promoted by it and is otherwise unchanged.
-    private static boolean isPromoted(Plan plan, int begun, Fingerprint.Difference difference) {
+    private static boolean isPlannedPromotion(Plan plan, int lastBegun, Fingerprint.Difference difference) {
         return difference.kind().equals("member")
                 && MemberFact.parse(difference.was())
                         .filter(was -> was.learner()
                                 && MemberFact.parse(difference.is()).equals(Optional.of(was.promoted())))
-                        .filter(was -> explainedFacts(plan, begun)
+                        .filter(was -> explainedFacts(plan, lastBegun)
                                 .anyMatch(fact -> fact instanceof Fact.Promotion(var url) && was.isAt(url)))
                         .isPresent();
     }
@@ -217,29 +217,29 @@ public final class StateDrift {
     }
 
     /// Once a step has started a member, a cluster that had no quorum may have one again.
-    private static boolean mayHaveRegainedQuorum(Plan plan, int begun, Fingerprint baseline) {
+    private static boolean mayHaveRegainedQuorum(Plan plan, int lastBegun, Fingerprint baseline) {
         return hasNoQuorum(baseline)
-                && effectsSoFar(plan, begun)
+                && effectsSoFar(plan, lastBegun)
                         .anyMatch(effects -> effects.starts().isPresent());
     }
 
-    private static boolean isLockedOutAsPlanned(Plan plan, int begun) {
+    private static boolean isLockedOutAsPlanned(Plan plan, int lastBegun) {
         return plan.steps().stream().anyMatch(step -> step.after() instanceof RecoveryCheck.ServesOrDenies)
-                && effectsSoFar(plan, begun).anyMatch(Effects::runsUnit);
+                && effectsSoFar(plan, lastBegun).anyMatch(Effects::runsUnit);
     }
 
     /// Once a step has stopped the member that was a cluster of its own, the others can be seen.
-    private static boolean isSplitOver(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+    private static boolean isSplitOver(Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
         return baseline.isSplit()
                 && plan.clusterId().hex().equals(now.facts().get("cluster"))
-                && effectsSoFar(plan, begun).anyMatch(Effects::stops);
+                && effectsSoFar(plan, lastBegun).anyMatch(Effects::stops);
     }
 
     /// Adding a voter to a lone voter costs the quorum until the new one has started. Undoing a lone start also leaves
     /// no quorum.
-    private static boolean isQuorumLostAsPlanned(Plan plan, int begun, Fingerprint now) {
+    private static boolean isQuorumLostAsPlanned(Plan plan, int lastBegun, Fingerprint now) {
         return hasNoQuorum(now)
-                && plan.steps().subList(0, begun).stream()
+                && plan.steps().subList(0, lastBegun).stream()
                         .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone
                                 || (step.risk() == Risk.DISASTER
                                         && step.effects().quorum() instanceof Change.AddVoter));
@@ -247,16 +247,16 @@ public final class StateDrift {
 
     /// A healthy majority is stopped on purpose: for a member that has the data which it lacks, or for a restore. The
     /// restore was approved for a cluster that serves, so a quorum that comes and goes meanwhile changes nothing.
-    private static boolean isStoppedOnPurpose(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+    private static boolean isStoppedOnPurpose(Plan plan, int lastBegun, Fingerprint baseline, Fingerprint now) {
         var isMeant = plan.makesItAnew()
                 ? !hasNoQuorum(plan.fingerprint()) && (hasNoQuorum(now) || isSameCluster(plan.fingerprint(), now))
-                : (!hasNoQuorum(baseline) || !plan.splitSides().isEmpty())
+                : (!hasNoQuorum(baseline) || !plan.hostsBySplitSide().isEmpty())
                         && plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
         return isMeant
-                && effectsSoFar(plan, begun)
+                && effectsSoFar(plan, lastBegun)
                         .anyMatch(
                                 effects -> effects.stops() || effects.etcd() instanceof Effects.Lifecycle.LeftToKubelet)
-                && effectsSoFar(plan, begun)
+                && effectsSoFar(plan, lastBegun)
                         .noneMatch(effects -> effects.starts().isPresent());
     }
 
@@ -264,7 +264,7 @@ public final class StateDrift {
         return Objects.equals(one.facts().get("cluster"), other.facts().get("cluster"));
     }
 
-    private static boolean isAboutMembers(Fingerprint.Difference difference) {
+    private static boolean isClusterFact(Fingerprint.Difference difference) {
         return switch (difference.kind()) {
             case "cluster", "leader", "member", "health", "version", "alarm" -> true;
             default -> false;
@@ -285,8 +285,8 @@ public final class StateDrift {
     }
 
     /// Hex ids of the members that the steps so far remove or add.
-    private static Set<String> changedMemberIds(Plan plan, int begun, Fingerprint observed) {
-        return explainedFacts(plan, begun)
+    private static Set<String> changedMemberIds(Plan plan, int lastBegun, Fingerprint observed) {
+        return explainedFacts(plan, lastBegun)
                 .flatMap(fact -> switch (fact) {
                     case Fact.Member(var id) -> Stream.of(id.hex());
                     case Fact.MemberAt(var url) -> memberIdsAt(url, observed).stream();
@@ -296,12 +296,12 @@ public final class StateDrift {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static Stream<Effects> effectsSoFar(Plan plan, int begun) {
-        return plan.steps().stream().limit(begun).map(Step::effects);
+    private static Stream<Effects> effectsSoFar(Plan plan, int lastBegun) {
+        return plan.steps().stream().limit(lastBegun).map(Step::effects);
     }
 
-    private static Stream<Fact> explainedFacts(Plan plan, int begun) {
-        return effectsSoFar(plan, begun).flatMap(effects -> effects.explains().stream());
+    private static Stream<Fact> explainedFacts(Plan plan, int lastBegun) {
+        return effectsSoFar(plan, lastBegun).flatMap(effects -> effects.explains().stream());
     }
 
     /// Returns the hex ids of the members at a peer URL.
@@ -315,8 +315,8 @@ public final class StateDrift {
     }
 
     /// Returns the hosts of the members removed so far. etcd exits there on its own, before a step stops its unit.
-    private static Set<String> removedMemberHosts(Plan plan, int begun) {
-        var gone = explainedFacts(plan, begun)
+    private static Set<String> removedMemberHosts(Plan plan, int lastBegun) {
+        var gone = explainedFacts(plan, lastBegun)
                 .flatMap(fact -> fact instanceof Fact.Exit(var id) ? Stream.of(id) : Stream.empty())
                 .collect(Collectors.toSet());
         return plan.start().seats().stream()
@@ -326,8 +326,8 @@ public final class StateDrift {
     }
 
     /// Returns the hosts touched so far.
-    private static Set<String> touchedHosts(Plan plan, int begun) {
-        return explainedFacts(plan, begun)
+    private static Set<String> touchedHosts(Plan plan, int lastBegun) {
+        return explainedFacts(plan, lastBegun)
                 .flatMap(fact -> fact instanceof Fact.Host(var host) ? Stream.of(host.value()) : Stream.empty())
                 .collect(Collectors.toSet());
     }

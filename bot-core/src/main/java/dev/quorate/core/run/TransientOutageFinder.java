@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// Finds what a run has seen before and misses now. It may come back by itself: a host that reboots, a member that is
 /// slow or hidden from the bot, the quorum during an election.
 public final class TransientOutageFinder {
-    public static final String QUORUM = "the quorum";
+    public static final String QUORUM_LABEL = "the quorum";
 
     private TransientOutageFinder() {}
 
@@ -28,7 +28,7 @@ public final class TransientOutageFinder {
                 ? health.members().stream()
                         .filter(member -> !health.healthy(member) && wasHealthy(run, member))
                         .map(Member::where)
-                : Stream.of(QUORUM).filter(_ -> hadQuorum(run));
+                : Stream.of(QUORUM_LABEL).filter(_ -> hadQuorum(run));
         return Stream.concat(hosts, members).distinct().toList();
     }
 

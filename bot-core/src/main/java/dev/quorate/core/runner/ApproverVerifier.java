@@ -63,7 +63,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
 
     /// Returns one sentence on why this run cannot continue. `rooms` are those of its cluster. May take seconds.
     Optional<String> findObjection(RunProgress run, List<String> rooms) {
-        return ApprovalEligibility.checkSupport(
+        return ApprovalEligibility.checkRemainingConsent(
                 run.request(), run.support(), run.hasChangedAnything(), collectFacts(run, rooms));
     }
 
@@ -84,7 +84,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
     private AccountStatus lookUpVoter(RunProgress run, People.Account account, List<String> rooms) {
         var person = people.findByAccount(account);
         if (person.isEmpty()) {
-            return AccountStatus.NOBODY;
+            return AccountStatus.NOT_LOOKED_UP;
         }
         var refusal = currentRefusal(run, account, rooms);
         var chat = notifier.chatForAccounts(account.chat()).filter(_ -> !run.hasChangedAnything());
@@ -106,13 +106,13 @@ public record ApproverVerifier(People people, Notifier notifier) {
     /// - `unread`: why the sender cannot read the plan there
     public ConsentFacts collectFacts(IncomingMessage incoming, Optional<String> unread) {
         return new ConsentFacts(
-                AccountStatus.NOBODY, Map.of(incoming.account().toString(), lookUpSender(incoming, unread)));
+                AccountStatus.NOT_LOOKED_UP, Map.of(incoming.account().toString(), lookUpSender(incoming, unread)));
     }
 
     private AccountStatus lookUpSender(IncomingMessage incoming, Optional<String> unread) {
         var person = people.findByAccount(incoming.account());
         return person.isEmpty()
-                ? AccountStatus.NOBODY
+                ? AccountStatus.NOT_LOOKED_UP
                 : new AccountStatus(person, refusalFor(incoming.account(), incoming.place()), unread);
     }
 

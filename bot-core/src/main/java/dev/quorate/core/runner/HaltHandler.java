@@ -50,29 +50,29 @@ record HaltHandler(
         RevisionTracker past,
         Function<Inventory, Planner> planners,
         Clock clock) {
-    private static final int MOST_FINDINGS = 2;
+    private static final int MAX_FINDINGS = 2;
 
     /// How the audit record shows that a run has taken itself back.
-    static final RunEvent TAKEN_BACK = new RunEvent.AbortAsked("Quorate");
+    static final RunEvent SELF_ABORT = new RunEvent.AbortAsked("Quorate");
 
-    /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
-    boolean onStepFailed(RunProgress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
-        if (meetsSkippedObstacle(progress, seen) || repeatsSkippedRefusal(progress)) {
+    /// The step at the mark has failed. `isPermanent` is the verdict of its check that waiting will not help.
+    boolean onStepFailed(RunProgress progress, ClusterState seen, boolean isPermanent) throws InterruptedException {
+        if (failsLikeSkippedUndo(progress, seen) || repeatsSkippedRefusal(progress)) {
             recorder.append(run, new RunEvent.Skipped(progress.mark()));
             return true;
         }
-        var step = diagnose(progress, seen, !hopeless);
+        var step = diagnose(progress, seen, !isPermanent);
         var quote = LogQuote.quoteFromRun(recorder.entries(run), progress.mark())
                 .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");
         var failure = progress.mark() + " failed: " + Sentences.withFullStop(progress.last()) + quote;
-        return askPerson(Sentences.joinLines(failure, HaltedRunText.of(progress)), !hopeless, step);
+        return askPerson(Sentences.joinLines(failure, HaltedRunText.of(progress)), !isPermanent, step);
     }
 
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
     /// asked again for each step that fails for the same reason. Only a step of the risk DISASTER works without a
     /// quorum.
-    private boolean meetsSkippedObstacle(RunProgress progress, ClusterState seen) {
+    private boolean failsLikeSkippedUndo(RunProgress progress, ClusterState seen) {
         var plan = progress.plan();
         var step = plan.step(progress.mark().step());
         var host = step.effects().host();
@@ -109,9 +109,9 @@ record HaltHandler(
                 .noneMatch(RunEvent.Intended.class::isInstance);
     }
 
-    boolean onDrift(RunProgress progress, ClusterState seen, List<Fingerprint.Difference> strange)
+    boolean onDrift(RunProgress progress, ClusterState seen, List<Fingerprint.Difference> unexplained)
             throws InterruptedException {
-        if (StateDrift.isQuorumBack(strange)
+        if (StateDrift.isQuorumBack(unexplained)
                 && progress.hasChangedAnything()
                 && !progress.mark().isUndo()
                 && progress.passedPointsOfNoReturn().isEmpty()) {
@@ -129,15 +129,15 @@ record HaltHandler(
             return abortRun();
         }
 
-        var hasFallenBack = StateDrift.hasRemovedMemberBack(progress, strange);
-        var why = "The cluster changed after the plan was made: " + DriftText.of(strange, progress.baseline()) + "."
+        var hasFallenBack = StateDrift.hasRemovedMemberBack(progress, unexplained);
+        var why = "The cluster changed after the plan was made: " + DriftText.of(unexplained, progress.baseline()) + "."
                 + (hasFallenBack ? " The member that I removed is listed again, so the others have lost data." : "")
                 + describeUnreached(progress, seen)
                 + LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)).orElse("");
         if (!progress.hasChangedAnything()) {
             return halt(progress, why);
         }
-        var retryCanWork = !StateDrift.isPermanent(strange) && !hasFallenBack;
+        var retryCanWork = !StateDrift.isPermanent(unexplained) && !hasFallenBack;
         var text = Sentences.joinLines(why, HaltedRunText.of(progress));
         return askPerson(text, retryCanWork, diagnose(progress, seen, retryCanWork));
     }
@@ -163,15 +163,15 @@ record HaltHandler(
         // The advisor gets the stored data and the past that `diagnose` has too.
         var read = new Observer(clock)
                 .observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES));
-        var known = past.addPast(read, cluster.inventory());
+        var known = past.addClusterHistory(read, cluster.inventory());
         var halted = known.with(known.exam().beside(List.of(halting)));
         var advice = new Advisor(planners.apply(cluster.inventory()), halted).advise();
         var causes = advice.findings().stream()
                 .filter(finding -> finding.matters()
-                        && !Findings.isOwnRun(finding)
+                        && !Findings.isAboutOpenRun(finding)
                         && finding.layer() != Layer.UNKNOWN
                         && finding.layer() != Layer.CLUSTER)
-                .limit(MOST_FINDINGS)
+                .limit(MAX_FINDINGS)
                 .map(finding -> finding.withCures(List.of()))
                 .toList();
         if (!causes.isEmpty()) {
@@ -187,7 +187,7 @@ record HaltHandler(
 
     /// Undoes the steps of a plan whose reason is gone.
     boolean abortRun() {
-        recorder.append(run, TAKEN_BACK);
+        recorder.append(run, SELF_ABORT);
         return true;
     }
 
@@ -224,7 +224,7 @@ record HaltHandler(
         var own = plan.focusOf(plan.step(progress.mark().step())).stream().map(focus -> focus.address());
         var silent = seen.hosts().stream()
                 .map(HostView::address)
-                .filter(host -> absent.contains(host.value()) || absent.contains(TransientOutageFinder.QUORUM));
+                .filter(host -> absent.contains(host.value()) || absent.contains(TransientOutageFinder.QUORUM_LABEL));
         return Stream.concat(silent, own)
                 .filter(host -> seen.unit(host).filter(unit -> !unit.masked()).isPresent())
                 .toList();

@@ -14,27 +14,27 @@ import java.util.function.Supplier;
 /// The audit record takes a limited number of lines per step, far more than a member logs at startup. The rest of a
 /// flood goes to the spool, whose disk then slows down the reader of the host.
 final class JournalBatcher implements AutoCloseable {
-    private static final int MOST_LINES = 2_000;
-    private static final int MOST_CHARACTERS = 256 * 1024;
+    private static final int MAX_LINES = 2_000;
+    private static final int MAX_CHARACTERS = 256 * 1024;
 
     /// How long to wait for the first line of a start, and then for the lines that follow it: a member may be up
     /// before they arrive. These are real time, because they wait for the journal's reader.
-    private static final Duration FIRST = Duration.ofMillis(500);
+    private static final Duration FIRST_LINE_WAIT = Duration.ofMillis(500);
 
-    private static final Duration REST = Duration.ofMillis(120);
-    private static final Duration QUIET = Duration.ofMillis(30);
+    private static final Duration MORE_LINES_WAIT = Duration.ofMillis(120);
+    private static final Duration MIN_SILENCE = Duration.ofMillis(30);
 
     /// journald wakes its readers every 250 ms at most, so a shorter silence does not mean that all lines have come.
-    private static final Duration LATE = Duration.ofMillis(280);
+    private static final Duration JOURNALD_DELAY = Duration.ofMillis(280);
 
     private final List<String> lines = new ArrayList<>();
     private final Supplier<HostOutputSpool.OutputFile> spool;
     private final HostReader.JournalTail journalTail;
     private Optional<JournalOverflow> overflow = Optional.empty();
-    private int linesLeft = MOST_LINES;
-    private int charactersLeft = MOST_CHARACTERS;
+    private int linesLeft = MAX_LINES;
+    private int charactersLeft = MAX_CHARACTERS;
     private long lastReceived;
-    private boolean any;
+    private boolean hasReceivedLine;
     private boolean closed;
 
     /// `spool` creates a spool file when one is needed.
@@ -51,7 +51,7 @@ final class JournalBatcher implements AutoCloseable {
             return;
         }
         lastReceived = System.nanoTime();
-        any = true;
+        hasReceivedLine = true;
         notifyAll();
         linesLeft--;
         charactersLeft -= line.length();
@@ -73,14 +73,15 @@ final class JournalBatcher implements AutoCloseable {
     }
 
     private synchronized void awaitSilence() throws InterruptedException {
-        for (var left = LATE.toNanos(); left > 0; ) {
+        for (var left = JOURNALD_DELAY.toNanos(); left > 0; ) {
             left -= waitNanos(left);
         }
-        for (var left = FIRST.toNanos(); !any && left > 0; ) {
+        for (var left = FIRST_LINE_WAIT.toNanos(); !hasReceivedLine && left > 0; ) {
             left -= waitNanos(left);
         }
-        for (var left = any ? REST.toNanos() : 0; left > 0 && silentNanos() < QUIET.toNanos(); ) {
-            left -= waitNanos(Math.min(left, QUIET.toNanos() - silentNanos()));
+        for (var left = hasReceivedLine ? MORE_LINES_WAIT.toNanos() : 0;
+                left > 0 && silentNanos() < MIN_SILENCE.toNanos(); ) {
+            left -= waitNanos(Math.min(left, MIN_SILENCE.toNanos() - silentNanos()));
         }
     }
 

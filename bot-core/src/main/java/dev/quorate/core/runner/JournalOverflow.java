@@ -14,17 +14,17 @@ import java.util.stream.Stream;
 /// The lines of a host's journal beyond what the audit record takes. They go to the spool. Only the latest are kept
 /// here, for people who watch, and are handed over no faster than people can read.
 final class JournalOverflow implements AutoCloseable {
-    private static final int SHOWN = 20;
-    private static final int LONGEST_SHOWN = 240;
-    private static final Duration BETWEEN = Duration.ofSeconds(2);
+    private static final int MAX_SHOWN_LINES = 20;
+    private static final int MAX_LINE_LENGTH = 240;
+    private static final Duration BATCH_INTERVAL = Duration.ofSeconds(2);
 
     /// Limits the remarks on gaps among the lines that are not shown.
-    private static final int MOST_REMARKS = 10;
+    private static final int MAX_GAP_MARKERS = 10;
 
     private final HostOutputSpool.OutputFile file;
-    private final Deque<String> last = new ArrayDeque<>();
-    private final List<String> remarks = new ArrayList<>();
-    private long notBefore = System.nanoTime();
+    private final Deque<String> lastLines = new ArrayDeque<>();
+    private final List<String> gapMarkers = new ArrayList<>();
+    private long nextBatchNanos = System.nanoTime();
 
     JournalOverflow(HostOutputSpool.OutputFile file) {
         this.file = file;
@@ -36,31 +36,31 @@ final class JournalOverflow implements AutoCloseable {
     void add(String line) {
         var escaped = TextEscaper.escapeForChat(line);
         file.add(escaped);
-        last.addLast(escaped);
-        if (last.size() > SHOWN) {
-            var hidden = last.removeFirst();
-            if (OutputGapMarker.isMarker(hidden) && remarks.size() < MOST_REMARKS) {
-                remarks.add(hidden);
+        lastLines.addLast(escaped);
+        if (lastLines.size() > MAX_SHOWN_LINES) {
+            var hidden = lastLines.removeFirst();
+            if (OutputGapMarker.isMarker(hidden) && gapMarkers.size() < MAX_GAP_MARKERS) {
+                gapMarkers.add(hidden);
             }
         }
     }
 
     /// Checks whether it is time to report the next batch.
     boolean isDue() {
-        return !last.isEmpty() && System.nanoTime() - notBefore >= 0;
+        return !lastLines.isEmpty() && System.nanoTime() - nextBatchNanos >= 0;
     }
 
     boolean isEmpty() {
-        return last.isEmpty();
+        return lastLines.isEmpty();
     }
 
     Batch take() {
-        var shown =
-                Stream.concat(remarks.stream(), last.stream()).map(line -> TextEscaper.truncate(line, LONGEST_SHOWN));
+        var shown = Stream.concat(gapMarkers.stream(), lastLines.stream())
+                .map(line -> TextEscaper.truncate(line, MAX_LINE_LENGTH));
         var received = new Batch(shown.toList(), file.takeSlice());
-        remarks.clear();
-        last.clear();
-        notBefore = System.nanoTime() + BETWEEN.toNanos();
+        gapMarkers.clear();
+        lastLines.clear();
+        nextBatchNanos = System.nanoTime() + BATCH_INTERVAL.toNanos();
         return received;
     }
 

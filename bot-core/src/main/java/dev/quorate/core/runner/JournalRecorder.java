@@ -16,9 +16,9 @@ final class JournalRecorder implements AutoCloseable {
     private final HostReader hosts;
     private final RunRecorder recorder;
     private final HostOutputSpool spool;
-    private Optional<JournalBatcher> listening = Optional.empty();
-    private Optional<Address> followed = Optional.empty();
-    private PublishErrorAnnotator errors = new PublishErrorAnnotator();
+    private Optional<JournalBatcher> batcher = Optional.empty();
+    private Optional<Address> followedHost = Optional.empty();
+    private PublishErrorAnnotator annotator = new PublishErrorAnnotator();
 
     JournalRecorder(RunId run, HostReader hosts, RunRecorder recorder, HostOutputSpool spool) {
         this.run = run;
@@ -30,22 +30,22 @@ final class JournalRecorder implements AutoCloseable {
     /// Starts listening if the action starts a unit; at most once per step.
     void startFollowing(Mark mark, Action action) {
         var effects = action.effects();
-        if (!mark.isUndo() && effects.starts().isPresent() && listening.isEmpty()) {
-            followed = effects.host();
-            errors = new PublishErrorAnnotator();
+        if (!mark.isUndo() && effects.starts().isPresent() && batcher.isEmpty()) {
+            followedHost = effects.host();
+            annotator = new PublishErrorAnnotator();
             var unit = effects.starts().get().unit();
-            listening = Optional.of(new JournalBatcher(hosts, followed.orElseThrow(), unit, () -> spool.create(run)));
+            batcher = Optional.of(new JournalBatcher(hosts, followedHost.orElseThrow(), unit, () -> spool.create(run)));
         }
     }
 
     void flush(Mark mark) {
-        listening.ifPresent(handler -> record(mark, handler.take()));
+        batcher.ifPresent(handler -> record(mark, handler.take()));
     }
 
     private void record(Mark mark, JournalBatcher.Batch batch) {
-        var host = followed.orElseThrow();
+        var host = followedHost.orElseThrow();
         if (!batch.lines().isEmpty()) {
-            recorder.append(run, new RunEvent.Heard(mark, host, errors.annotate(batch.lines())));
+            recorder.append(run, new RunEvent.Heard(mark, host, annotator.annotate(batch.lines())));
         }
         batch.beyond()
                 .ifPresent(beyond -> recorder.append(
@@ -54,16 +54,16 @@ final class JournalRecorder implements AutoCloseable {
 
     /// Waits for lines still in transit and records them, because they belong to this step.
     void finishStep(Mark mark) throws InterruptedException {
-        if (listening.isPresent()) {
-            listening.get().awaitLastLines();
-            record(mark, listening.get().takeAll());
+        if (batcher.isPresent()) {
+            batcher.get().awaitLastLines();
+            record(mark, batcher.get().takeAll());
         }
         close();
     }
 
     @Override
     public void close() {
-        listening.ifPresent(JournalBatcher::close);
-        listening = Optional.empty();
+        batcher.ifPresent(JournalBatcher::close);
+        batcher = Optional.empty();
     }
 }

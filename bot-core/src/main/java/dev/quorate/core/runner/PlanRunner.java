@@ -35,13 +35,13 @@ final class PlanRunner {
     private final RunId run;
     private final RunRecorder recorder;
     private final Clock clock;
-    private final StepRunner steps;
-    private final HaltHandler halts;
+    private final StepRunner stepRunner;
+    private final HaltHandler haltHandler;
     private final ApproverVerifier approvers;
     private final ClusterPorts cluster;
-    private final BooleanSupplier goingDown;
+    private final BooleanSupplier isShuttingDown;
     /// The sequence number of the last event when the plan's supporters were last checked.
-    private long passed;
+    private long approvedSequence;
 
     PlanRunner(Permit permit, RunId run, ClusterPorts cluster, RunContext context) {
         this.permit = permit;
@@ -50,18 +50,18 @@ final class PlanRunner {
         recorder = context.recorder();
         approvers = context.approvers();
         clock = context.clock();
-        goingDown = context.goingDown();
-        halts = new HaltHandler(run, recorder, cluster, context.revisionTracker(), context.planners(), clock);
-        steps = new StepRunner(permit.plan(), run, cluster, context, halts);
+        isShuttingDown = context.goingDown();
+        haltHandler = new HaltHandler(run, recorder, cluster, context.revisionTracker(), context.planners(), clock);
+        stepRunner = new StepRunner(permit.plan(), run, cluster, context, haltHandler);
     }
 
     /// Returns when the run is over, waits for a person, or was parked because the bot goes down.
     void execute() {
-        try (steps) {
+        try (stepRunner) {
             var lastEvent = recorder.entries(run).getLast().event();
-            var onward = goingDown.getAsBoolean() || passesApproverCheck(recorder.progress(run));
+            var onward = isShuttingDown.getAsBoolean() || passesApproverCheck(recorder.progress(run));
             if (onward && (lastEvent instanceof RunEvent.RetryAsked || lastEvent instanceof RunEvent.Resumed)) {
-                steps.prepareResume(recorder.progress(run));
+                stepRunner.prepareResume(recorder.progress(run));
             }
             for (var isRetry = lastEvent instanceof RunEvent.RetryAsked; onward; isRetry = false) {
                 onward = continueRun(recorder.progress(run), isRetry);
@@ -76,7 +76,7 @@ final class PlanRunner {
             recorder.reportFailure(run, text);
         } catch (RuntimeException e) {
             LOG.error("run {} met a bug", run, e);
-            var _ = halts.askPerson(
+            var _ = haltHandler.askPerson(
                     "I hit an internal error (" + e.getClass().getSimpleName() + "), and stopped the run.");
         }
     }
@@ -87,8 +87,8 @@ final class PlanRunner {
         var objection = NextRunAction.of(progress) instanceof NextRunAction.EndRollback
                 ? Optional.<String>empty()
                 : approvers.findObjection(progress, cluster.inventory().rooms());
-        objection.ifPresent(why -> halts.halt(progress, why));
-        passed = progress.sequence();
+        objection.ifPresent(why -> haltHandler.halt(progress, why));
+        approvedSequence = progress.sequence();
         return objection.isEmpty();
     }
 
@@ -96,7 +96,7 @@ final class PlanRunner {
     private boolean mayBegin(RunProgress progress, Mark mark) {
         return mark.isUndo()
                 || !progress.isFirstChange(mark)
-                || progress.sequence() == passed
+                || progress.sequence() == approvedSequence
                 || passesApproverCheck(progress);
     }
 
@@ -105,22 +105,23 @@ final class PlanRunner {
             throw new IllegalStateException("the permit is for another plan");
         }
         var next = NextRunAction.of(progress);
-        if (goingDown.getAsBoolean() && !isIdle(next)) {
+        if (isShuttingDown.getAsBoolean() && !isIdle(next)) {
             parkForShutdown();
             return false;
         }
         return switch (next) {
-            case NextRunAction.BeginStep(var mark) -> mayBegin(progress, mark) && steps.begin(progress, mark);
-            case NextRunAction.VerifyStep(var mark) -> isRetry ? steps.verifyAfterRetry(mark) : steps.verify(mark);
-            case NextRunAction.ResolveUnknown(var mark) -> steps.resolveUnknown(mark);
+            case NextRunAction.BeginStep(var mark) -> mayBegin(progress, mark) && stepRunner.begin(progress, mark);
+            case NextRunAction.VerifyStep(var mark) ->
+                isRetry ? stepRunner.verifyAfterRetry(mark) : stepRunner.verify(mark);
+            case NextRunAction.ResolveUnknown(var mark) -> stepRunner.resolveUnknown(mark);
             case NextRunAction.Stop _ -> {
                 var state = HaltedRunText.of(progress) + HaltedRunText.warnOfStoppedKubelets(progress);
                 var text = Sentences.joinLines(state, HaltedRunText.describeFirstAbort(progress));
                 recorder.append(run, new RunEvent.Stopped(text));
                 yield false;
             }
-            case NextRunAction.AskPerson(var mark) when isReasonGone(progress, mark) -> halts.abortRun();
-            case NextRunAction.AskPerson _ -> steps.handOverFailure(progress);
+            case NextRunAction.AskPerson(var mark) when isPlanReasonGone(progress, mark) -> haltHandler.abortRun();
+            case NextRunAction.AskPerson _ -> stepRunner.escalateFailure(progress);
             case NextRunAction.Finish _ ->
                 closeRun(RunState.DONE, CompletedRunText.describe(progress, recorder.entries(run), clock.now()));
             case NextRunAction.EndRollback _ -> finishAbort(progress);
@@ -130,7 +131,7 @@ final class PlanRunner {
 
     /// Repeats a failed check that is the plan's reason. No retry brings a reason back, and the members that were
     /// stopped for it should not wait for a person.
-    private boolean isReasonGone(RunProgress progress, Mark mark) throws InterruptedException {
+    private boolean isPlanReasonGone(RunProgress progress, Mark mark) throws InterruptedException {
         var step = permit.plan().step(mark.step());
         var reason = (step.changes() ? step.before() : step.after()).reason();
         return !mark.isUndo()
@@ -141,7 +142,7 @@ final class PlanRunner {
     }
 
     /// A plan whose reason has gone has not failed, provided that all of it was undone.
-    private boolean isVoid(RunProgress progress) {
+    private boolean isFullySelfAborted(RunProgress progress) {
         return progress.mark().step() < 1
                 && progress.left().isEmpty()
                 && !describeSelfAbort().isEmpty();
@@ -152,7 +153,7 @@ final class PlanRunner {
         for (var entry : recorder.entries(run)) {
             if (entry.event() instanceof RunEvent.Failed failed) {
                 why = failed.why();
-            } else if (entry.event().equals(HaltHandler.TAKEN_BACK)) {
+            } else if (entry.event().equals(HaltHandler.SELF_ABORT)) {
                 return " I aborted the run myself: " + Sentences.withFullStop(why);
             }
         }
@@ -168,19 +169,19 @@ final class PlanRunner {
     /// majority that lacks data which another host has.
     private boolean finishAbort(RunProgress progress) throws InterruptedException {
         var seen = observeWithData();
-        var stopped = steps.findLeftStopped(progress, seen);
+        var stopped = stepRunner.findLeftStopped(progress, seen);
         BooleanSupplier mayAct = () -> progress.phase() != RunProgress.StepPhase.GIVEN_UP
                 && approvers
                         .findObjection(progress, cluster.inventory().rooms())
                         .isEmpty();
-        var dependents = steps.restoreDependents(progress, mayAct);
+        var dependents = stepRunner.restoreDependents(progress, mayAct);
         return closeRun(
-                isVoid(progress) ? RunState.VOID : RunState.FAILED,
+                isFullySelfAborted(progress) ? RunState.VOID : RunState.FAILED,
                 Sentences.joinLines(
                         HaltedRunText.describeAfterAbort(progress, stopped.keySet()) + describeSelfAbort() + dependents,
                         SetAsideDataText.of(permit.plan(), recorder.entries(run))
                                 + HaltedRunText.describeWorkAfterAbort(progress)
-                                + HaltedRunText.describeUniqueData(seen, stopped)
+                                + HaltedRunText.describeHostOnlyData(seen, stopped)
                                 + SetAsideDataText.describeStrandedWrites(seen)));
     }
 

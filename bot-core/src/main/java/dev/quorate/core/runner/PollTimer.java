@@ -5,18 +5,18 @@ import java.time.Duration;
 
 /// Polls quickly at first and more slowly later, until a deadline. Setting the wall clock does not move it.
 public final class PollTimer {
-    private static final Duration SHORTEST = Duration.ofMillis(20);
-    private static final Duration LONGEST = Duration.ofSeconds(2);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(20);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     private final Clock clock;
-    private final Duration atMost;
+    private final Duration timeout;
     private Duration deadline;
-    private Duration pause = SHORTEST;
+    private Duration pause = MIN_PAUSE;
 
-    public PollTimer(Clock clock, Duration atMost) {
+    public PollTimer(Clock clock, Duration timeout) {
         this.clock = clock;
-        this.atMost = atMost;
-        this.deadline = clock.elapsed().plus(atMost);
+        this.timeout = timeout;
+        this.deadline = clock.elapsed().plus(timeout);
     }
 
     public boolean hasTimeLeft() {
@@ -25,12 +25,12 @@ public final class PollTimer {
 
     /// Restarts the deadline, because there was progress.
     void resetDeadline() {
-        deadline = clock.elapsed().plus(atMost);
+        deadline = clock.elapsed().plus(timeout);
     }
 
     public void pause() throws InterruptedException {
         clock.pause(pause);
         var longer = pause.multipliedBy(3).dividedBy(2);
-        pause = longer.compareTo(LONGEST) > 0 ? LONGEST : longer;
+        pause = longer.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : longer;
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// taken minutes, and before its first step that cannot be undone.
 final class PreflightGate {
     /// A preflight check that is younger than this stands for the point of no return, too.
-    private static final Duration FRESH = Duration.ofSeconds(3);
+    private static final Duration MAX_CHECK_AGE = Duration.ofSeconds(3);
 
     private final Plan plan;
     private final PreflightRunner preflight;
@@ -35,7 +35,7 @@ final class PreflightGate {
                 && !plan.bringsBack(mark.step())
                 && (progress.isFirstChange(mark) || isFirstIrreversible(mark.step()))
                 && passed.filter(last -> last.step() == mark.step()
-                                || clock.elapsed().minus(last.at()).compareTo(FRESH) < 0)
+                                || clock.elapsed().minus(last.at()).compareTo(MAX_CHECK_AGE) < 0)
                         .isEmpty();
     }
 

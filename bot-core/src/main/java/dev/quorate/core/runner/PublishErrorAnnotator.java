@@ -7,20 +7,20 @@ import java.util.List;
 /// Explains the error that etcd logs every few seconds until it has its database: that it could not publish its name
 /// to the others. It looks like a fault but is harmless, so we add a remark after the first and some later ones.
 final class PublishErrorAnnotator {
-    static final String NO_FAULT =
+    static final String HARMLESS_REMARK =
             OutputGapMarker.of("no fault: etcd says this every few seconds until it has all of the database");
 
     /// This interval keeps one remark among the lines that are shown while the step runs.
-    private static final int BETWEEN = 10;
+    private static final int ERRORS_PER_REMARK = 10;
 
-    private int received;
+    private int errorCount;
 
     List<String> annotate(List<String> lines) {
         var all = new ArrayList<String>();
         for (var line : lines) {
             all.add(line);
-            if (isPublishError(line) && received++ % BETWEEN == 0) {
-                all.add(NO_FAULT);
+            if (isPublishError(line) && errorCount++ % ERRORS_PER_REMARK == 0) {
+                all.add(HARMLESS_REMARK);
             }
         }
         return all;

@@ -29,9 +29,9 @@ import java.util.stream.Collectors;
 /// between loses nothing.
 final class RebootHandler {
     /// How often to begin anew during one step after a failure.
-    private static final int TRIES = 3;
+    private static final int MAX_FAILED_TRIES = 3;
     /// How often to begin during one step at all.
-    private static final int MOST_BOOTS = 6;
+    private static final int MAX_TRIES_PER_STEP = 6;
     private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(30);
 
     /// What came of the attempt.
@@ -72,20 +72,20 @@ final class RebootHandler {
     }
 
     Result redoLostSteps(RunProgress progress, AbsenceWait absenceWait) throws InterruptedException {
-        var reboots = RebootRecovery.findReboots(progress, observer.observeAllWithLost());
+        var reboots = RebootRecovery.findReboots(progress, observer.observeWithLostHosts());
         if (reboots.isEmpty()) {
             return new Continue();
         }
         for (var reboot : reboots) {
             var obstacle = reboot.findObstacle();
             if (obstacle.isPresent()) {
-                clock.pause(AbsenceWait.PAUSE);
+                clock.pause(AbsenceWait.POLL_PAUSE);
                 return absenceWait.shouldWaitForBoot()
                         ? new Continue()
                         : new Stuck(reboot.host() + " rebooted, and " + obstacle.get() + ".");
             }
         }
-        if (++tries > MOST_BOOTS) {
+        if (++tries > MAX_TRIES_PER_STEP) {
             return new Stuck(joinHosts(reboots) + " keeps rebooting.");
         }
         absenceWait.restartAfterBoot();
@@ -95,7 +95,7 @@ final class RebootHandler {
             }
             var failure = repeatStep(progress, repeat);
             if (failure.isPresent()) {
-                return tries < TRIES
+                return tries < MAX_FAILED_TRIES
                         ? new Continue()
                         : new Stuck(joinHosts(reboots) + " rebooted, and step " + repeat.step() + " cannot run again: "
                                 + failure.get() + ".");
@@ -112,7 +112,7 @@ final class RebootHandler {
         if (progress.startedHosts().isEmpty()) {
             return;
         }
-        var seen = observer.observeAllWithLost();
+        var seen = observer.observeWithLostHosts();
         if (!StateDrift.findBlockingUndo(plan, progress.begun(), progress.baseline(), seen.fingerprint())
                 .isEmpty()) {
             return;
@@ -124,7 +124,7 @@ final class RebootHandler {
         for (var host : progress.startedHosts().keySet()) {
             if (!rebooted.contains(host)
                     && seen.unit(host).filter(HostView.UnitFacts::stopped).isPresent()) {
-                var start = new RebootRecovery(progress, host, observer.withAllData(observer.observeAllWithLost()))
+                var start = new RebootRecovery(progress, host, observer.withAllData(observer.observeWithLostHosts()))
                         .findStartToRepeat();
                 if (start.isPresent() && !heldBack.getAsBoolean()) {
                     repeatStep(progress, start.get())
@@ -148,7 +148,7 @@ final class RebootHandler {
                 && new StepAttempt(plan, Mark.forward(number))
                         .findObjection(seen)
                         .isEmpty()
-                && ++tries <= MOST_BOOTS
+                && ++tries <= MAX_TRIES_PER_STEP
                 && repeatStep(progress, repeat).isEmpty();
     }
 
@@ -161,7 +161,7 @@ final class RebootHandler {
             throws InterruptedException {
         var step = plan.step(repeat.step());
         observer.moveToStep(step);
-        var seen = observer.observeAllWithLost();
+        var seen = observer.observeWithLostHosts();
         var outcome = repeat.after().on(seen);
         if (outcome instanceof Verdict.Holds || !step.changes()) {
             return failureReason(outcome);
@@ -194,7 +194,7 @@ final class RebootHandler {
         var missing = failureReason(repeat.after().on(observer.observeAgain()));
         while (missing.isPresent() && actionResult.outcome() instanceof CallOutcome.Done && wait.hasTimeLeft()) {
             wait.pause();
-            missing = failureReason(repeat.after().on(observer.observeAllWithLost()));
+            missing = failureReason(repeat.after().on(observer.observeWithLostHosts()));
         }
         return actionResult.outcome() instanceof CallOutcome.Refused(var why) ? missing.map(_ -> why) : missing;
     }

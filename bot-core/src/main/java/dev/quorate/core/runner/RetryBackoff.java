@@ -8,10 +8,10 @@ import java.util.Optional;
 /// How long to wait after each "not now" from etcd. The usual cause is that every voter must have been connected for
 /// five seconds before etcd allows an add, which each recovery meets.
 final class RetryBackoff {
-    private static final Duration CONNECTED = Duration.ofSeconds(5);
+    private static final Duration MIN_CONNECTED_TIME = Duration.ofSeconds(5);
 
     /// 18 s in all.
-    private static final List<Integer> SECONDS = List.of(2, 1, 1, 1, 1, 3, 4, 5);
+    private static final List<Integer> PAUSE_SECONDS = List.of(2, 1, 1, 1, 1, 3, 4, 5);
 
     private final Clock clock;
     private Duration connectedLongEnough = Duration.ZERO;
@@ -22,16 +22,16 @@ final class RetryBackoff {
 
     /// Notes that a member which this run has started is up.
     void onMemberStarted() {
-        connectedLongEnough = clock.elapsed().plus(CONNECTED);
+        connectedLongEnough = clock.elapsed().plus(MIN_CONNECTED_TIME);
     }
 
     /// Returns the pause after this many earlier ones, or empty if it is time to give up. If our own start is the
     /// cause, the first pause ends when etcd's five seconds do.
-    Optional<Duration> nextPause(int earlier) {
+    Optional<Duration> nextPause(int earlierTries) {
         var left = connectedLongEnough.minus(clock.elapsed());
-        if (earlier == 0 && left.isPositive()) {
+        if (earlierTries == 0 && left.isPositive()) {
             return Optional.of(left);
         }
-        return SECONDS.stream().skip(earlier).findFirst().map(Duration::ofSeconds);
+        return PAUSE_SECONDS.stream().skip(earlierTries).findFirst().map(Duration::ofSeconds);
     }
 }

@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
 /// latest. Each observation queries all endpoints. A host is read again after an action there, or when its view is
 /// stale. An observation's age comes from the monotonic clock, not from its timestamp.
 ///
-/// The hosts that a recovery does without are polled in the background. Only `observeAllWithLost` waits for them. Once
-/// one has answered, the next step begins by reading all hosts.
+/// The hosts that a recovery does without are polled in the background. Only `observeWithLostHosts` waits for them.
+/// Once one has answered, the next step begins by reading all hosts.
 final class RunObserver implements AutoCloseable {
     /// How old an observation may be to act on it.
-    private static final Duration FRESH = Duration.ofMillis(500);
+    private static final Duration MAX_AGE = Duration.ofMillis(500);
 
     /// Before a point of no return, every host must have been read within this time.
-    private static final Duration ALL_SEEN = Duration.ofSeconds(3);
+    private static final Duration MAX_HOST_AGE = Duration.ofSeconds(3);
 
     /// How often a long wait reads every host.
-    private static final Duration ROUND = Duration.ofSeconds(5);
+    private static final Duration ALL_HOSTS_INTERVAL = Duration.ofSeconds(5);
 
     private final Plan plan;
     private final AbsentHostPoller absent;
@@ -52,7 +52,7 @@ final class RunObserver implements AutoCloseable {
 
     private Optional<ClusterState> latest = Optional.empty();
     /// When the latest observation began, and when each host was last read.
-    private Duration began = Duration.ZERO;
+    private Duration latestBeganAt = Duration.ZERO;
 
     private final Map<Address, Duration> hostsRead = new HashMap<>();
     /// Whether the latest observation is unusable: we have acted since, or it did not show what was needed.
@@ -60,9 +60,9 @@ final class RunObserver implements AutoCloseable {
     /// Whether we acted on the host and have not read it since.
     private boolean hostTouched;
     /// The host's state right after our action, as seen in the same SSH session.
-    private Optional<ViewAfterAction> seenAfter = Optional.empty();
+    private Optional<ViewAfterAction> viewAfterAction = Optional.empty();
     /// Whether the action started or stopped no process, so that the endpoints have nothing new to report.
-    private boolean quiet;
+    private boolean touchedOnlyFiles;
 
     private record ViewAfterAction(HostView view, Duration at) {}
 
@@ -91,7 +91,7 @@ final class RunObserver implements AutoCloseable {
         if (latest.isEmpty()
                 || absent.hasAnyReturned()
                 || (absent.isPolling() && decidesWhichDataServes(mark, latest.get()))) {
-            return observeAllWithLost();
+            return observeWithLostHosts();
         }
         if (!mark.isUndo() && needsAllHosts(plan.step(mark.step()), latest.get())) {
             return withStepDetails(observeAll());
@@ -108,7 +108,7 @@ final class RunObserver implements AutoCloseable {
     }
 
     /// Queries all endpoints and reads all hosts, and waits for the lost ones too.
-    ClusterState observeAllWithLost() throws InterruptedException {
+    ClusterState observeWithLostHosts() throws InterruptedException {
         absent.stopPolling();
         return withStepDetails(observeAll());
     }
@@ -116,7 +116,8 @@ final class RunObserver implements AutoCloseable {
     /// Like `observeAgain`, during a wait that has lasted since `since`. What it waits for may depend on another
     /// host, so a long wait reads all of them from time to time.
     ClusterState observeDuringWait(Duration since) throws InterruptedException {
-        return isWithin(ROUND, since) || hostsRead.values().stream().allMatch(at -> isWithin(ROUND, at))
+        return isWithin(ALL_HOSTS_INTERVAL, since)
+                        || hostsRead.values().stream().allMatch(at -> isWithin(ALL_HOSTS_INTERVAL, at))
                 ? observeAgain()
                 : withStepDetails(observeAll());
     }
@@ -171,17 +172,17 @@ final class RunObserver implements AutoCloseable {
     /// Checks that this step's host was read recently. If the previous step was on another host, its view may date
     /// from the start of the run.
     private boolean isFocusFresh() {
-        return focus.filter(host -> !isWithin(FRESH, hostsRead.get(host.address())))
+        return focus.filter(host -> !isWithin(MAX_AGE, hostsRead.get(host.address())))
                 .isEmpty();
     }
 
     private boolean areAllHostsFresh(ClusterState seen) {
-        return seen.hosts().stream().allMatch(host -> isWithin(ALL_SEEN, hostsRead.get(host.address())));
+        return seen.hosts().stream().allMatch(host -> isWithin(MAX_HOST_AGE, hostsRead.get(host.address())));
     }
 
     /// How long ago the last observation began, whatever the wall clock says.
     Duration age() {
-        return clock.elapsed().minus(began);
+        return clock.elapsed().minus(latestBeganAt);
     }
 
     /// Marks the observation as outdated, because it did not yet show what a step waits for.
@@ -194,13 +195,13 @@ final class RunObserver implements AutoCloseable {
         outdated = true;
         hostTouched = hostTouched
                 || actions.stream().anyMatch(action -> action.effects().host().isPresent());
-        quiet = actions.stream().allMatch(action -> action.effects().touchesOnlyFiles());
-        seenAfter = Optional.empty();
+        touchedOnlyFiles = actions.stream().allMatch(action -> action.effects().touchesOnlyFiles());
+        viewAfterAction = Optional.empty();
     }
 
     /// Stores the view from the SSH session that executed the action.
     void rememberHostView(HostView view) {
-        seenAfter = Optional.of(new ViewAfterAction(view, clock.elapsed()));
+        viewAfterAction = Optional.of(new ViewAfterAction(view, clock.elapsed()));
     }
 
     /// Called while the step is not verified. A host action is checked on the host, but a start at the member's
@@ -212,11 +213,11 @@ final class RunObserver implements AutoCloseable {
     }
 
     private ClusterState observeAgain(HostFocus host, ClusterState known) throws InterruptedException {
-        if (seenAfter.filter(after -> isFresh(after, host)).isPresent()) {
-            return observeAfterAction(seenAfter.get(), known);
+        if (viewAfterAction.filter(after -> isFresh(after, host)).isPresent()) {
+            return observeAfterAction(viewAfterAction.get(), known);
         }
-        var readsHost = hostTouched || !isWithin(FRESH, hostsRead.get(host.address()));
-        began = clock.elapsed();
+        var readsHost = hostTouched || !isWithin(MAX_AGE, hostsRead.get(host.address()));
+        latestBeganAt = clock.elapsed();
         var hosts = Stream.concat(Stream.of(host), plan.focus().stream()).toList();
         var seen = observer.observe(
                 absent, new Purpose.Refresh(known, hosts, readsHost ? Set.of(host.address()) : Set.of()));
@@ -228,15 +229,15 @@ final class RunObserver implements AutoCloseable {
 
     private ClusterState observeAfterAction(ViewAfterAction after, ClusterState known) throws InterruptedException {
         hostsRead.put(after.view().address(), after.at());
-        if (quiet && isLatestFresh()) {
+        if (touchedOnlyFiles && isLatestFresh()) {
             return remember(known.with(after.view()), true);
         }
-        began = after.at();
+        latestBeganAt = after.at();
         return remember(observer.observe(absent, new Purpose.AfterAction(known, plan.focus(), after.view())), true);
     }
 
     ClusterState observeAll() throws InterruptedException {
-        began = clock.elapsed();
+        latestBeganAt = clock.elapsed();
         var seen = observer.observe(absent, new Purpose.ForDecision(plan.focus()));
         absent.startPolling(lostHosts(), seen);
         seen.hosts().forEach(host -> hostsRead.put(host.address(), clock.elapsed()));
@@ -244,11 +245,11 @@ final class RunObserver implements AutoCloseable {
     }
 
     private boolean isLatestFresh() {
-        return isWithin(FRESH, began);
+        return isWithin(MAX_AGE, latestBeganAt);
     }
 
     private boolean isFresh(ViewAfterAction after, HostFocus host) {
-        return after.view().address().equals(host.address()) && isWithin(FRESH, after.at());
+        return after.view().address().equals(host.address()) && isWithin(MAX_AGE, after.at());
     }
 
     private boolean isWithin(Duration age, @Nullable Duration at) {
@@ -259,7 +260,7 @@ final class RunObserver implements AutoCloseable {
         latest = Optional.of(seen);
         outdated = false;
         hostTouched = hostTouched && !hostsRead;
-        seenAfter = Optional.empty();
+        viewAfterAction = Optional.empty();
         return seen;
     }
 

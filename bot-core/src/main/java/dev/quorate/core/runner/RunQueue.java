@@ -25,22 +25,22 @@ public final class RunQueue {
     private static final Logger LOG = LoggerFactory.getLogger(RunQueue.class);
 
     /// The minimum time between automatic restarts of a run, so that a store that keeps failing does not flood rooms.
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration RESTART_INTERVAL = Duration.ofMinutes(1);
 
-    private final MemberListCache seen;
+    private final MemberListCache memberCache;
     private final ClusterPorts cluster;
     private final RunContext context;
     private final Clock clock;
     private volatile Optional<Thread> runnerThread = Optional.empty();
     /// When a run was last started, or a start was attempted.
-    private Duration begun;
+    private Duration lastStartAt;
 
     public RunQueue(ClusterPorts cluster, RunContext context) {
-        seen = new MemberListCache(cluster.etcd());
-        this.cluster = new ClusterPorts(cluster.names(), seen, cluster.hosts());
+        memberCache = new MemberListCache(cluster.etcd());
+        this.cluster = new ClusterPorts(cluster.names(), memberCache, cluster.hosts());
         this.context = context;
         this.clock = context.clock();
-        this.begun = clock.elapsed();
+        this.lastStartAt = clock.elapsed();
     }
 
     public ClusterName name() {
@@ -57,7 +57,7 @@ public final class RunQueue {
 
     /// Returns the members from the latest observation, whatever it was taken for; empty before the first.
     public List<Member> lastMembers() {
-        return seen.members();
+        return memberCache.members();
     }
 
     /// The first room of the cluster in this chat.
@@ -130,7 +130,7 @@ public final class RunQueue {
 
     /// Records why the run continues, and executes it if that is enough. Returns its progress at that point.
     public synchronized RunProgress execute(Permit permit, RunId run, RunEvent why) {
-        begun = clock.elapsed();
+        lastStartAt = clock.elapsed();
         var now = context.recorder().append(run, why);
         if (now.state() == RunState.RUNNING) {
             execute(permit, run);
@@ -157,7 +157,7 @@ public final class RunQueue {
     public synchronized Optional<RunProgress> findAbandonedRun() {
         return context.goingDown().getAsBoolean()
                         || runnerThread.filter(Thread::isAlive).isPresent()
-                        || clock.elapsed().compareTo(begun.plus(AGAIN)) < 0
+                        || clock.elapsed().compareTo(lastStartAt.plus(RESTART_INTERVAL)) < 0
                 ? Optional.empty()
                 : activeRun().filter(run -> run.state() == RunState.RUNNING);
     }

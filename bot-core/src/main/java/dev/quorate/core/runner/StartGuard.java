@@ -41,7 +41,7 @@ record StartGuard(
             return Optional.empty();
         }
         var wait = new PollTimer(clock, FACT_TIMEOUT);
-        var objection = askGate(mark, action, start);
+        var objection = judgeStart(mark, action, start);
         // The readings of one observation are not of one moment, so a single objection may come from a quorum that
         // just formed.
         for (var tries = 1;
@@ -50,7 +50,7 @@ record StartGuard(
                         && !heldBack.getAsBoolean();
                 tries++) {
             wait.pause();
-            objection = askGate(mark, action, start);
+            objection = judgeStart(mark, action, start);
         }
         observer.beforeActions(List.of(action));
         return objection;
@@ -62,7 +62,8 @@ record StartGuard(
         return plan.hasDependentsOn(start.host()) && !plan.makesItAnew();
     }
 
-    private Optional<StartVerdict> askGate(Mark mark, Action action, StartRequest start) throws InterruptedException {
+    private Optional<StartVerdict> judgeStart(Mark mark, Action action, StartRequest start)
+            throws InterruptedException {
         var seen = observer.observeAll();
         if (!seen.unit(start.host()).stream().allMatch(action.effects()::startsEtcdOf)) {
             return Optional.empty();

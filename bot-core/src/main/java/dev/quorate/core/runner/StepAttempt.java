@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 record StepAttempt(Plan plan, Mark mark) {
     /// A command on a host starts only on our signal, so none starts after its connection is gone
     /// (docs/reference/hosts.md). One that has started is safe to repeat; this wait only lets it finish.
-    private static final Duration HOST_BARRIER = Duration.ofSeconds(2);
+    private static final Duration HOST_COMMAND_WAIT = Duration.ofSeconds(2);
 
     Step step() {
         return plan.step(mark.step());
@@ -86,7 +86,7 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Whether it is done. The postcondition counts only in the cluster that was approved.
     Verdict verify(ClusterState seen) {
-        return onApprovedCluster(
+        return checkIfSameCluster(
                 seen,
                 state -> findUnstartedUnit(state, UnitFacts::stopped)
                         .orElseGet(() -> postcondition().on(state)));
@@ -94,13 +94,13 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Whether it is done, after the action has reported success.
     Verdict verifyAfterSuccess(ClusterState seen) {
-        return onApprovedCluster(
+        return checkIfSameCluster(
                 seen,
                 state -> findUnstartedUnit(state, unit -> unit.activeState().equals("inactive"))
                         .orElseGet(() -> postcondition().onceConfirmed(state)));
     }
 
-    private Verdict onApprovedCluster(ClusterState seen, Function<ClusterState, Verdict> check) {
+    private Verdict checkIfSameCluster(ClusterState seen, Function<ClusterState, Verdict> check) {
         return seen.health() instanceof ClusterHealth.Clear clear && !isApproved(clear.id())
                 ? Verdict.never("the endpoints answer as cluster " + clear.id() + " now, not as " + plan.clusterId())
                 : check.apply(seen);
@@ -122,7 +122,7 @@ record StepAttempt(Plan plan, Mark mark) {
     /// with. The undo of a restore brings that id back.
     private boolean isApproved(ClusterId id) {
         var mayAnswerAtStart = id.hex().equals(plan.fingerprint().facts().get("cluster"))
-                || !plan.splitSides().isEmpty();
+                || !plan.hostsBySplitSide().isEmpty();
         Predicate<Effects> startsPlannedId = effects -> effects.quorum() instanceof Change.StandAlone
                 || (plan.makesItAnew() && !mark.isUndo() && effects.runsUnit());
         var soFar = plan.steps().stream().limit(mark.step()).map(Step::effects);
@@ -248,21 +248,21 @@ record StepAttempt(Plan plan, Mark mark) {
     /// Returns how long observations must show that the action has not happened before it counts as not done.
     Duration noEffectTimeout(ClusterState seen) {
         return effects().host().isPresent()
-                ? HOST_BARRIER
+                ? HOST_COMMAND_WAIT
                 : ElectionTimeout.longestOn(seen.hosts()).lateCallWait();
     }
 
     /// Checks whether this observation could show that the action has not happened. A call to etcd needs a clear
     /// ClusterHealth; a command on a host needs a view of that host.
-    boolean isObservable(ClusterState seen) {
+    boolean canObserveEffect(ClusterState seen) {
         return effects()
                 .host()
                 .map(host -> seen.facts(host).isPresent())
                 .orElseGet(() -> seen.health() instanceof ClusterHealth.Clear health
-                        && asDefragment().stream().allMatch(one -> isIdle(one, seen, health)));
+                        && asDefragment().stream().allMatch(one -> isDefragTargetIdle(one, seen, health)));
     }
 
-    private static boolean isIdle(Action.Defragment one, ClusterState seen, ClusterHealth.Clear health) {
+    private static boolean isDefragTargetIdle(Action.Defragment one, ClusterState seen, ClusterHealth.Clear health) {
         return health.member(one.member()).filter(health::healthy).isPresent()
                 && !BlockedMember.endpoints(seen).contains(one.endpoint());
     }

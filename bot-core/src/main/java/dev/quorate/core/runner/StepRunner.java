@@ -38,61 +38,65 @@ import java.util.stream.Stream;
 public final class StepRunner implements AutoCloseable {
     /// How long a difference may last before it counts as real. It may be an election, or a unit between two
     /// states.
-    public static final Duration SETTLE = Duration.ofSeconds(5);
+    public static final Duration DRIFT_GRACE = Duration.ofSeconds(5);
 
     /// How long the check before a step may take to become true.
-    private static final Duration BEFORE = Duration.ofSeconds(10);
+    private static final Duration PRECONDITION_WAIT = Duration.ofSeconds(10);
     /// The same before a member is blocked: somebody's own defragmentation, or a snapshot, has to end first.
-    private static final Duration BEFORE_BLOCKING = Duration.ofMinutes(5);
+    private static final Duration BLOCKING_STEP_WAIT = Duration.ofMinutes(5);
 
     /// How long to investigate an unknown outcome before asking a person.
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(60);
 
     /// How often to try a step whose action had an unknown outcome and is proven not to have happened. Repeating does
     /// not fix something that fails the same way each time.
-    private static final int TRIES = 3;
+    private static final int MAX_TRIES = 3;
 
     /// How often a wait for a blocked member reports that its reason has changed.
-    private static final int MOST_TOLD = 5;
+    private static final int MAX_WAIT_REPORTS = 5;
 
     private final Plan plan;
     private final RunId run;
     private final RunRecorder recorder;
     private final Clock clock;
-    private final BooleanSupplier goingDown;
+    private final BooleanSupplier isShuttingDown;
     private final RunObserver observer;
-    private final StartGuard gate;
+    private final StartGuard startGuard;
     private final ActionExecutor executor;
     private final PreflightGate preflight;
-    private final JournalRecorder hostLog;
+    private final JournalRecorder journal;
     private final AbsenceWait absenceWait;
-    private final RebootHandler reboots;
-    private final HaltHandler halts;
+    private final RebootHandler rebootHandler;
+    private final HaltHandler haltHandler;
     private final RetryBackoff retryBackoff;
     /// Whether the check that has just failed will not hold by waiting.
-    private boolean hopeless;
+    private boolean isFailurePermanent;
     /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
-    private Optional<PollTimer> unready = Optional.empty();
+    private Optional<PollTimer> preconditionTimer = Optional.empty();
 
-    StepRunner(Plan plan, RunId run, ClusterPorts cluster, RunContext context, HaltHandler halts) {
+    StepRunner(Plan plan, RunId run, ClusterPorts cluster, RunContext context, HaltHandler haltHandler) {
         this.plan = plan;
         this.run = run;
         this.recorder = context.recorder();
         this.clock = context.clock();
-        this.goingDown = context.goingDown();
+        this.isShuttingDown = context.goingDown();
         this.observer = new RunObserver(plan, cluster, clock);
         var past = context.revisionTracker();
-        this.gate = new StartGuard(
-                plan, observer, seen -> past.addPast(seen, cluster.inventory()), clock, this::isStopRequested);
-        this.executor = new ActionExecutor(cluster, gate);
+        this.startGuard = new StartGuard(
+                plan,
+                observer,
+                seen -> past.addClusterHistory(seen, cluster.inventory()),
+                clock,
+                this::isStopRequested);
+        this.executor = new ActionExecutor(cluster, startGuard);
         this.retryBackoff = new RetryBackoff(clock);
         this.preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
-        this.hostLog = new JournalRecorder(
+        this.journal = new JournalRecorder(
                 run, cluster.hosts(), recorder, context.store().spool());
-        this.halts = halts;
+        this.haltHandler = haltHandler;
         this.absenceWait = new AbsenceWait(
                 clock, how -> reportProgress(recorder.progress(run).mark(), how));
-        this.reboots = new RebootHandler(plan, run, recorder, observer, executor, clock);
+        this.rebootHandler = new RebootHandler(plan, run, recorder, observer, executor, clock);
     }
 
     /// Begins a step that has not been attempted yet.
@@ -102,9 +106,9 @@ public final class StepRunner implements AutoCloseable {
         if (RebootHandler.hasReboot(progress, seen)) {
             return handleReboot(mark);
         }
-        var strange = StateDrift.findBlocking(progress, seen.fingerprint());
-        if (!strange.isEmpty()) {
-            return isStopRequested() || halts.onDrift(progress, seen, strange);
+        var unexplained = StateDrift.findBlocking(progress, seen.fingerprint());
+        if (!unexplained.isEmpty()) {
+            return isStopRequested() || haltHandler.onDrift(progress, seen, unexplained);
         }
         if (attempt.hasNothingToUndo()) {
             return recordVerified(mark, "nothing to undo", seen, true);
@@ -118,13 +122,14 @@ public final class StepRunner implements AutoCloseable {
     private boolean checkAndAct(RunProgress progress, StepAttempt attempt, ClusterState seen)
             throws InterruptedException {
         if (attempt.undoesRestore() && attempt.hasRestoreServed(observer.withAllData(observer.observeAll()))) {
-            return halts.haltUndo("The restored cluster has had a leader, so clients may have written to it. An undo"
-                    + " would take those writes away, and I do not go on with it.");
+            return haltHandler.haltUndo(
+                    "The restored cluster has had a leader, so clients may have written to it. An undo"
+                            + " would take those writes away, and I do not go on with it.");
         }
         var objection = attempt.findObjection(seen);
         if (objection.isPresent()) {
-            return reboots.moveLeaderAgain(progress, seen)
-                    || waitsForReturn(seen)
+            return rebootHandler.moveLeaderAgain(progress, seen)
+                    || pauseIfHostAway(seen)
                     || failOrVoid(progress, attempt.mark(), objection.get(), false);
         }
         if (!attempt.mark().isUndo()
@@ -144,20 +149,21 @@ public final class StepRunner implements AutoCloseable {
         var readiness = preflight.checkFrom(mark, seen);
         var why = "the plan could not finish. " + readiness.causes() + " " + readiness.cures();
         return readiness.isReady()
-                || waitsForReturn(observer.observeAll())
+                || pauseIfHostAway(observer.observeAll())
                 || failOrVoid(progress, mark, why.substring(0, why.length() - 1), false);
     }
 
     /// Pauses so that the run loop observes again and repeats all checks of the step. Returns false once the time
     /// for that is up.
     private boolean pauseForRetry(StepAttempt attempt, String why, ClusterState seen) throws InterruptedException {
-        if (attempt.blocksMember() && unready.isEmpty()) {
-            reportProgress(attempt.mark(), "waiting up to " + BEFORE_BLOCKING.toSeconds() + " s: " + why);
+        if (attempt.blocksMember() && preconditionTimer.isEmpty()) {
+            reportProgress(attempt.mark(), "waiting up to " + BLOCKING_STEP_WAIT.toSeconds() + " s: " + why);
         }
-        var wait = unready.orElseGet(() -> new PollTimer(clock, attempt.blocksMember() ? BEFORE_BLOCKING : BEFORE));
-        unready = Optional.of(wait);
+        var wait = preconditionTimer.orElseGet(
+                () -> new PollTimer(clock, attempt.blocksMember() ? BLOCKING_STEP_WAIT : PRECONDITION_WAIT));
+        preconditionTimer = Optional.of(wait);
         if (!wait.hasTimeLeft()) {
-            return waitsForReturn(seen);
+            return pauseIfHostAway(seen);
         }
         wait.pause();
         observer.invalidate();
@@ -165,14 +171,14 @@ public final class StepRunner implements AutoCloseable {
     }
 
     /// Pauses if the obstacle in this observation may come from a host that is away or has rebooted.
-    private boolean waitsForReturn(ClusterState seen) throws InterruptedException {
+    private boolean pauseIfHostAway(ClusterState seen) throws InterruptedException {
         if (hasRebooted()) {
             return true;
         }
         if (!absenceWait.shouldWait(recorder.progress(run), seen)) {
             return false;
         }
-        clock.pause(AbsenceWait.PAUSE);
+        clock.pause(AbsenceWait.POLL_PAUSE);
         observer.invalidate();
         return true;
     }
@@ -180,22 +186,22 @@ public final class StepRunner implements AutoCloseable {
     /// Reads all hosts, because a reboot of any of them may be why a step fails.
     private boolean hasRebooted() throws InterruptedException {
         var progress = recorder.progress(run);
-        return !progress.mark().isUndo() && RebootHandler.hasReboot(progress, observer.observeAllWithLost());
+        return !progress.mark().isUndo() && RebootHandler.hasReboot(progress, observer.observeWithLostHosts());
     }
 
     private boolean handleReboot(Mark mark) throws InterruptedException {
-        hostLog.finishStep(mark);
+        journal.finishStep(mark);
         var progress = recorder.progress(run);
-        return switch (reboots.redoLostSteps(progress, absenceWait)) {
+        return switch (rebootHandler.redoLostSteps(progress, absenceWait)) {
             case RebootHandler.Continue _ -> true;
-            case RebootHandler.Stuck(var why) -> halts.halt(progress, why);
+            case RebootHandler.Stuck(var why) -> haltHandler.halt(progress, why);
         };
     }
 
     /// An observation takes time, and somebody may have said stop meanwhile. The run loop then halts on its next
     /// iteration.
     private boolean isStopRequested() {
-        return goingDown.getAsBoolean() || recorder.progress(run).stopAsked();
+        return isShuttingDown.getAsBoolean() || recorder.progress(run).stopAsked();
     }
 
     /// After `retry`, a unit that has ended for good since its start is started again. Waiting would not bring it up.
@@ -214,7 +220,7 @@ public final class StepRunner implements AutoCloseable {
     boolean verify(Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
         var step = attempt.step();
-        hostLog.startFollowing(mark, step.action());
+        journal.startFollowing(mark, step.action());
         Optional<StepTimeout> begun = Optional.empty();
         Optional<Duration> holdsSince = Optional.empty();
         var since = clock.elapsed();
@@ -222,7 +228,7 @@ public final class StepRunner implements AutoCloseable {
             var seen = observer.observeDuringWait(since);
             var wait = begun.orElseGet(() -> new StepTimeout(step, seen, clock, how -> reportProgress(mark, how)));
             begun = Optional.of(wait);
-            hostLog.flush(mark);
+            journal.flush(mark);
             switch (attempt.verifyAfterSuccess(seen)) {
                 case Verdict.Holds(var words) -> {
                     holdsSince = holdsSince.or(() -> Optional.of(clock.elapsed()));
@@ -236,7 +242,7 @@ public final class StepRunner implements AutoCloseable {
                 case Verdict.Not(var why, var never) -> {
                     holdsSince = Optional.empty();
                     // A step that only reads leaves nothing half done, even after an hour's wait for a learner.
-                    if (attempt.isReadOnly() ? isStopRequested() : goingDown.getAsBoolean()) {
+                    if (attempt.isReadOnly() ? isStopRequested() : isShuttingDown.getAsBoolean()) {
                         return true;
                     }
                     var progress = recorder.progress(run);
@@ -248,8 +254,8 @@ public final class StepRunner implements AutoCloseable {
                         return handleReboot(mark);
                     }
                     if (over) {
-                        hostLog.finishStep(mark);
-                        hopeless = never;
+                        journal.finishStep(mark);
+                        isFailurePermanent = never;
                         var late = never || isOutage ? why : why + wait.describeTimeout();
                         return recordAndContinue(new RunEvent.Failed(mark, late, step.changes()));
                     }
@@ -265,7 +271,7 @@ public final class StepRunner implements AutoCloseable {
         var attempt = moveTo(mark);
         var wait = new PollTimer(
                 clock,
-                attempt.blocksMember() ? Duration.ofSeconds(attempt.step().waitSeconds()) : TIMEOUT);
+                attempt.blocksMember() ? Duration.ofSeconds(attempt.step().waitSeconds()) : OUTCOME_TIMEOUT);
         var since = clock.elapsed();
         Optional<Duration> clearSince = Optional.empty();
         var told = 0;
@@ -280,7 +286,7 @@ public final class StepRunner implements AutoCloseable {
                     if (RebootHandler.hasReboot(progress, seen)) {
                         return handleReboot(mark);
                     }
-                    clearSince = attempt.isObservable(seen)
+                    clearSince = attempt.canObserveEffect(seen)
                             ? clearSince.or(() -> Optional.of(clock.elapsed()))
                             : Optional.empty();
                     var notDoneAt = clearSince.map(clear -> clear.plus(attempt.noEffectTimeout(seen)));
@@ -290,17 +296,17 @@ public final class StepRunner implements AutoCloseable {
                                 ? recordAndContinue(new RunEvent.Acted(mark, List.of(started.get())))
                                 : retryOrFail(mark, why);
                     }
-                    if (goingDown.getAsBoolean()) {
+                    if (isShuttingDown.getAsBoolean()) {
                         return true;
                     }
                     if (attempt.blocksMember()
                             && !why.equals(progress.last())
-                            && !attempt.isObservable(seen)
-                            && ++told <= MOST_TOLD) {
+                            && !attempt.canObserveEffect(seen)
+                            && ++told <= MAX_WAIT_REPORTS) {
                         reportProgress(mark, why);
                     }
                     if ((attempt.blocksMember() || !absenceWait.shouldWait(progress, seen)) && !wait.hasTimeLeft()) {
-                        return halts.askPerson("I cannot tell whether " + mark + " happened: " + why + ".");
+                        return haltHandler.askPerson("I cannot tell whether " + mark + " happened: " + why + ".");
                     }
                 }
             }
@@ -316,12 +322,12 @@ public final class StepRunner implements AutoCloseable {
             var failure = "the defragmentation broke off: " + why + ". Read etcd's log there before you `retry`";
             return recordAndContinue(new RunEvent.Failed(mark, failure, false));
         }
-        if (progress.misses() + 1 < TRIES) {
+        if (progress.misses() + 1 < MAX_TRIES) {
             return recordAndContinue(new RunEvent.NotDone(mark, why));
         }
         var answered = progress.phase() == RunProgress.StepPhase.UNKNOWN ? "; last answer: " + progress.last() : "";
         return recordAndContinue(
-                new RunEvent.Failed(mark, "it had no effect in " + TRIES + " tries: " + why + answered, false));
+                new RunEvent.Failed(mark, "it had no effect in " + MAX_TRIES + " tries: " + why + answered, false));
     }
 
     /// Whether our call went out and got no result, and nobody has asked for another since. It may be what has killed
@@ -355,11 +361,11 @@ public final class StepRunner implements AutoCloseable {
     private boolean act(StepAttempt attempt, ClusterState seen) throws InterruptedException {
         var mark = attempt.mark();
         var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
-        hostLog.startFollowing(mark, attempt.action());
-        unready = Optional.empty();
+        journal.startFollowing(mark, attempt.action());
+        preconditionTimer = Optional.empty();
         var aside = attempt.action().as(Action.SetAside.class);
         var extent = aside.isPresent()
-                ? SetAsideDataText.describeExtent(
+                ? SetAsideDataText.describeDataExtent(
                         observer.withHostData(seen), aside.get().host())
                 : Optional.<String>empty();
         if (!recorder.appendUnlessStopped(run, new RunEvent.Intended(mark))) {
@@ -377,7 +383,7 @@ public final class StepRunner implements AutoCloseable {
     private boolean onStartBlocked(StepAttempt attempt, ActionExecutor.Blocked blocked) throws InterruptedException {
         var mark = attempt.mark();
         var why = RefusedStartText.describeHalt(blocked.host(), blocked.verdict());
-        hostLog.finishStep(mark);
+        journal.finishStep(mark);
         var seen = observer.observeAgain();
         var isMissing = blocked.verdict() instanceof StartVerdict.Unknown;
         if (isMissing && isStopRequested()) {
@@ -389,7 +395,7 @@ public final class StepRunner implements AutoCloseable {
             return recordVerified(mark, RefusedStartText.describeSkippedStart(blocked.host()), seen, false);
         }
 
-        return (isMissing && waitsForReturn(seen))
+        return (isMissing && pauseIfHostAway(seen))
                 ? retryOrFail(mark, why)
                 : recordAndContinue(new RunEvent.Failed(mark, why, false));
     }
@@ -398,7 +404,7 @@ public final class StepRunner implements AutoCloseable {
             throws InterruptedException {
         var mark = attempt.mark();
         actionResult.view().ifPresent(observer::rememberHostView);
-        hostLog.flush(mark);
+        journal.flush(mark);
         return switch (actionResult.outcome()) {
             case CallOutcome.Done(var notes) ->
                 recordAndContinue(new RunEvent.Acted(
@@ -407,11 +413,11 @@ public final class StepRunner implements AutoCloseable {
             case CallOutcome.NotNow(var why) ->
                 isStopRequested() ? recordAndContinue(new RunEvent.NotDone(mark, why)) : retryLater(mark, why);
             case CallOutcome.Refused(var why) -> {
-                hostLog.finishStep(mark);
+                journal.finishStep(mark);
                 var after = observer.observeAgain();
                 yield attempt.verify(after) instanceof Verdict.Holds
                         ? recordAndContinue(new RunEvent.Acted(mark, List.of(why)))
-                        : waitsForReturn(after)
+                        : pauseIfHostAway(after)
                                 ? retryOrFail(mark, why)
                                 : recordAndContinue(new RunEvent.Failed(mark, why, false));
             }
@@ -431,19 +437,19 @@ public final class StepRunner implements AutoCloseable {
 
     /// Before anything was changed the plan is simply void; later a person has to decide.
     private boolean failOrVoid(RunProgress progress, Mark mark, String why, boolean never) {
-        hopeless = never;
+        isFailurePermanent = never;
         return (progress.hasChangedAnything() || mark.isUndo())
                 ? recordAndContinue(new RunEvent.Failed(mark, why, false))
-                : halts.voidPlan("Nothing was changed: " + why + ". Ask again for a new plan.");
+                : haltHandler.voidPlan("Nothing was changed: " + why + ". Ask again for a new plan.");
     }
 
     /// Prepares the first step after `resume` or `retry`.
     void prepareResume(RunProgress progress) throws InterruptedException {
-        reboots.restartStoppedEtcd(progress, this::isStopRequested);
+        rebootHandler.restartStoppedEtcd(progress, this::isStopRequested);
     }
 
     Map<Address, StartVerdict> findLeftStopped(RunProgress progress, ClusterState seen) {
-        return gate.findLeftStopped(progress, seen);
+        return startGuard.findLeftStopped(progress, seen);
     }
 
     String restoreDependents(RunProgress progress, BooleanSupplier mayAct) throws InterruptedException {
@@ -451,12 +457,12 @@ public final class StepRunner implements AutoCloseable {
     }
 
     /// Asks a person what to do about the step that has failed.
-    boolean handOverFailure(RunProgress progress) throws InterruptedException {
-        return halts.onStepFailed(progress, observer.observeAll(), hopeless);
+    boolean escalateFailure(RunProgress progress) throws InterruptedException {
+        return haltHandler.onStepFailed(progress, observer.observeAll(), isFailurePermanent);
     }
 
     private boolean recordAndContinue(RunEvent event) {
-        unready = Optional.empty();
+        preconditionTimer = Optional.empty();
         recorder.append(run, event);
         return true;
     }
@@ -466,7 +472,7 @@ public final class StepRunner implements AutoCloseable {
         if (plan.step(mark.step()).effects().starts().isPresent()) {
             retryBackoff.onMemberStarted();
         }
-        hostLog.finishStep(mark);
+        journal.finishStep(mark);
         var hostsRead = seen.hosts().stream()
                 .filter(host -> !host.evidence().at().isBefore(seen.at()))
                 .count();
@@ -474,7 +480,7 @@ public final class StepRunner implements AutoCloseable {
         var evidence = new Evidence(seen.at(), sources, observer.age());
         var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
         absenceWait.onStepVerified(recorder.progress(run), seen);
-        reboots.resetTries();
+        rebootHandler.resetTries();
         return recordAndContinue(new RunEvent.Verified(mark, words, evidence, seen.fingerprint(), quorum, already));
     }
 
@@ -489,14 +495,14 @@ public final class StepRunner implements AutoCloseable {
     /// Returns an observation without drift, one that shows a reboot, or the last observation if the drift did not
     /// go away.
     private ClusterState awaitNoDrift(RunProgress progress, Mark mark) throws InterruptedException {
-        var wait = new PollTimer(clock, SETTLE);
+        var wait = new PollTimer(clock, DRIFT_GRACE);
         var seen = observer.observeBefore(mark);
         while (!StateDrift.findBlocking(progress, seen.fingerprint()).isEmpty()
                 && !RebootHandler.hasReboot(progress, seen)
                 && !isStopRequested()
                 && (absenceWait.shouldWait(progress, seen) || wait.hasTimeLeft())) {
             wait.pause();
-            seen = observer.observeAllWithLost();
+            seen = observer.observeWithLostHosts();
         }
         return seen;
     }
@@ -504,6 +510,6 @@ public final class StepRunner implements AutoCloseable {
     @Override
     public void close() {
         observer.close();
-        hostLog.close();
+        journal.close();
     }
 }

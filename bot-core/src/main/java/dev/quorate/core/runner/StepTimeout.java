@@ -14,31 +14,32 @@ import java.util.function.Consumer;
 /// so the wait lasts as long as its data grows, plus some time to read that data.
 final class StepTimeout {
     /// A read and write rate that any disk reaches.
-    private static final long BYTES_A_SECOND = 32L << 20;
+    private static final long MIN_DISK_RATE = 32L << 20;
 
     /// etcd begins with two empty log segments of this size.
-    private static final long SEGMENTS = 2 * (64L << 20);
+    private static final long EMPTY_WAL_BYTES = 2 * (64L << 20);
 
     /// A member that keeps losing its data during the transfer is making no progress.
-    private static final int MOST_BEGINNINGS = 3;
+    private static final int MAX_TRANSFER_RESTARTS = 3;
 
-    private final Optional<Address> joiner;
-    private final Consumer<String> tell;
-    private final TransferProgress report;
-    private final Duration time;
-    private final PollTimer wait;
-    private final long total;
-    private long most;
-    private int beginnings;
+    private final Optional<Address> joiningHost;
+    private final Consumer<String> reportProgress;
+    private final TransferProgress transfer;
+    private final Duration timeout;
+    private final PollTimer timer;
+    private final long totalBytes;
+    private long peakBytes;
+    private int transferRestarts;
 
-    /// `seen` is the observation from the start of the wait; `tell` receives progress reports.
-    StepTimeout(Step step, ClusterState seen, Clock clock, Consumer<String> tell) {
-        this.tell = tell;
-        joiner = step.effects().host().filter(_ -> step.effects().pace() == Effects.Pace.RECEIVES_DATA);
-        total = databaseBytes(seen);
-        time = Duration.ofSeconds(step.waitSeconds() + (step.effects().pace().loads() ? total / BYTES_A_SECOND : 0));
-        wait = new PollTimer(clock, time);
-        report = new TransferProgress(clock);
+    /// `seen` is the observation from the start of the wait; `reportProgress` receives progress reports.
+    StepTimeout(Step step, ClusterState seen, Clock clock, Consumer<String> reportProgress) {
+        this.reportProgress = reportProgress;
+        joiningHost = step.effects().host().filter(_ -> step.effects().pace() == Effects.Pace.RECEIVES_DATA);
+        totalBytes = databaseBytes(seen);
+        timeout = Duration.ofSeconds(
+                step.waitSeconds() + (step.effects().pace().loads() ? totalBytes / MIN_DISK_RATE : 0));
+        timer = new PollTimer(clock, timeout);
+        transfer = new TransferProgress(clock);
     }
 
     /// Returns the database size that members report or, if none answers, that of the largest data on a host.
@@ -48,41 +49,41 @@ final class StepTimeout {
                 .max()
                 .orElseGet(() -> seen.hosts().stream()
                         .flatMap(host -> host.seen().stream())
-                        .mapToLong(facts -> Math.max(0, facts.memberBytes() - SEGMENTS))
+                        .mapToLong(facts -> Math.max(0, facts.memberBytes() - EMPTY_WAL_BYTES))
                         .max()
                         .orElse(0));
     }
 
     /// Checks whether to keep waiting after this observation.
     boolean hasTimeLeft(ClusterState seen) {
-        joiner.flatMap(seen::facts).map(HostView.Facts::memberBytes).ifPresent(this::noteDataSize);
-        return wait.hasTimeLeft();
+        joiningHost.flatMap(seen::facts).map(HostView.Facts::memberBytes).ifPresent(this::noteDataSize);
+        return timer.hasTimeLeft();
     }
 
     private void noteDataSize(long bytes) {
-        if (bytes < most && beginnings < MOST_BEGINNINGS) {
-            beginnings++;
-            most = bytes;
+        if (bytes < peakBytes && transferRestarts < MAX_TRANSFER_RESTARTS) {
+            transferRestarts++;
+            peakBytes = bytes;
         }
-        if (bytes > most) {
-            most = bytes;
-            wait.resetDeadline();
+        if (bytes > peakBytes) {
+            peakBytes = bytes;
+            timer.resetDeadline();
         }
-        report.reportIfDue(receivedBytes(), total).ifPresent(tell);
+        transfer.reportIfDue(receivedBytes(), totalBytes).ifPresent(reportProgress);
     }
 
     private long receivedBytes() {
-        return Math.max(0, most - SEGMENTS);
+        return Math.max(0, peakBytes - EMPTY_WAL_BYTES);
     }
 
     void pause() throws InterruptedException {
-        wait.pause();
+        timer.pause();
     }
 
     /// Describes the unsuccessful wait, as a suffix for the text that says what is missing.
     String describeTimeout() {
         return receivedBytes() > 0
-                ? "; " + report.describe(total) + ". `retry` goes on waiting and keeps what has arrived"
-                : " after " + time.toSeconds() + " s";
+                ? "; " + transfer.describe(totalBytes) + ". `retry` goes on waiting and keeps what has arrived"
+                : " after " + timeout.toSeconds() + " s";
     }
 }

@@ -9,26 +9,26 @@ import java.util.Optional;
 /// Decides when and how to report the progress of a transfer. A short one is not reported. A longer one is reported
 /// often enough to show that it moves, and seldom enough to keep the audit record small.
 public final class TransferProgress {
-    private static final Duration FIRST = Duration.ofSeconds(5);
-    private static final Duration OFTEN = Duration.ofSeconds(10);
-    private static final Duration SELDOM = Duration.ofSeconds(30);
-    private static final Duration LONG = Duration.ofMinutes(10);
+    private static final Duration FIRST_REPORT_DELAY = Duration.ofSeconds(5);
+    private static final Duration EARLY_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration LATE_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration EARLY_PHASE = Duration.ofMinutes(10);
     private static final long NANOS_A_SECOND = 1_000_000_000L;
 
     private final Clock clock;
-    private final Duration begun;
+    private final Duration startedAt;
     private long bytes;
-    private Duration moved;
-    private long told;
-    private Duration toldAt;
-    private Duration next;
+    private Duration lastProgressAt;
+    private long reportedBytes;
+    private Duration reportedAt;
+    private Duration nextReportAt;
 
     TransferProgress(Clock clock) {
         this.clock = clock;
-        begun = clock.elapsed();
-        moved = begun;
-        toldAt = begun;
-        next = begun.plus(FIRST);
+        startedAt = clock.elapsed();
+        lastProgressAt = startedAt;
+        reportedAt = startedAt;
+        nextReportAt = startedAt.plus(FIRST_REPORT_DELAY);
     }
 
     /// The size of the largest database among the members that answer.
@@ -44,22 +44,22 @@ public final class TransferProgress {
         var now = clock.elapsed();
         if (arrived != bytes) {
             bytes = arrived;
-            moved = now;
+            lastProgressAt = now;
         }
-        if (now.compareTo(next) < 0 || bytes == 0) {
+        if (now.compareTo(nextReportAt) < 0 || bytes == 0) {
             return Optional.empty();
         }
         var words = describe(total);
-        told = bytes;
-        toldAt = now;
-        next = now.plus(now.minus(begun).compareTo(LONG) < 0 ? OFTEN : SELDOM);
+        reportedBytes = bytes;
+        reportedAt = now;
+        nextReportAt = now.plus(now.minus(startedAt).compareTo(EARLY_PHASE) < 0 ? EARLY_INTERVAL : LATE_INTERVAL);
         return Optional.of(words);
     }
 
     String describe(long total) {
         var now = clock.elapsed();
-        var nanos = Math.max(1, now.minus(toldAt).toNanos());
-        var rate = (long) ((double) Math.max(0, bytes - told) * NANOS_A_SECOND / nanos);
-        return new TransferProgressText(bytes, total, rate, now.minus(moved)).describe();
+        var nanos = Math.max(1, now.minus(reportedAt).toNanos());
+        var rate = (long) ((double) Math.max(0, bytes - reportedBytes) * NANOS_A_SECOND / nanos);
+        return new TransferProgressText(bytes, total, rate, now.minus(lastProgressAt)).describe();
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// Reads etcd's flags out of an ExecStart.
 public final class ExecStartArguments {
-    private static final Pattern BRACED = Pattern.compile("\\$\\{(\\w+)}");
+    private static final Pattern BRACED_VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
 
     private static final Pattern SHELL = Pattern.compile("(?:.*/)?(?:ba|da)?sh");
@@ -44,7 +44,8 @@ public final class ExecStartArguments {
     }
 
     private static String expandBraces(String word, Map<String, String> environment) {
-        return BRACED.matcher(word)
+        return BRACED_VARIABLE
+                .matcher(word)
                 .replaceAll(name -> Matcher.quoteReplacement(environment.getOrDefault(name.group(1), "")));
     }
 

@@ -52,11 +52,11 @@ public enum FlagKind {
             .flatMap(kind -> Arrays.stream(kind.flags.strip().split("\\s", -1)).map(flag -> Map.entry(flag, kind)))
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
-    private final String expected;
+    private final String expectedForm;
     private final String flags;
 
-    FlagKind(String expected, String flags) {
-        this.expected = expected;
+    FlagKind(String expectedForm, String flags) {
+        this.expectedForm = expectedForm;
         this.flags = flags;
     }
 
@@ -72,7 +72,7 @@ public enum FlagKind {
 
     /// Says for people what to write.
     String describeExpected() {
-        return expected;
+        return expectedForm;
     }
 
     /// Whether Go's package `flag` parses this value.

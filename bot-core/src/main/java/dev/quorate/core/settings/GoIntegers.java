@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// Parses a number as etcd does. The result is empty for a text that etcd would not take as a number.
 public final class GoIntegers {
-    private static final int LONGEST = 80;
+    private static final int MAX_LENGTH = 80;
 
     private GoIntegers() {}
 
@@ -15,7 +15,7 @@ public final class GoIntegers {
     /// leading zero octal. One underscore may stand before any digit but the first.
     public static Optional<BigInteger> parseLiteral(String text) {
         var lower = text.toLowerCase(Locale.ROOT);
-        if (lower.length() > LONGEST || !lower.matches("[+-]?(0[xob]|\\d)(_?[\\da-f])*")) {
+        if (lower.length() > MAX_LENGTH || !lower.matches("[+-]?(0[xob]|\\d)(_?[\\da-f])*")) {
             return Optional.empty();
         }
         var literal = lower.replaceFirst("^[+-]", "");

@@ -20,7 +20,7 @@ public record ParsedFlags(
         SortedMap<String, String> strays) {
     public static ParsedFlags parse(List<String> arguments) {
         var parser = new Parser(arguments);
-        while (parser.at < arguments.size()) {
+        while (parser.position < arguments.size()) {
             parser.readNextFlag();
         }
         return new ParsedFlags(parser.values, parser.withColon, parser.withoutValue, parser.strays);
@@ -32,28 +32,28 @@ public record ParsedFlags(
         private final SortedMap<String, String> withColon = new TreeMap<>();
         private final List<String> withoutValue = new ArrayList<>();
         private final SortedMap<String, String> strays = new TreeMap<>();
-        private final long plain;
-        private String previous = "";
-        private int at = 1;
+        private final long literalCount;
+        private String previousFlag = "";
+        private int position = 1;
 
         Parser(List<String> arguments) {
             this.arguments = arguments;
-            this.plain = arguments.stream()
+            this.literalCount = arguments.stream()
                     .takeWhile(word -> word.chars().noneMatch(c -> "|&;<>`(){}$#\\".indexOf(c) >= 0))
                     .count();
         }
 
         void readNextFlag() {
-            var word = arguments.get(at++);
+            var word = arguments.get(position++);
             if (!word.startsWith("-")) {
-                if (!previous.isEmpty() && isLiteralSoFar()) {
-                    strays.put(previous, word);
+                if (!previousFlag.isEmpty() && isLiteralSoFar()) {
+                    strays.put(previousFlag, word);
                 }
-                previous = "";
+                previousFlag = "";
                 return;
             }
             var flag = word.replaceFirst("^--?", "");
-            previous = flag.split("=", 2)[0];
+            previousFlag = flag.split("=", 2)[0];
             var equals = flag.indexOf('=');
             var colon = flag.indexOf(':');
             if (colon > 0 && (equals < 0 || colon < equals)) {
@@ -75,21 +75,23 @@ public record ParsedFlags(
             if (kind.isEmpty()) {
                 return readOptionalValue();
             }
-            if (at == arguments.size() || arguments.get(at).matches("(?s)--?[A-Za-z].*")) {
+            if (position == arguments.size() || arguments.get(position).matches("(?s)--?[A-Za-z].*")) {
                 withoutValue.add(flag);
                 return "";
             }
-            return arguments.get(at++);
+            return arguments.get(position++);
         }
 
         /// Whether the words so far reach etcd as they stand: a shell or a template may make something else of them.
         private boolean isLiteralSoFar() {
-            return at <= plain;
+            return position <= literalCount;
         }
 
         /// Returns the next word unless it is a flag itself. A flag without a value means `true`.
         private String readOptionalValue() {
-            return at < arguments.size() && !arguments.get(at).startsWith("-") ? arguments.get(at++) : "true";
+            return position < arguments.size() && !arguments.get(position).startsWith("-")
+                    ? arguments.get(position++)
+                    : "true";
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 /// - `successor`: another flag, or with `isGate` the name of a feature gate
 public record RenamedFlag(String name, String successor, boolean isGate) {
     private static final String EXPERIMENTAL = "experimental-";
-    private static final String GATES = "feature-gates";
+    private static final String FEATURE_GATES = "feature-gates";
 
     public static final List<RenamedFlag> ALL = List.of(
             new RenamedFlag("log-output", "log-outputs", false),
@@ -54,7 +54,7 @@ public record RenamedFlag(String name, String successor, boolean isGate) {
     }
 
     /// Says what to write for this flag of the unit, as in `replace --log-output with --log-outputs`.
-    public String adviseFor(SettingSource unit) {
+    public String adviseReplacement(SettingSource unit) {
         return describeReplacement(
                 flag -> unit.spellLike(name, flag),
                 unit.setting(SettingNames.toVariable(name)).orElse(""));
@@ -64,7 +64,8 @@ public record RenamedFlag(String name, String successor, boolean isGate) {
     public String describeReplacement(UnaryOperator<String> spelling, String value) {
         return "replace " + spelling.apply(name) + " with "
                 + (isGate
-                        ? successor + "=" + !SettingValues.isFalse(value) + " in the one list " + spelling.apply(GATES)
+                        ? successor + "=" + !SettingValues.isFalse(value) + " in the one list "
+                                + spelling.apply(FEATURE_GATES)
                         : spelling.apply(successor));
     }
 }

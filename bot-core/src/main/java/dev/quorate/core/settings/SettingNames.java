@@ -4,23 +4,23 @@ import java.util.Locale;
 
 /// Converts between the three names of a setting: its flag, its variable, and its key in the configuration file.
 public final class SettingNames {
-    private static final String PREFIX = "ETCD_";
-    private static final String PEER = "peer-";
+    private static final String VARIABLE_PREFIX = "ETCD_";
+    private static final String PEER_PREFIX = "peer-";
 
     private SettingNames() {}
 
     public static boolean isVariable(String name) {
-        return name.startsWith(PREFIX);
+        return name.startsWith(VARIABLE_PREFIX);
     }
 
     /// Converts `initial-cluster` to `ETCD_INITIAL_CLUSTER`.
     public static String toVariable(String flag) {
-        return PREFIX + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+        return VARIABLE_PREFIX + flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     /// Converts `ETCD_INITIAL_CLUSTER` to `initial-cluster`.
     public static String toFlag(String variable) {
-        return normalize(variable.substring(PREFIX.length()));
+        return normalize(variable.substring(VARIABLE_PREFIX.length()));
     }
 
     /// Converts a name with capitals or underscores to the form of a flag.
@@ -38,8 +38,8 @@ public final class SettingNames {
         if (!isInTlsBlock(flag)) {
             return flag;
         }
-        return flag.startsWith(PEER)
-                ? "peer-transport-security." + flag.substring(PEER.length())
+        return flag.startsWith(PEER_PREFIX)
+                ? "peer-transport-security." + flag.substring(PEER_PREFIX.length())
                 : "client-transport-security." + flag;
     }
 }

@@ -7,13 +7,13 @@ import java.util.Optional;
 
 /// The values with which etcd starts.
 public final class SettingValues {
-    private static final Map<String, List<String>> CHOICES = Map.of(
+    private static final Map<String, List<String>> ALLOWED_VALUES = Map.of(
             "auto-compaction-mode", List.of("periodic", "revision"),
             "log-level", List.of("debug", "info", "warn", "error", "dpanic", "panic", "fatal"),
             "logger", List.of("zap", "capnslog"),
             "discovery-fallback", List.of("exit", "proxy"),
             "proxy", List.of("off", "readonly", "on"));
-    private static final BigInteger LONGEST_ELECTION_MILLIS = BigInteger.valueOf(50_000);
+    private static final BigInteger MAX_ELECTION_MILLIS = BigInteger.valueOf(50_000);
 
     private SettingValues() {}
 
@@ -26,7 +26,7 @@ public final class SettingValues {
         if (flag.equals("auto-compaction-retention") && !isRetention(value)) {
             return Optional.of("a number, or a time in h, m or s, such as 24h");
         }
-        return Optional.ofNullable(CHOICES.get(flag))
+        return Optional.ofNullable(ALLOWED_VALUES.get(flag))
                 .filter(choices -> !choices.contains(value))
                 .map(choices -> "one of " + String.join(", ", choices));
     }
@@ -44,7 +44,7 @@ public final class SettingValues {
     public static boolean isValidTiming(BigInteger heartbeat, BigInteger election) {
         return heartbeat.signum() > 0
                 && heartbeat.multiply(BigInteger.valueOf(5)).compareTo(election) <= 0
-                && election.compareTo(LONGEST_ELECTION_MILLIS) <= 0;
+                && election.compareTo(MAX_ELECTION_MILLIS) <= 0;
     }
 
     public static boolean isTrue(String value) {

@@ -26,7 +26,7 @@ record ExpiredSnapshotFinder(RetentionPolicy keep, Predicate<Snapshot> isOwn, Se
                 own.stream().filter(one -> catalog.findFlaw(one).isEmpty()).toList()));
         var sound = catalog.undamaged().filter(one -> !one.isOfAnotherTool()).toList();
         Stream.of(
-                        catalog.lastWithMajority(),
+                        catalog.lastMajorityAgreed(),
                         findFirst(sound, one -> one.is(Proof.Kind.RESTORED)),
                         findFirst(sound, one -> one.proof().isPresent()),
                         findFirst(sound, one -> one.copy().isPresent()),

@@ -9,7 +9,7 @@ import java.util.Objects;
 
 /// Describes failures of files and networks for people.
 public final class IoErrorText {
-    private static final int LONGEST = 400;
+    private static final int MAX_LENGTH = 400;
 
     private IoErrorText() {}
 
@@ -19,7 +19,7 @@ public final class IoErrorText {
                 ? "I cannot use " + file.getFile() + ": " + reason(file)
                 : Objects.requireNonNullElse(
                         failure.getMessage(), failure.getClass().getSimpleName());
-        var line = TextEscaper.truncate(TextEscaper.escapeLine(text), LONGEST);
+        var line = TextEscaper.truncate(TextEscaper.escapeLine(text), MAX_LENGTH);
         return line.endsWith(".") ? line.substring(0, line.length() - 1) : line;
     }
 

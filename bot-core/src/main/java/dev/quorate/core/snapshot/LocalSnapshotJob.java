@@ -25,54 +25,58 @@ import org.slf4j.LoggerFactory;
 /// it goes on from them. It never calls the off-site storage.
 final class LocalSnapshotJob {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSnapshotJob.class);
-    private static final String DAMAGED = "DAMAGED";
+    private static final String DAMAGED_NOTICE = "DAMAGED";
     /// A snapshot that has not failed may wait this long for its turn and its transfer.
-    private static final Duration BUSY = Duration.ofMinutes(30);
+    private static final Duration MAX_BUSY_TIME = Duration.ofMinutes(30);
 
     private final SnapshotIndex index;
     private final SnapshotPorts ports;
     private final SnapshotSchedule schedule;
     private final Clock clock;
-    private final Supplier<Set<String>> inUse;
+    private final Supplier<Set<String>> snapshotsInUse;
     private final SnapshotNotifier notifier;
     private final ScheduledSnapshotTaker taker;
-    private volatile Duration next;
-    private volatile Duration due;
+    private volatile Duration nextPassAt;
+    private volatile Duration snapshotDueAt;
     private Optional<Duration> failingSince = Optional.empty();
     private boolean isSwept;
     /// The time of the snapshot that was last read again.
-    private Instant reread = Instant.MAX;
+    private Instant lastRechecked = Instant.MAX;
 
     LocalSnapshotJob(
-            SnapshotIndex index, SnapshotSchedule schedule, Supplier<Set<String>> inUse, SnapshotNotifier notifier) {
+            SnapshotIndex index,
+            SnapshotSchedule schedule,
+            Supplier<Set<String>> snapshotsInUse,
+            SnapshotNotifier notifier) {
         this.index = index;
         this.schedule = schedule;
-        this.inUse = inUse;
+        this.snapshotsInUse = snapshotsInUse;
         this.notifier = notifier;
         ports = index.ports();
         clock = index.clock();
         taker = new ScheduledSnapshotTaker(index, notifier);
-        next = clock.elapsed();
-        due = clock.elapsed();
+        nextPassAt = clock.elapsed();
+        snapshotDueAt = clock.elapsed();
     }
 
     boolean isDue() {
-        return clock.elapsed().compareTo(next) >= 0;
+        return clock.elapsed().compareTo(nextPassAt) >= 0;
     }
 
     /// For another thread, since the one that takes snapshots may be stuck.
     void tellIfOverdue(Duration busySince) {
-        var late = clock.elapsed().minus(Collections.max(List.of(due, busySince)));
-        if (late.compareTo(BUSY) > 0) {
-            notifier.reportFault(Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
+        var late = clock.elapsed().minus(Collections.max(List.of(snapshotDueAt, busySince)));
+        if (late.compareTo(MAX_BUSY_TIME) > 0) {
+            notifier.reportFault(
+                    Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(MAX_BUSY_TIME));
         }
     }
 
     /// Takes and tests one snapshot at most, so that no cluster's backlog delays the others.
     void runPass(Cancellation cancel) {
-        next = clock.elapsed().plus(schedule.retryDelay());
+        nextPassAt = clock.elapsed().plus(schedule.retryDelay());
         var isNew = !untilDue().isPositive() && takeSnapshot(cancel);
-        due = clock.elapsed().plus(untilDue());
+        snapshotDueAt = clock.elapsed().plus(untilDue());
         var pause = schedule.pollInterval();
         try {
             cancel.throwIfCanceled();
@@ -83,7 +87,7 @@ final class LocalSnapshotJob {
             if (isNew) {
                 recheckNextOlder(cancel);
             }
-            recordHolds();
+            recordRetentionHolds();
             prune(cancel);
             notifier.reportRecovery(Fault.FOLDER, notifier.text().folderWorks());
         } catch (Cancellation.Preempted e) {
@@ -92,9 +96,9 @@ final class LocalSnapshotJob {
             pause = schedule.retryDelay();
             notifier.reportFault(Fault.FOLDER, IoErrorText.describe(e));
         }
-        next = failingSince.isPresent()
+        nextPassAt = failingSince.isPresent()
                 ? clock.elapsed().plus(schedule.retryDelay())
-                : Collections.min(List.of(clock.elapsed().plus(pause), due));
+                : Collections.min(List.of(clock.elapsed().plus(pause), snapshotDueAt));
     }
 
     /// A date in the future must not stop the schedule.
@@ -118,7 +122,7 @@ final class LocalSnapshotJob {
             var taken = taker.take(cancel);
             LOG.info("saved {}: {} bytes, revision {}", taken.path(), taken.bytes(), taken.revision());
             failingSince = Optional.empty();
-            due = clock.elapsed().plus(schedule.every());
+            snapshotDueAt = clock.elapsed().plus(schedule.every());
             notifier.reportRecovery(Fault.LATE, notifier.text().backOnSchedule(taken));
             return true;
         } catch (IOException e) {
@@ -160,7 +164,7 @@ final class LocalSnapshotJob {
             notifier.reportRecovery(Fault.RESTORE_TEST, notifier.text().restoreTestWorks(snapshot));
         }
         if (verdict.proof().kind() != Proof.Kind.DAMAGED && snapshot.equals(all.getFirst())) {
-            notifier.tellResolved(DAMAGED, notifier.text().snapshotIsGood(snapshot, verdict.proof()));
+            notifier.tellResolved(DAMAGED_NOTICE, notifier.text().snapshotIsGood(snapshot, verdict.proof()));
         }
         return waiting.size() > 1;
     }
@@ -169,7 +173,7 @@ final class LocalSnapshotJob {
         index.updateMetadata(snapshot, noted -> noted.with(proof));
         LOG.info("{} {}: {}", proof.kind().word(), snapshot.path(), proof.detail());
         if (proof.kind() == Proof.Kind.DAMAGED) {
-            notifier.tellOnce(DAMAGED, notifier.text().snapshotDamaged(snapshot.fileName(), proof.detail()));
+            notifier.tellOnce(DAMAGED_NOTICE, notifier.text().snapshotDamaged(snapshot.fileName(), proof.detail()));
         }
     }
 
@@ -186,12 +190,12 @@ final class LocalSnapshotJob {
                 .sorted(Comparator.comparing(Snapshot::at))
                 .toList();
         var chosen = older.stream()
-                .filter(one -> one.at().isAfter(reread))
+                .filter(one -> one.at().isAfter(lastRechecked))
                 .findFirst()
                 .or(() -> older.stream().findFirst());
         if (chosen.isPresent()) {
             recheckFile(chosen.get(), cancel);
-            reread = chosen.get().at();
+            lastRechecked = chosen.get().at();
         }
     }
 
@@ -205,7 +209,7 @@ final class LocalSnapshotJob {
     }
 
     /// Writes down what the catalog has found, before the snapshots that show it are deleted.
-    private void recordHolds() throws IOException {
+    private void recordRetentionHolds() throws IOException {
         var catalog = index.catalog();
         var losses = new HashSet<Provenance.KeysLost>();
         for (var file : ports.folder().snapshots().reversed()) {
@@ -227,7 +231,7 @@ final class LocalSnapshotJob {
     private void prune(Cancellation cancel) throws IOException {
         var onDisk = index.diskCatalog();
         var snapshotFinder = new ExpiredSnapshotFinder(
-                schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), inUse.get());
+                schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), snapshotsInUse.get());
         var expiredHere = snapshotFinder.findExpired(onDisk);
         var expiredEverywhere = snapshotFinder.findExpired(index.catalog());
         for (var file : onDisk.all()) {

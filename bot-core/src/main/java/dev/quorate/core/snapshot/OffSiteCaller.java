@@ -18,15 +18,15 @@ import java.util.concurrent.TimeoutException;
 /// thread of its own and is left behind. Until it returns, further calls fail at once and take no more threads.
 final class OffSiteCaller {
     /// For everything but a transfer. The first listing reads every note.
-    static final Duration SHORT = Duration.ofMinutes(10);
+    static final Duration CALL_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration SILENCE = Duration.ofSeconds(30);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
     private static final long SLOWEST_BYTES_A_SECOND = 128 << 10;
     private static final long POLL_MILLIS = 50;
 
     private final Executor threads;
     private final Clock clock;
-    private final Set<Watchdog> running = ConcurrentHashMap.newKeySet();
+    private final Set<Watchdog> runningCalls = ConcurrentHashMap.newKeySet();
 
     interface Call<T> {
         T run(Cancellation watched) throws IOException;
@@ -38,21 +38,21 @@ final class OffSiteCaller {
     }
 
     static Duration transferDeadline(Snapshot snapshot) {
-        return SHORT.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
+        return CALL_TIMEOUT.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
     }
 
-    <T> T call(Duration within, Cancellation cancel, Call<T> call) throws IOException {
+    <T> T call(Duration timeout, Cancellation cancel, Call<T> call) throws IOException {
         cancel.throwIfCanceled();
-        if (running.stream().anyMatch(earlier -> earlier.isLeftBehind)) {
+        if (runningCalls.stream().anyMatch(earlier -> earlier.isAbandoned)) {
             throw new IOException("it hangs. Check its server and its mount");
         }
-        var watchdog = new Watchdog(within, cancel);
-        running.add(watchdog);
+        var watchdog = new Watchdog(timeout, cancel);
+        runningCalls.add(watchdog);
         var task = new FutureTask<>(() -> {
             try {
                 return call.run(watchdog);
             } finally {
-                running.remove(watchdog);
+                runningCalls.remove(watchdog);
             }
         });
         threads.execute(task);
@@ -73,27 +73,27 @@ final class OffSiteCaller {
             }
             throw new IllegalStateException("a call to the off-site storage broke off", e);
         } finally {
-            watchdog.isLeftBehind = true;
+            watchdog.isAbandoned = true;
         }
     }
 
     /// A call that makes progress checks for cancellation all the time.
     private final class Watchdog implements Cancellation {
-        private final Duration within;
+        private final Duration timeout;
         private final Cancellation cancel;
-        private final Duration began = clock.elapsed();
-        private volatile Duration checked = began;
-        private volatile boolean isLeftBehind;
+        private final Duration startedAt = clock.elapsed();
+        private volatile Duration lastProgressAt = startedAt;
+        private volatile boolean isAbandoned;
 
-        Watchdog(Duration within, Cancellation cancel) {
-            this.within = within;
+        Watchdog(Duration timeout, Cancellation cancel) {
+            this.timeout = timeout;
             this.cancel = cancel;
         }
 
         @Override
         public void throwIfCanceled() throws IOException {
-            checked = clock.elapsed();
-            if (isLeftBehind) {
+            lastProgressAt = clock.elapsed();
+            if (isAbandoned) {
                 throw new Preempted("nobody waits for this any more");
             }
             cancel.throwIfCanceled();
@@ -102,12 +102,12 @@ final class OffSiteCaller {
 
         void requireProgress() throws IOException {
             var now = clock.elapsed();
-            if (now.minus(checked).compareTo(SILENCE) > 0) {
+            if (now.minus(lastProgressAt).compareTo(MAX_SILENCE) > 0) {
                 throw new IOException(
-                        "it has not answered for " + Amounts.roughly(SILENCE) + ". Check its server and its mount");
+                        "it has not answered for " + Amounts.roughly(MAX_SILENCE) + ". Check its server and its mount");
             }
-            if (now.minus(began).compareTo(within) > 0) {
-                throw new IOException("it took more than " + Amounts.roughly(within));
+            if (now.minus(startedAt).compareTo(timeout) > 0) {
+                throw new IOException("it took more than " + Amounts.roughly(timeout));
             }
         }
     }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class OffSiteCopier {
     private static final Logger LOG = LoggerFactory.getLogger(OffSiteCopier.class);
     /// A bucket may forbid deleting and overwriting, for a time or for good.
-    private static final Duration AFTER_REFUSAL = Duration.ofDays(1);
+    private static final Duration REFUSAL_BACKOFF = Duration.ofDays(1);
 
     private final SnapshotIndex index;
     private final OffSiteStorage storage;
@@ -39,14 +39,14 @@ final class OffSiteCopier {
     private final LocalSnapshotJob localJob;
     private final SnapshotNotifier notifier;
     private final OffSiteCaller calls;
-    private final OffSiteVerifier checks;
-    private final Map<String, Duration> refused = new HashMap<>();
+    private final OffSiteVerifier verifier;
+    private final Map<String, Duration> refusedUntil = new HashMap<>();
     /// Own snapshots without a series cannot be told from another bot's once their files are gone.
     private final Set<String> ownUnnumbered = new HashSet<>();
     /// A pass tries no more after that, so that thousands of locked copies delay no new one.
     private boolean wasRefusedInThisPass;
     private Duration quietOfLossesUntil;
-    private volatile Duration next;
+    private volatile Duration nextPassAt;
     private volatile Optional<Duration> failingSince = Optional.empty();
     /// Since when a snapshot has waited and no copy was made.
     private volatile Optional<Duration> waitingSince = Optional.empty();
@@ -65,19 +65,19 @@ final class OffSiteCopier {
         clock = index.clock();
         calls = new OffSiteCaller(threads, clock);
         quietOfLossesUntil = clock.elapsed();
-        checks = new OffSiteVerifier(index, schedule, calls, notifier);
-        next = clock.elapsed();
+        verifier = new OffSiteVerifier(index, schedule, calls, notifier);
+        nextPassAt = clock.elapsed();
         index.files().stream()
                 .filter(one -> one.isScheduled() && one.provenance().sequence().isEmpty())
                 .forEach(one -> ownUnnumbered.add(one.fileName()));
     }
 
     boolean isDue() {
-        return clock.elapsed().compareTo(next) >= 0;
+        return clock.elapsed().compareTo(nextPassAt) >= 0;
     }
 
     Duration dueAt() {
-        return next;
+        return nextPassAt;
     }
 
     /// For the thread that takes snapshots.
@@ -89,8 +89,8 @@ final class OffSiteCopier {
         var since = waitingSince.orElseGet(clock::elapsed);
         waitingSince = Optional.of(since);
         if (failingSince.isEmpty()) {
-            next = Collections.min(List.of(next, clock.elapsed()));
-            var allowed = Collections.max(List.of(schedule.every(), OffSiteCaller.SHORT))
+            nextPassAt = Collections.min(List.of(nextPassAt, clock.elapsed()));
+            var allowed = Collections.max(List.of(schedule.every(), OffSiteCaller.CALL_TIMEOUT))
                     .plus(schedule.gracePeriod());
             if (clock.elapsed().minus(since).compareTo(allowed) > 0) {
                 reportFault("no copy has got there for more than " + Amounts.roughly(allowed));
@@ -104,9 +104,9 @@ final class OffSiteCopier {
 
     /// Copies one snapshot at most, so that no cluster's backlog delays the others.
     void runPass(Cancellation cancel) {
-        next = clock.elapsed().plus(schedule.pollInterval());
+        nextPassAt = clock.elapsed().plus(schedule.pollInterval());
         wasRefusedInThisPass = false;
-        refused.values().removeIf(until -> until.compareTo(clock.elapsed()) < 0);
+        refusedUntil.values().removeIf(until -> until.compareTo(clock.elapsed()) < 0);
         try {
             var listed = listOrCopyUnlisted(cancel);
             if (listed.isPresent()) {
@@ -126,7 +126,7 @@ final class OffSiteCopier {
     /// is known.
     private Optional<List<OffSiteStorage.ListedCopy>> listOrCopyUnlisted(Cancellation cancel) throws IOException {
         try {
-            return Optional.of(index.listOffSite(calls, OffSiteCaller.SHORT, cancel));
+            return Optional.of(index.listOffSite(calls, OffSiteCaller.CALL_TIMEOUT, cancel));
         } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
@@ -141,7 +141,7 @@ final class OffSiteCopier {
     }
 
     private void reconcile(List<OffSiteStorage.ListedCopy> listed, Cancellation cancel) throws IOException {
-        checks.verifyNext(listed, cancel);
+        verifier.verifyNext(listed, cancel);
         forgetLostCopies();
         updateMetadata(cancel);
         prune(cancel);
@@ -151,7 +151,7 @@ final class OffSiteCopier {
             prune(cancel);
         }
         if (waiting.size() > 1) {
-            next = clock.elapsed();
+            nextPassAt = clock.elapsed();
         }
     }
 
@@ -160,7 +160,7 @@ final class OffSiteCopier {
         LOG.info("no copy to {} yet: {}", storage.name(), why);
         var since = failingSince.orElseGet(clock::elapsed);
         failingSince = Optional.of(since);
-        next = clock.elapsed().plus(schedule.retryDelay());
+        nextPassAt = clock.elapsed().plus(schedule.retryDelay());
         var isGone = index.scheduleState().offSite().isPresent()
                 && clock.elapsed().minus(since).compareTo(schedule.gracePeriod()) >= 0;
         if (isGone || !listUncopied(index.catalogWithoutRecord()).isEmpty()) {
@@ -215,7 +215,7 @@ final class OffSiteCopier {
         if (!upload(snapshot, cancel)) {
             return;
         }
-        checks.noteWritten(snapshot, index.listOffSite(calls, OffSiteCaller.SHORT, cancel));
+        verifier.noteWritten(snapshot, index.listOffSite(calls, OffSiteCaller.CALL_TIMEOUT, cancel));
         var namesakes = index.offSiteCatalog()
                 .undamaged()
                 .filter(copy -> copy.fileName().equals(snapshot.fileName()));
@@ -238,7 +238,9 @@ final class OffSiteCopier {
             var completed = copy.with(copy.provenance().fillGapsFrom(found.provenance()));
             if (!completed.equals(copy) && !copy.is(Proof.Kind.DAMAGED)) {
                 if (index.ports().findSnapshot(copy.fileName()).isEmpty()
-                        && catalog.listLossesBefore(catalog.all().getFirst()).indexOf(found) == 0) {
+                        && catalog.listPreLossSnapshots(catalog.all().getFirst())
+                                        .indexOf(found)
+                                == 0) {
                     notifier.tellOnce("held " + copy.fileName(), notifier.text().snapshotHeld(found));
                 }
                 tryUnlessRefused("rewrite the note of " + copy.fileName(), cancel, watched -> {
@@ -270,24 +272,24 @@ final class OffSiteCopier {
             }
         }
         if (hasDeleted) {
-            index.listOffSite(calls, OffSiteCaller.SHORT, cancel);
+            index.listOffSite(calls, OffSiteCaller.CALL_TIMEOUT, cancel);
         }
     }
 
     /// Returns whether it was done. After a failure, a listing tells a refusal from an outage of the storage.
     private boolean tryUnlessRefused(String what, Cancellation cancel, OffSiteCaller.Call<Boolean> call)
             throws IOException {
-        if (refused.containsKey(what) || wasRefusedInThisPass) {
+        if (refusedUntil.containsKey(what) || wasRefusedInThisPass) {
             return false;
         }
         try {
-            return calls.call(OffSiteCaller.SHORT, cancel, call);
+            return calls.call(OffSiteCaller.CALL_TIMEOUT, cancel, call);
         } catch (Cancellation.Preempted e) {
             throw e;
         } catch (IOException e) {
-            index.listOffSite(calls, OffSiteCaller.SHORT, cancel);
+            index.listOffSite(calls, OffSiteCaller.CALL_TIMEOUT, cancel);
             LOG.info("I cannot {} in {}: {}", what, storage.name(), IoErrorText.describe(e));
-            refused.put(what, clock.elapsed().plus(AFTER_REFUSAL));
+            refusedUntil.put(what, clock.elapsed().plus(REFUSAL_BACKOFF));
             wasRefusedInThisPass = true;
             return false;
         }

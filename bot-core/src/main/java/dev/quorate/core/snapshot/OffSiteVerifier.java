@@ -30,38 +30,38 @@ final class OffSiteVerifier {
     private final SnapshotIndex index;
     private final OffSiteCaller calls;
     private final SnapshotNotifier notifier;
-    private final Duration betweenTurns;
-    private final Set<String> waiting = new LinkedHashSet<>();
-    private Optional<Map<String, String>> versions = Optional.empty();
-    private Duration nextTurn;
+    private final Duration turnInterval;
+    private final Set<String> copiesToVerify = new LinkedHashSet<>();
+    private Optional<Map<String, String>> knownVersions = Optional.empty();
+    private Duration nextTurnAt;
     /// Begins elsewhere after each restart.
-    private long turn;
+    private long rotationIndex;
 
     OffSiteVerifier(SnapshotIndex index, SnapshotSchedule schedule, OffSiteCaller calls, SnapshotNotifier notifier) {
         this.index = index;
         this.calls = calls;
         this.notifier = notifier;
-        betweenTurns =
+        turnInterval =
                 Collections.min(List.of(Duration.ofDays(1), schedule.every().multipliedBy(SNAPSHOTS_PER_TURN)));
-        nextTurn = index.clock().elapsed().plus(betweenTurns);
-        turn = index.clock().now().getEpochSecond();
+        nextTurnAt = index.clock().elapsed().plus(turnInterval);
+        rotationIndex = index.clock().now().getEpochSecond();
     }
 
     void noteWritten(Snapshot snapshot, List<OffSiteStorage.ListedCopy> listed) {
         listed.stream()
                 .filter(copy -> copy.snapshot().fileName().equals(snapshot.fileName()))
-                .forEach(copy -> versions.ifPresent(seen -> seen.put(snapshot.fileName(), copy.version())));
+                .forEach(copy -> knownVersions.ifPresent(seen -> seen.put(snapshot.fileName(), copy.version())));
     }
 
     /// Reads one copy at most, and tells once of each that is known to be damaged.
     void verifyNext(List<OffSiteStorage.ListedCopy> listed, Cancellation cancel) throws Cancellation.Preempted {
         if (index.ports().storage().canDecrypt()) {
             queueCopies(listed);
-            for (var name : waiting.stream().limit(1).toList()) {
+            for (var name : copiesToVerify.stream().limit(1).toList()) {
                 for (var copy : index.offSiteCatalog().findByName(name).stream().toList()) {
                     readBack(copy, cancel);
                 }
-                waiting.remove(name);
+                copiesToVerify.remove(name);
             }
         }
         var untold = index.scheduleState().offSite().orElseThrow().copies().stream()
@@ -82,23 +82,23 @@ final class OffSiteVerifier {
     private void queueCopies(List<OffSiteStorage.ListedCopy> listed) {
         var now = new TreeMap<String, String>();
         listed.forEach(copy -> now.put(copy.snapshot().fileName(), copy.version()));
-        if (versions.isEmpty()) {
+        if (knownVersions.isEmpty()) {
             var there = index.offSiteCatalog();
             Stream.of(there.bestToRestore(), there.latest())
                     .flatMap(Optional::stream)
                     .map(Snapshot::fileName)
                     .filter(name -> index.ports().findSnapshot(name).isEmpty())
-                    .forEach(waiting::add);
+                    .forEach(copiesToVerify::add);
         }
-        versions.ifPresent(before -> before.forEach((name, version) -> {
+        knownVersions.ifPresent(before -> before.forEach((name, version) -> {
             if (!now.getOrDefault(name, version).equals(version)) {
-                waiting.add(name);
+                copiesToVerify.add(name);
             }
         }));
-        versions = Optional.of(now);
-        if (index.clock().elapsed().compareTo(nextTurn) >= 0 && !now.isEmpty()) {
-            nextTurn = index.clock().elapsed().plus(betweenTurns);
-            waiting.add(List.copyOf(now.keySet()).get(Math.floorMod(turn++, now.size())));
+        knownVersions = Optional.of(now);
+        if (index.clock().elapsed().compareTo(nextTurnAt) >= 0 && !now.isEmpty()) {
+            nextTurnAt = index.clock().elapsed().plus(turnInterval);
+            copiesToVerify.add(List.copyOf(now.keySet()).get(Math.floorMod(rotationIndex++, now.size())));
         }
     }
 

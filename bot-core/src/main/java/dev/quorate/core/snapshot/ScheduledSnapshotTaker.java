@@ -17,9 +17,9 @@ import java.util.Optional;
 
 /// Takes one cluster's scheduled snapshots.
 final class ScheduledSnapshotTaker {
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final SnapshotPorts ports;
     private final Clock clock;
@@ -88,16 +88,16 @@ final class ScheduledSnapshotTaker {
 
     private Snapshot save(Url endpoint, Cancellation cancel) throws IOException {
         cancel.throwIfCanceled();
-        var name = ports.scheduledPrefix() + STAMP.format(clock.now()) + ".db";
-        var watch = new TransferWatchdog(endpoint, cancel);
-        var outcome = ports.source().save(name, endpoint, watch);
+        var name = ports.scheduledPrefix() + TIMESTAMP.format(clock.now()) + ".db";
+        var watchdog = new TransferWatchdog(endpoint, cancel);
+        var outcome = ports.source().save(name, endpoint, watchdog);
         if (outcome instanceof CallOutcome.Done) {
             return ports.findSnapshot(name)
                     .orElseThrow(() -> new IOException(name + " was gone right after I saved it"));
         }
         failures++;
-        if (watch.reason.isPresent()) {
-            throw watch.reason.get();
+        if (watchdog.reason.isPresent()) {
+            throw watchdog.reason.get();
         }
         throw new IOException(
                 switch (outcome) {
@@ -124,7 +124,7 @@ final class ScheduledSnapshotTaker {
         public boolean shouldContinue(long bytes) {
             try {
                 cancel.throwIfCanceled();
-                if (clock.elapsed().minus(lastCheck).compareTo(BETWEEN_CHECKS) >= 0) {
+                if (clock.elapsed().minus(lastCheck).compareTo(CHECK_INTERVAL) >= 0) {
                     if (!ports.source().isAnswering(endpoint)) {
                         throw new IOException(endpoint + " stopped answering, as in a defragmentation, so I let go");
                     }

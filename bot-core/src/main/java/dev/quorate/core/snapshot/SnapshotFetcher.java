@@ -19,16 +19,16 @@ import org.slf4j.LoggerFactory;
 /// Finds the snapshot that a restore names: among the bot's own, as another tool's file, or in the off-site storage.
 final class SnapshotFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED_COPIES = 5;
     /// How long a restore waits for a listing or a count that it can do without.
-    private static final Duration BRIEFLY = Duration.ofSeconds(10);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
     private static final SnapshotProvider.Result READY = new SnapshotProvider.Ready(List.of());
 
     private final SnapshotIndex index;
     private final SnapshotPorts ports;
     private final OffSiteCaller calls;
     private final Cancellation cancel;
-    private final Set<String> fetching = ConcurrentHashMap.newKeySet();
+    private final Set<String> filesBeingFetched = ConcurrentHashMap.newKeySet();
 
     SnapshotFetcher(SnapshotIndex index, Executor threads, Cancellation cancel) {
         this.index = index;
@@ -37,10 +37,10 @@ final class SnapshotFetcher {
         calls = new OffSiteCaller(threads, index.clock());
     }
 
-    SnapshotProvider.Result obtain(String word, Consumer<String> meanwhile) {
+    SnapshotProvider.Result obtain(String word, Consumer<String> progress) {
         try {
             countNewestKeys();
-            return word.equalsIgnoreCase("latest") ? obtainLatest(meanwhile) : obtainByName(word, meanwhile);
+            return word.equalsIgnoreCase("latest") ? obtainLatest(progress) : obtainByName(word, progress);
         } catch (IOException e) {
             return refusal(
                     "I cannot get the snapshot `" + word + "`: " + IoErrorText.describe(e) + ".",
@@ -57,20 +57,20 @@ final class SnapshotFetcher {
         }
     }
 
-    private SnapshotProvider.Result obtainLatest(Consumer<String> meanwhile) throws IOException {
+    private SnapshotProvider.Result obtainLatest(Consumer<String> progress) throws IOException {
         if (ports.offSiteStorage().isEmpty()) {
             return READY;
         }
         var storage = ports.offSiteStorage().get();
         var hasOwn = index.catalog().latestOnDisk().isPresent();
         try {
-            index.listOffSite(calls, hasOwn ? BRIEFLY : OffSiteCaller.SHORT, cancel);
+            index.listOffSite(calls, hasOwn ? SHORT_TIMEOUT : OffSiteCaller.CALL_TIMEOUT, cancel);
             var catalog = index.catalog();
             var away = catalog.latest()
                     .or(() -> catalog.all().stream().findFirst())
                     .filter(one -> !catalog.isOnDisk(one));
             if (away.isPresent()) {
-                fetch(away.get(), meanwhile);
+                fetch(away.get(), progress);
             }
             return READY;
         } catch (IOException e) {
@@ -89,7 +89,7 @@ final class SnapshotFetcher {
     }
 
     /// A snapshot on the bot's disk needs no off-site storage, which may be down with the cluster.
-    private SnapshotProvider.Result obtainByName(String name, Consumer<String> meanwhile) throws IOException {
+    private SnapshotProvider.Result obtainByName(String name, Consumer<String> progress) throws IOException {
         var storage = ports.offSiteStorage();
         var file = ports.findSnapshot(name);
         if (file.filter(one -> !one.is(Proof.Kind.DAMAGED) || one.copy().isEmpty())
@@ -102,11 +102,11 @@ final class SnapshotFetcher {
         if (isAdopted || storage.isEmpty()) {
             return READY;
         }
-        var copies = index.listOffSite(calls, OffSiteCaller.SHORT, cancel);
+        var copies = index.listOffSite(calls, OffSiteCaller.CALL_TIMEOUT, cancel);
         var copy = index.offSiteCatalog().findByName(name);
         if (copy.isPresent()) {
             var more = index.catalog().findByName(name).orElse(copy.get()).provenance();
-            fetch(copy.get().with(copy.get().provenance().fillGapsFrom(more)), meanwhile);
+            fetch(copy.get().with(copy.get().provenance().fillGapsFrom(more)), progress);
         } else if (!copies.isEmpty() && file.isEmpty()) {
             var searched = ports.folder().path() + " or in " + storage.get().name();
             return refusal(
@@ -118,24 +118,24 @@ final class SnapshotFetcher {
 
     private String describeNewestCopies() {
         return index.offSiteCatalog().all().stream()
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED_COPIES)
                 .map(one -> one.fileName()
                         + (one.is(Proof.Kind.DAMAGED) ? " (damaged)" : " (revision " + one.revision() + ")"))
                 .collect(Collectors.joining(", ", "The newest off-site copies are ", "."));
     }
 
-    private void fetch(Snapshot copy, Consumer<String> meanwhile) throws IOException {
+    private void fetch(Snapshot copy, Consumer<String> progress) throws IOException {
         var storage = ports.storage();
         var name = copy.fileName();
         if (!storage.canDecrypt()) {
             throw new IOException("I have only the public key. Set `key-file` under `copy-to`, and reload me");
         }
         ports.requireSpace(copy.bytes());
-        if (!fetching.add(name)) {
+        if (!filesBeingFetched.add(name)) {
             throw new IOException("I am still fetching " + name + " for an earlier request");
         }
         try {
-            meanwhile.accept("I am fetching `" + name + "` (" + Math.ceilDiv(copy.bytes(), 1 << 20) + " MiB) from "
+            progress.accept("I am fetching `" + name + "` (" + Math.ceilDiv(copy.bytes(), 1 << 20) + " MiB) from "
                     + storage.name() + ". The plan follows.");
             calls.call(OffSiteCaller.transferDeadline(copy), cancel, watched -> {
                 try (var bytes = storage.open(name, watched)) {
@@ -148,7 +148,7 @@ final class SnapshotFetcher {
             index.noteDamagedCopy(name, IoErrorText.describe(e));
             throw new IOException("the copy of " + name + " is damaged: " + IoErrorText.describe(e), e);
         } finally {
-            fetching.remove(name);
+            filesBeingFetched.remove(name);
         }
         LOG.info("fetched {} from {}", name, storage.name());
         try {
@@ -162,7 +162,7 @@ final class SnapshotFetcher {
 
     /// Millions of keys take minutes to count, and a restore does not wait for that.
     private Cancellation withShortDeadline() {
-        var end = index.clock().elapsed().plus(BRIEFLY);
+        var end = index.clock().elapsed().plus(SHORT_TIMEOUT);
         return () -> {
             cancel.throwIfCanceled();
             if (index.clock().elapsed().compareTo(end) > 0) {

@@ -34,7 +34,7 @@ final class SnapshotIndex {
     private final Supplier<Lineage> lineage;
     private final Map<Fault, String> faults = new ConcurrentHashMap<>();
     private final Map<String, Damage> damagedCopies = new ConcurrentHashMap<>();
-    private final Set<String> uncountable = ConcurrentHashMap.newKeySet();
+    private final Set<String> uncountableHashes = ConcurrentHashMap.newKeySet();
     /// Those of another bot may have come after these files, but not after any later one.
     private final Set<String> filesAtStart;
     private final AtomicInteger notesWritten = new AtomicInteger();
@@ -115,7 +115,8 @@ final class SnapshotIndex {
     /// Counts the keys of the newest files that no restore test has counted.
     void countKeys(int mostFiles, Cancellation cancel) throws IOException {
         var waiting = files().stream()
-                .filter(one -> one.keyCount().isEmpty() && one.proof().isEmpty() && !uncountable.contains(one.sha256()))
+                .filter(one ->
+                        one.keyCount().isEmpty() && one.proof().isEmpty() && !uncountableHashes.contains(one.sha256()))
                 .limit(mostFiles)
                 .toList();
         for (var one : waiting) {
@@ -129,7 +130,7 @@ final class SnapshotIndex {
         if (count.isPresent()) {
             updateMetadata(file, noted -> noted.withKeyCount(count.get()));
         } else {
-            uncountable.add(file.sha256());
+            uncountableHashes.add(file.sha256());
         }
     }
 

@@ -28,19 +28,19 @@ import java.util.stream.Collectors;
 /// required, and unknown keys are ignored.
 public final class SnapshotMetadata {
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
-    private static final int LONGEST_REASON = 200;
-    private static final Instant LAST_DATE = Instant.parse("9999-12-31T00:00:00Z");
+    private static final int MAX_REASON_LENGTH = 200;
+    private static final Instant MAX_DATE = Instant.parse("9999-12-31T00:00:00Z");
 
-    private final Properties note = new Properties();
+    private final Properties properties = new Properties();
 
     private SnapshotMetadata() {}
 
     public static SnapshotMetadata parse(byte[] text) {
         var parsed = new SnapshotMetadata();
         try {
-            parsed.note.load(new ByteArrayInputStream(text));
+            parsed.properties.load(new ByteArrayInputStream(text));
         } catch (IOException | IllegalArgumentException _) {
-            parsed.note.clear();
+            parsed.properties.clear();
         }
         return parsed;
     }
@@ -63,7 +63,7 @@ public final class SnapshotMetadata {
         var known = snapshot.provenance().withoutCopy();
         var made = of(snapshot.with(snapshot.keyCount().map(known::withKeyCount).orElse(known)), Optional.empty());
         List.of("proof.detail", "proof.keys", "proof.keys.unleased", "proof.keys.permanent")
-                .forEach(made.note::remove);
+                .forEach(made.properties::remove);
         snapshot.alarms().stream()
                 .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
                 .forEach(alarm -> made.set("alarm.corrupt", alarm.member()));
@@ -116,13 +116,13 @@ public final class SnapshotMetadata {
     }
 
     private void set(String key, Object value) {
-        note.setProperty(key, value.toString());
+        properties.setProperty(key, value.toString());
     }
 
     /// A colon in a value needs no escape, and scripts read the times.
     public byte[] toBytes() throws IOException {
         var text = new ByteArrayOutputStream();
-        note.store(text, "a verified etcd snapshot; sha256 is that of the whole file");
+        properties.store(text, "a verified etcd snapshot; sha256 is that of the whole file");
         return text.toString(StandardCharsets.ISO_8859_1).replace("\\:", ":").getBytes(StandardCharsets.ISO_8859_1);
     }
 
@@ -130,18 +130,18 @@ public final class SnapshotMetadata {
         return readText("endpoint");
     }
 
-    /// Empty if the note is damaged. `unnamed` is the maker if it names none.
-    public Optional<Snapshot> toSnapshot(String path, Provenance.Maker unnamed) {
+    /// Empty if the note is damaged. `defaultMaker` is the maker if it names none.
+    public Optional<Snapshot> toSnapshot(String path, Provenance.Maker defaultMaker) {
         try {
             var alarms = readText("alarm.corrupt")
                     .map(member -> new Alarm(MemberId.parse(member).orElse(MemberId.NOBODY), Alarm.Kind.CORRUPT))
                     .stream()
                     .toList();
-            var sha256 = note.getProperty("sha256", "");
+            var sha256 = properties.getProperty("sha256", "");
             if (!SHA_256.matcher(sha256).matches()) {
                 return Optional.empty();
             }
-            var known = readProvenance(unnamed);
+            var known = readProvenance(defaultMaker);
             return Optional.of(new Snapshot(
                     readTime("time"), path, readNumber("bytes"), sha256, readNumber("revision"), alarms, known));
         } catch (IllegalArgumentException | DateTimeException _) {
@@ -149,14 +149,14 @@ public final class SnapshotMetadata {
         }
     }
 
-    private Provenance readProvenance(Provenance.Maker unnamed) {
+    private Provenance readProvenance(Provenance.Maker defaultMaker) {
         return new Provenance(
-                readText("maker").map(Provenance.Maker::valueOf).orElse(unnamed),
+                readText("maker").map(Provenance.Maker::valueOf).orElse(defaultMaker),
                 readText("cluster").flatMap(ClusterId::parse),
                 readText("hash").map(_ -> readHash()),
                 readText("proof").map(this::readTestResult),
                 readText("copy"),
-                readText("held").map(why -> TextEscaper.truncate(TextEscaper.escapeLabel(why), LONGEST_REASON)),
+                readText("held").map(why -> TextEscaper.truncate(TextEscaper.escapeLabel(why), MAX_REASON_LENGTH)),
                 readOrigin(),
                 readText("keys").map(_ -> readKeyCount()),
                 readText("lost.revision")
@@ -171,7 +171,7 @@ public final class SnapshotMetadata {
         return new Proof(
                 Proof.Kind.valueOf(kind),
                 readTime("proof.time"),
-                TextEscaper.escapeLine(note.getProperty("proof.detail", "its note says so")),
+                TextEscaper.escapeLine(properties.getProperty("proof.detail", "its note says so")),
                 readCount("proof.keys"),
                 readCount("proof.keys.unleased"),
                 readCount("proof.keys.permanent"));
@@ -183,7 +183,8 @@ public final class SnapshotMetadata {
     }
 
     private Provenance.Origin readOrigin() {
-        var differing = Arrays.stream(note.getProperty("voters.differing", "").split(",", -1))
+        var differing = Arrays.stream(
+                        properties.getProperty("voters.differing", "").split(",", -1))
                 .flatMap(id -> MemberId.parse(id).stream())
                 .toList();
         return new Provenance.Origin(
@@ -193,25 +194,25 @@ public final class SnapshotMetadata {
                 readText("purpose").map(Provenance.Purpose::valueOf).orElse(Provenance.Purpose.UNKNOWN),
                 readText("voters")
                         .map(voters -> new MemberAgreement(
-                                Integer.parseInt(note.getProperty("voters.agreeing", "")),
+                                Integer.parseInt(properties.getProperty("voters.agreeing", "")),
                                 Integer.parseInt(voters),
                                 differing)));
     }
 
     private Optional<String> readText(String key) {
-        return Optional.ofNullable(note.getProperty(key));
+        return Optional.ofNullable(properties.getProperty(key));
     }
 
     private Instant readTime(String key) {
-        var time = Instant.parse(note.getProperty(key, ""));
-        if (Math.abs(time.getEpochSecond()) > LAST_DATE.getEpochSecond()) {
+        var time = Instant.parse(properties.getProperty(key, ""));
+        if (Math.abs(time.getEpochSecond()) > MAX_DATE.getEpochSecond()) {
             throw new DateTimeException("no clock shows this");
         }
         return time;
     }
 
     private long readNumber(String key) {
-        return Long.parseLong(note.getProperty(key, ""));
+        return Long.parseLong(properties.getProperty(key, ""));
     }
 
     private OptionalLong readCount(String key) {

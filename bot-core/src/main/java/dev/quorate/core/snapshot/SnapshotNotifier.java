@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 /// also a finding is left to the watch, if the cluster has one.
 final class SnapshotNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotNotifier.class);
-    private static final String DIFFER = "DIFFER";
-    private static final String SUSPENDED = "SUSPENDED";
+    private static final String DIFFER_NOTICE = "DIFFER";
+    private static final String SUSPENDED_NOTICE = "SUSPENDED";
 
     private final SnapshotIndex index;
     private final SnapshotNoticeText text;
@@ -48,7 +48,7 @@ final class SnapshotNotifier {
     synchronized void reportFault(Fault fault, String why) {
         index.setFault(fault, Optional.of(why));
         if (!toldKeys.contains(faultKey(fault))) {
-            sayUnlessWatched(text.describeFault(fault, why));
+            tellUnlessWatched(text.describeFault(fault, why));
             toldKeys.add(faultKey(fault));
             saveToldKeys();
         }
@@ -56,7 +56,7 @@ final class SnapshotNotifier {
 
     /// This is news even to those who know that restore tests fail, since they now have to switch them on again.
     synchronized void reportSuspended(String why) {
-        if (toldKeys.add(SUSPENDED)) {
+        if (toldKeys.add(SUSPENDED_NOTICE)) {
             toldKeys.remove(faultKey(Fault.RESTORE_TEST));
         }
         reportFault(Fault.RESTORE_TEST, why);
@@ -65,16 +65,16 @@ final class SnapshotNotifier {
     synchronized void reportRecovery(Fault fault, String words) {
         index.setFault(fault, Optional.empty());
         if (fault == Fault.RESTORE_TEST) {
-            toldKeys.remove(SUSPENDED);
+            toldKeys.remove(SUSPENDED_NOTICE);
         }
         if (toldKeys.contains(faultKey(fault))) {
-            sayUnlessWatched(words);
+            tellUnlessWatched(words);
             toldKeys.remove(faultKey(fault));
             saveToldKeys();
         }
     }
 
-    private void sayUnlessWatched(String words) {
+    private void tellUnlessWatched(String words) {
         if (isWatched) {
             LOG.warn("{}", words.replace('\n', ' '));
         } else {
@@ -93,9 +93,9 @@ final class SnapshotNotifier {
 
     void reportAgreement(SnapshotSourceChooser.Candidate source) {
         if (source.agreement().agreeing() == source.agreement().voters()) {
-            tellResolved(DIFFER, text.membersAgree());
+            tellResolved(DIFFER_NOTICE, text.membersAgree());
         } else if (!source.differing().isEmpty() && !isWatched) {
-            tellOnce(DIFFER, text.membersDiffer(source));
+            tellOnce(DIFFER_NOTICE, text.membersDiffer(source));
         }
     }
 

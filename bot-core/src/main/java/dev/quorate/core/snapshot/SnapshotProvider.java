@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 public interface SnapshotProvider {
     SnapshotProvider NONE = (_, _, _) -> new Ready(List.of());
 
-    /// `word` is a file name or `latest`. `meanwhile` is told if this may take long.
-    Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) throws InterruptedException;
+    /// `word` is a file name or `latest`. `progress` is told if this may take long.
+    Result obtain(ClusterName cluster, String word, Consumer<String> progress) throws InterruptedException;
 
     /// Never waits.
     default SnapshotScheduleState scheduleState(ClusterName cluster) {

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// How often a cluster's snapshot is taken, and which are kept.
 public record SnapshotSchedule(Duration every, RetentionPolicy keep) {
-    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration MIN_DELAY = Duration.ofSeconds(1);
 
     public SnapshotSchedule(Duration every, int keep) {
         this(every, RetentionPolicy.keepLast(keep));
@@ -27,7 +27,7 @@ public record SnapshotSchedule(Duration every, RetentionPolicy keep) {
         return fractionOfInterval(4, Duration.ofMinutes(1));
     }
 
-    private Duration fractionOfInterval(int parts, Duration most) {
-        return Collections.min(List.of(most, Collections.max(List.of(SECOND, every.dividedBy(parts)))));
+    private Duration fractionOfInterval(int parts, Duration max) {
+        return Collections.min(List.of(max, Collections.max(List.of(MIN_DELAY, every.dividedBy(parts)))));
     }
 }

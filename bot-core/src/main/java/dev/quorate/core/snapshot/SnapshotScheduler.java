@@ -39,19 +39,19 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotScheduler implements SnapshotProvider {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     /// Each transfer needs memory. A storage that hangs gives up its turn at its deadline.
-    private static final int MOST_COPYING = 4;
-    private static final Duration BETWEEN_COUNTS = Duration.ofMinutes(1);
-    private static final String BROKE_OFF = "my work broke off with an error, which `journalctl -u quorate` shows";
+    private static final int MAX_COPIERS = 4;
+    private static final Duration KEY_COUNT_INTERVAL = Duration.ofMinutes(1);
+    private static final String CRASH_REASON = "my work broke off with an error, which `journalctl -u quorate` shows";
 
     private final Map<ClusterName, Cluster> clusters = new LinkedHashMap<>();
     private final Context context;
-    private final BooleanSupplier leads;
+    private final BooleanSupplier isLeadingBot;
     private final Clock clock;
     private final Executor threads;
-    private final AtomicInteger restores = new AtomicInteger();
-    private final Set<OffSiteCopier> copying = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger activeRestores = new AtomicInteger();
+    private final Set<OffSiteCopier> activeCopiers = ConcurrentHashMap.newKeySet();
     private volatile Optional<Duration> busySince = Optional.empty();
-    private volatile Duration nextCount;
+    private volatile Duration nextKeyCountAt;
 
     /// What the scheduler needs of the engine.
     ///
@@ -79,15 +79,15 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     /// `threads` starts each task at once, on a thread of its own.
     public SnapshotScheduler(
-            List<SnapshotPorts> all, Context context, BooleanSupplier leads, Clock clock, Executor threads) {
+            List<SnapshotPorts> all, Context context, BooleanSupplier isLeadingBot, Clock clock, Executor threads) {
         this.context = context;
-        this.leads = leads;
+        this.isLeadingBot = isLeadingBot;
         this.clock = clock;
         this.threads = threads;
-        nextCount = clock.elapsed();
+        nextKeyCountAt = clock.elapsed();
         for (var ports : all) {
             var known = new SnapshotIndex(ports, clock, () -> context.lineage().apply(ports.cluster()));
-            var fetcher = new SnapshotFetcher(known, threads, this::requireLeadership);
+            var fetcher = new SnapshotFetcher(known, threads, this::requireLeadingBot);
             var jobs = ports.schedule().map(schedule -> createScheduled(known, schedule));
             clusters.put(ports.cluster(), new Cluster(known, fetcher, jobs));
         }
@@ -108,7 +108,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     /// Starts what is due, and waits for none of it. Call it about once a second, on one thread.
     public void tick() {
-        if (!leads.getAsBoolean()) {
+        if (!isLeadingBot.getAsBoolean()) {
             return;
         }
         var since = busySince;
@@ -126,14 +126,14 @@ public final class SnapshotScheduler implements SnapshotProvider {
     }
 
     private boolean isCountDue() {
-        return clock.elapsed().compareTo(nextCount) >= 0;
+        return clock.elapsed().compareTo(nextKeyCountAt) >= 0;
     }
 
     private void runDiskWork() {
         try {
             schedules().filter(one -> one.localJob().isDue()).forEach(this::runLocalJob);
             if (isCountDue()) {
-                nextCount = clock.elapsed().plus(BETWEEN_COUNTS);
+                nextKeyCountAt = clock.elapsed().plus(KEY_COUNT_INTERVAL);
                 clusters.values().stream()
                         .filter(cluster -> cluster.scheduled().isEmpty())
                         .forEach(cluster -> runCatching(() -> countKeys(cluster.known()), () -> {}));
@@ -148,7 +148,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
             jobs.localJob().runPass(this::yieldToRuns);
             jobs.copier().ifPresent(OffSiteCopier::wakeIfNeeded);
         };
-        runCatching(work, () -> jobs.notifier().reportFault(Fault.FOLDER, BROKE_OFF));
+        runCatching(work, () -> jobs.notifier().reportFault(Fault.FOLDER, CRASH_REASON));
     }
 
     /// Without a schedule there is no restore test that would count them.
@@ -165,10 +165,10 @@ public final class SnapshotScheduler implements SnapshotProvider {
     private synchronized Optional<OffSiteCopier> claimCopier() {
         var next = schedules()
                 .flatMap(one -> one.copier().stream())
-                .filter(copier -> copier.isDue() && !copying.contains(copier))
+                .filter(copier -> copier.isDue() && !activeCopiers.contains(copier))
                 .min(Comparator.comparing(OffSiteCopier::dueAt))
-                .filter(_ -> copying.size() < MOST_COPYING);
-        next.ifPresent(copying::add);
+                .filter(_ -> activeCopiers.size() < MAX_COPIERS);
+        next.ifPresent(activeCopiers::add);
         return next;
     }
 
@@ -176,9 +176,9 @@ public final class SnapshotScheduler implements SnapshotProvider {
         for (var next = Optional.of(first); next.isPresent(); next = claimCopier()) {
             var copier = next.get();
             try {
-                runCatching(() -> copier.runPass(this::yieldToRuns), () -> copier.reportFault(BROKE_OFF));
+                runCatching(() -> copier.runPass(this::yieldToRuns), () -> copier.reportFault(CRASH_REASON));
             } finally {
-                copying.remove(copier);
+                activeCopiers.remove(copier);
             }
         }
     }
@@ -199,8 +199,8 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     /// A run of another cluster shares the bot's disk and network. One that waits for a person uses nothing.
     private void yieldToRuns() throws Cancellation.Preempted {
-        requireLeadership();
-        if (restores.get() > 0) {
+        requireLeadingBot();
+        if (activeRestores.get() > 0) {
             throw new Cancellation.Preempted("a restore needed a snapshot first");
         }
         try {
@@ -214,8 +214,8 @@ public final class SnapshotScheduler implements SnapshotProvider {
         }
     }
 
-    private void requireLeadership() throws ShuttingDown {
-        if (!leads.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+    private void requireLeadingBot() throws ShuttingDown {
+        if (!isLeadingBot.getAsBoolean() || Thread.currentThread().isInterrupted()) {
             throw new ShuttingDown();
         }
     }
@@ -234,11 +234,11 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     @Override
     public Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) {
-        restores.incrementAndGet();
+        activeRestores.incrementAndGet();
         try {
             return Objects.requireNonNull(clusters.get(cluster)).fetcher().obtain(word, meanwhile);
         } finally {
-            restores.decrementAndGet();
+            activeRestores.decrementAndGet();
         }
     }
 }

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 
 /// The read-only access of scheduled snapshots to a cluster.
 public final class SnapshotSource {
-    private static final Duration READ = Duration.ofSeconds(5);
-    private static final Duration HASH = Duration.ofMinutes(2);
-    private static final Duration STILL = Duration.ofMinutes(1);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration HASH_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final SnapshotReader etcd;
     private final List<Url> endpoints;
@@ -36,18 +36,19 @@ public final class SnapshotSource {
 
     List<EndpointView.Answered> readEndpoints() {
         return endpoints.stream()
-                .map(endpoint -> etcd.observe(endpoint, READ))
+                .map(endpoint -> etcd.observe(endpoint, READ_TIMEOUT))
                 .flatMap(view -> view instanceof EndpointView.Answered answered ? Stream.of(answered) : Stream.empty())
                 .toList();
     }
 
     /// Asks twice, because one timeout may be the bot's own pause.
     boolean isAnswering(Url endpoint) {
-        return IntStream.range(0, 2).anyMatch(_ -> etcd.observe(endpoint, READ) instanceof EndpointView.Answered);
+        return IntStream.range(0, 2)
+                .anyMatch(_ -> etcd.observe(endpoint, READ_TIMEOUT) instanceof EndpointView.Answered);
     }
 
     Optional<DataHash.Hashed> readHash(Url endpoint, long revision) {
-        return etcd.readHash(endpoint, revision, HASH) instanceof DataHash.Hashed hashed
+        return etcd.readHash(endpoint, revision, HASH_TIMEOUT) instanceof DataHash.Hashed hashed
                 ? Optional.of(hashed)
                 : Optional.empty();
     }
@@ -67,10 +68,10 @@ public final class SnapshotSource {
     }
 
     boolean lacksChange(StoredChange change, Url endpoint) {
-        return etcd.hasChange(change, endpoint, READ) == Shared.NO;
+        return etcd.hasChange(change, endpoint, READ_TIMEOUT) == Shared.NO;
     }
 
     CallOutcome save(String fileName, Url endpoint, SnapshotReader.TransferListener transfer) {
-        return etcd.save(new EtcdCall.Save(fileName), endpoint, STILL, transfer);
+        return etcd.save(new EtcdCall.Save(fileName), endpoint, STALL_TIMEOUT, transfer);
     }
 }

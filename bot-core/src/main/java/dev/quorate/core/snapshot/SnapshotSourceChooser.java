@@ -49,7 +49,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
     /// of a large database is asked only if the followers do not settle it, or if members `differedLastTime`.
     List<Candidate> findCandidates(ClusterState seen, boolean differedLastTime) throws IOException {
         var spared = seen.answered().stream()
-                .filter(view -> isLeader(view) && view.status().dbInUseBytes() > EtcdReader.LARGE_BYTES)
+                .filter(view -> isLeader(view) && view.status().dbInUseBytes() > EtcdReader.PREFETCH_ABOVE_BYTES)
                 .map(EndpointView::endpoint)
                 .toList();
         if (!spared.isEmpty() && !differedLastTime && seen.answered().size() > 2) {
@@ -63,7 +63,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
 
     private List<Candidate> compareHashes(ClusterState first, List<Url> spared) throws IOException {
         try {
-            var seen = ports.source().withHashes(first, url -> !spared.contains(url) && mayContinue(), clock);
+            var seen = ports.source().withHashes(first, url -> !spared.contains(url) && isNotCanceled(), clock);
             cancel.throwIfCanceled();
             var all = seen.answered().stream()
                     .filter(EndpointView.Answered::isServing)
@@ -81,7 +81,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
         }
     }
 
-    private boolean mayContinue() {
+    private boolean isNotCanceled() {
         try {
             cancel.throwIfCanceled();
             return true;

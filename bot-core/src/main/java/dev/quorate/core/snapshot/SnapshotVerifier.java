@@ -17,10 +17,10 @@ import java.util.Set;
 /// Runs the restore test of a snapshot, and judges its result.
 record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     /// A restored member also has a log, in files of 64 MB.
-    private static final long LOG_BYTES = 192L << 20;
+    private static final long WAL_BYTES = 192L << 20;
 
     /// So many tests in a row may run out of memory, or end with the bot, before no more are tried.
-    private static final int MOST_UNFINISHED = 3;
+    private static final int MAX_UNFINISHED_TESTS = 3;
 
     /// `hindrance` is why a restore test that should have run did not, as a clause.
     record Verdict(Proof proof, Optional<String> hindrance) {}
@@ -53,11 +53,11 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
 
     /// Says why no restore test is run any more, as a clause.
     Optional<String> whySuspended() {
-        return Optional.of(MOST_UNFINISHED
+        return Optional.of(MAX_UNFINISHED_TESTS
                         + " tests in a row ran out of memory or ended with me, so I run no more. Raise my memory"
                         + " limit, then delete "
                         + ports.folder().path().resolve(SnapshotFolder.StateFile.UNFINISHED_TESTS.fileName()))
-                .filter(_ -> unfinishedTests().size() >= MOST_UNFINISHED);
+                .filter(_ -> unfinishedTests().size() >= MAX_UNFINISHED_TESTS);
     }
 
     private Set<String> unfinishedTests() {
@@ -141,18 +141,18 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     /// only what a run needs.
     private final class DiskSpaceGuard implements Cancellation {
         private final Cancellation cancel;
-        private long wanted;
+        private long requiredBytes;
 
         DiskSpaceGuard(long bytes, Cancellation cancel) {
             this.cancel = cancel;
-            wanted = 2 * bytes + LOG_BYTES;
+            requiredBytes = 2 * bytes + WAL_BYTES;
         }
 
         @Override
         public void throwIfCanceled() throws IOException {
             cancel.throwIfCanceled();
-            ports.requireSpace(wanted);
-            wanted = 0;
+            ports.requireSpace(requiredBytes);
+            requiredBytes = 0;
         }
     }
 }

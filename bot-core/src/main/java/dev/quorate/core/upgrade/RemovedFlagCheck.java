@@ -27,7 +27,7 @@ record RemovedFlagCheck(ClusterState seen, ClusterHealth.Clear now, TargetReleas
                 var renamed = RenamedFlag.ALL.stream()
                         .filter(flag -> isDropped(flag.name())
                                 && !findSettings(unit, flag.name()::equals).isEmpty())
-                        .map(flag -> flag.adviseFor(unit))
+                        .map(flag -> flag.adviseReplacement(unit))
                         .toList();
                 if (!renamed.isEmpty()) {
                     steps.add("In the settings of etcd on " + member.where() + ", " + String.join("; ", renamed)

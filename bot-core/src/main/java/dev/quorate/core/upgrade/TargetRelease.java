@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 
 /// The target of an upgrade: a minor version such as `3.6`, or one exact release. `exactly` is empty for the former.
 public record TargetRelease(int major, int minor, Optional<Version> exactly) {
-    private static final Pattern TYPED =
+    private static final Pattern VERSION_FORMAT =
             Pattern.compile("v?(\\d{1,3})\\.(\\d{1,4})(?:\\.(?:(\\d{1,4})(?:[-+].*)?|x))?");
 
     /// As people type it: `3.6`, `v3.6`, `3.6.17`, `3.6.x`.
     public static Optional<TargetRelease> parse(String typed) {
-        var found = TYPED.matcher(typed.strip().toLowerCase(Locale.ROOT));
+        var found = VERSION_FORMAT.matcher(typed.strip().toLowerCase(Locale.ROOT));
         if (!found.matches()) {
             return Optional.empty();
         }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 ///
 /// - `stored`: the member list in each member's database, for the databases that were read
 public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, StoredMembers> stored) {
-    private static final String UNSURE = "I cannot say whether the upgrade to etcd ";
+    private static final String REFUSAL_PREFIX = "I cannot say whether the upgrade to etcd ";
 
     public UpgradeCheck {
         stored = Map.copyOf(stored);
@@ -131,7 +131,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
     }
 
     private static Refusal newRefusal(TargetRelease to, String why, String instead) {
-        return new Refusal(UNSURE + to + " will work.", why, instead);
+        return new Refusal(REFUSAL_PREFIX + to + " will work.", why, instead);
     }
 
     /// An upgrade stops one member at a time, so no other may be down.

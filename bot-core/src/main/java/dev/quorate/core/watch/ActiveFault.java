@@ -30,16 +30,16 @@ record ActiveFault(
         return urgency != Urgency.NONE;
     }
 
-    ActiveFault withoutCall() {
+    ActiveFault withoutUrgency() {
         return new ActiveFault(marks, mayLast, signs, Urgency.NONE, needsHosts);
     }
 
-    boolean isOver(String mark) {
-        return !marks.containsKey(mark) && !mayLast.test(mark);
+    boolean isOver(String faultKey) {
+        return !marks.containsKey(faultKey) && !mayLast.test(faultKey);
     }
 
     ActiveFault asExcused() {
-        return new ActiveFault(Map.of(), mark -> !isOver(mark), signs, urgency, false);
+        return new ActiveFault(Map.of(), faultKey -> !isOver(faultKey), signs, urgency, false);
     }
 
     /// `atOnce` is for an alert that nobody has heard of: it has waited already.

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /// nobody.
 final class BotHealthWatch implements FaultEscalator.Explainer {
     /// While no alert waits, a restart of Alertmanager is not worth a notice.
-    private static final Duration PAGER_AWAY = Duration.ofMinutes(1);
+    private static final Duration PAGER_GRACE = Duration.ofMinutes(1);
 
     private final WatchedRoom room;
     private final Watch.SharedParts sharedParts;
@@ -29,7 +29,7 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
         this.room = room;
         this.sharedParts = sharedParts;
         var notifier = new IncidentNotifier("bot/" + room.name(), "", List.of(room.name()), Set.of(), sharedParts);
-        faultEscalator = new FaultEscalator(notifier, this, sharedParts.every());
+        faultEscalator = new FaultEscalator(notifier, this, sharedParts.pollInterval());
     }
 
     String room() {
@@ -38,17 +38,19 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
 
     /// One pager that works is enough, since each gets every alert.
     void runRound(Predicate<ClusterName> isLateFor, List<PagerSender> pagers) throws InterruptedException {
-        var every = sharedParts.every();
+        var every = sharedParts.pollInterval();
         var faults = new HashMap<IncidentTopic, ActiveFault>();
         var late = room.clusters().stream().filter(isLateFor).toList();
         if (!late.isEmpty()) {
-            faults.put(IncidentTopic.LATE, new ActiveFault(Map.of(IncidentTopic.LATE.name(), every), "", Urgency.NONE));
+            faults.put(
+                    IncidentTopic.BOT_LATE,
+                    new ActiveFault(Map.of(IncidentTopic.BOT_LATE.name(), every), "", Urgency.NONE));
         }
         hasPagers = !pagers.isEmpty();
         var known = pagers.stream().flatMap(pager -> pager.status().stream()).toList();
         if (hasPagers && known.stream().filter(one -> one.failure().isPresent()).count() == pagers.size()) {
             pagerFailure = known.getFirst().failure().orElseThrow();
-            var wait = known.getFirst().hasAlerts() ? every : PAGER_AWAY;
+            var wait = known.getFirst().hasAlerts() ? every : PAGER_GRACE;
             faults.put(
                     IncidentTopic.PAGING, new ActiveFault(Map.of(IncidentTopic.PAGING.name(), wait), "", Urgency.NONE));
         }

@@ -19,16 +19,16 @@ import java.util.stream.Collectors;
 /// room gets one notice for all of them.
 final class BotNetworkWatch {
 
-    private static final int SEVERAL = 2;
-    private static final int NAMED = 8;
+    private static final int MIN_SILENT_CLUSTERS = 2;
+    private static final int MAX_NAMED_CLUSTERS = 8;
 
     /// Each silent cluster, with the fault key of those that went silent at about the same time.
-    private final Map<ClusterName, String> silent = new ConcurrentHashMap<>();
+    private final Map<ClusterName, String> silentClusters = new ConcurrentHashMap<>();
 
     private final List<RoomWatch> rooms = new ArrayList<>();
     private final WatchSettings settings;
     private final Clock clock;
-    private String wave = FaultKeys.SILENCE;
+    private String currentFaultKey = FaultKeys.SILENCE;
     private Duration lastJoined = Duration.ZERO;
 
     BotNetworkWatch(List<WatchedRoom> watched, Watch.SharedParts sharedParts) {
@@ -40,18 +40,18 @@ final class BotNetworkWatch {
     /// Notes whether a cluster is silent, and returns whether this notice speaks for it.
     synchronized boolean noteSilence(ClusterName cluster, boolean isSilent) {
         if (!isSilent) {
-            silent.remove(cluster);
-        } else if (!silent.containsKey(cluster)) {
+            silentClusters.remove(cluster);
+        } else if (!silentClusters.containsKey(cluster)) {
             var sinceLast = clock.elapsed().minus(lastJoined);
-            if (silent.isEmpty()) {
-                wave = FaultKeys.SILENCE;
+            if (silentClusters.isEmpty()) {
+                currentFaultKey = FaultKeys.SILENCE;
             } else if (sinceLast.compareTo(settings.every().multipliedBy(2)) > 0) {
-                wave = FaultKeys.SILENCE + "/" + clock.now();
+                currentFaultKey = FaultKeys.SILENCE + "/" + clock.now();
             }
             lastJoined = clock.elapsed();
-            silent.put(cluster, wave);
+            silentClusters.put(cluster, currentFaultKey);
         }
-        return isSilent && silent.size() >= SEVERAL;
+        return isSilent && silentClusters.size() >= MIN_SILENT_CLUSTERS;
     }
 
     void runRound() throws InterruptedException {
@@ -64,7 +64,7 @@ final class BotNetworkWatch {
     private final class RoomWatch implements FaultEscalator.Explainer {
         private final List<ClusterName> clusters;
         private final FaultEscalator faultEscalator;
-        private List<ClusterName> cutOff = List.of();
+        private List<ClusterName> cutOffClusters = List.of();
 
         RoomWatch(WatchedRoom room, Watch.SharedParts sharedParts) {
             clusters = room.clusters();
@@ -73,23 +73,32 @@ final class BotNetworkWatch {
         }
 
         void runRound() throws InterruptedException {
-            cutOff = clusters.stream().filter(silent::containsKey).toList();
+            cutOffClusters =
+                    clusters.stream().filter(silentClusters::containsKey).toList();
             var marks = new HashMap<>(Map.of(FaultKeys.SILENCE, settings.every()));
-            cutOff.forEach(name -> marks.put(silent.getOrDefault(name, FaultKeys.SILENCE), settings.every()));
-            var fault = new ActiveFault(marks, cutOff.toString(), Urgency.OUTAGE);
+            cutOffClusters.forEach(
+                    name -> marks.put(silentClusters.getOrDefault(name, FaultKeys.SILENCE), settings.every()));
+            var fault = new ActiveFault(marks, cutOffClusters.toString(), Urgency.OUTAGE);
             // While one cluster is left, it is not over, and that one gets a notice of its own.
-            var faults = cutOff.isEmpty()
+            var faults = cutOffClusters.isEmpty()
                     ? Map.<IncidentTopic, ActiveFault>of()
-                    : Map.of(IncidentTopic.NETWORK, silent.size() < SEVERAL ? fault.asExcused() : fault);
+                    : Map.of(
+                            IncidentTopic.NETWORK,
+                            silentClusters.size() < MIN_SILENT_CLUSTERS ? fault.asExcused() : fault);
             var _ = faultEscalator.evaluate(
                     new FaultEscalator.Round(faults, _ -> true, _ -> false, clock.elapsed(), clock.now()));
         }
 
         @Override
         public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain subject) {
-            var names = cutOff.stream().limit(NAMED).map(ClusterName::value).collect(Collectors.joining(", "))
-                    + (cutOff.size() > NAMED ? " and " + (cutOff.size() - NAMED) + " more" : "");
-            var next = "diagnose on " + cutOff.getFirst();
+            var names = cutOffClusters.stream()
+                            .limit(MAX_NAMED_CLUSTERS)
+                            .map(ClusterName::value)
+                            .collect(Collectors.joining(", "))
+                    + (cutOffClusters.size() > MAX_NAMED_CLUSTERS
+                            ? " and " + (cutOffClusters.size() - MAX_NAMED_CLUSTERS) + " more"
+                            : "");
+            var next = "diagnose on " + cutOffClusters.getFirst();
             var rows = new ArrayList<>(List.of(
                     Report.Row.headline("I cannot reach " + names + ". That may be my own network."),
                     Report.Row.text("Several clusters went silent at once.")));

@@ -54,7 +54,7 @@ public record ClusterStatus(
 
     private State state(ClusterState observed) {
         if (!(observed.health() instanceof ClusterHealth.Clear clear)) {
-            return StatusHeadline.cannotSee(observed, findings()) ? State.UNKNOWN : State.DOWN;
+            return StatusHeadline.mayBeBotSideOutage(observed, findings()) ? State.UNKNOWN : State.DOWN;
         }
         if (!clear.alarms().isEmpty()) {
             return State.DOWN;

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 final class ClusterWatch implements FaultEscalator.Explainer {
 
     /// The schedule tries again within five minutes, and the snapshot takes its time.
-    private static final Duration CATCHING_UP = Duration.ofMinutes(10);
+    private static final Duration SNAPSHOT_GRACE = Duration.ofMinutes(10);
 
     private final ClusterReader cluster;
     private final Watch.SharedParts sharedParts;
@@ -50,9 +50,9 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     private volatile Optional<PollResult> poll = Optional.empty();
     private volatile Optional<Instant> quietUntil = Optional.empty();
     /// Of the round under way: the alerts that it checks, and the topics in which it has found something.
-    private List<FiringAlert> checked = List.of();
+    private List<FiringAlert> alertsToCheck = List.of();
 
-    private Set<IncidentTopic> found = Set.of();
+    private Set<IncidentTopic> faultyTopics = Set.of();
     private Optional<Duration> lastOutage = Optional.empty();
 
     ClusterWatch(ClusterReader cluster, Watch.SharedParts sharedParts, BotNetworkWatch network, Duration firstSample) {
@@ -68,7 +68,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         alerts = new FiringAlertStore(name(), around);
         var onCall = sharedParts.settings().onCall().getOrDefault(name(), Set.of());
         incidentNotifier = new IncidentNotifier(name().value(), name().value(), inventory.rooms(), onCall, sharedParts);
-        faultEscalator = new FaultEscalator(incidentNotifier, this, sharedParts.every());
+        faultEscalator = new FaultEscalator(incidentNotifier, this, sharedParts.pollInterval());
     }
 
     ClusterName name() {
@@ -94,7 +94,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     }
 
     /// Whether the bot was too slow for a member at the last observation.
-    boolean hasMissedMember() {
+    boolean wasBotTooSlow() {
         return poll.stream()
                 .anyMatch(now -> !now.silentHosts(EndpointView.Silence.BOT_LATE).isEmpty());
     }
@@ -104,7 +104,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     }
 
     boolean seesCluster() {
-        return poll.filter(PollResult::showsCluster).isPresent();
+        return poll.filter(PollResult::isConclusive).isPresent();
     }
 
     boolean isQuiet() {
@@ -125,21 +125,21 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         poll = Optional.of(now);
         quietUntil = sharedParts.quiets().quietUntil(name());
 
-        var judge = new FaultFinder(now, sharedParts.every(), sharedParts.watchesSeveral());
+        var judge = new FaultFinder(now, sharedParts.pollInterval(), sharedParts.watchesSeveral());
         var faults = judge.findAll();
-        found = Set.copyOf(faults.keySet());
+        faultyTopics = Set.copyOf(faults.keySet());
         if (isCutOffWithOthers(faults)) {
             faults.replaceAll((_, fault) -> fault.asExcused());
         }
         excuseSnapshotAfterOutage(faults, elapsed);
         addAlerts(faults, firing, judge);
         if (!sharedParts.settings().notifiesAbout(name())) {
-            faults.replaceAll((_, fault) -> fault.withoutCall());
+            faults.replaceAll((_, fault) -> fault.withoutUrgency());
         }
         Predicate<IncidentTopic> muted = topic -> quietUntil.isPresent()
                 || !(sharedParts.settings().notifiesAbout(name()) || isAlerted(topic, firing, judge));
         Predicate<IncidentTopic> judged = topic -> judge.canJudge(topic)
-                && !(topic.equals(IncidentTopic.LOAD) && found.contains(topic) && poller.isSampleOverdue());
+                && !(topic.equals(IncidentTopic.LOAD) && faultyTopics.contains(topic) && poller.isSampleOverdue());
         var due = faultEscalator.evaluate(new FaultEscalator.Round(
                 faults, judged, muted, elapsed, now.seen().at()));
         sharedParts.recorder().addOpenPlans(name());
@@ -156,7 +156,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
                 && incidentNotifier.findOpenNotice(IncidentTopic.MEMBERS).isPresent()) {
             lastOutage = Optional.of(elapsed);
         }
-        if (lastOutage.isPresent() && elapsed.minus(lastOutage.get()).compareTo(CATCHING_UP) < 0) {
+        if (lastOutage.isPresent() && elapsed.minus(lastOutage.get()).compareTo(SNAPSHOT_GRACE) < 0) {
             faults.computeIfPresent(IncidentTopic.LATE_SNAPSHOT, (_, late) -> late.asExcused());
         }
     }
@@ -164,7 +164,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     /// While a call is about to be due, extra polls tell one fault that lasts from two short ones. None may delay
     /// the one that is `due`.
     private Duration nextRoundDelay(Optional<Duration> due, Duration took, boolean isUnwell) {
-        var every = sharedParts.every();
+        var every = sharedParts.pollInterval();
         var soon = every.dividedBy(5);
         if (background.isUnderWay() || (isUnwell && due.isPresent())) {
             isSuspect.set(true);
@@ -186,7 +186,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         var members = faults.get(IncidentTopic.MEMBERS);
         var isSilent = members != null && members.marks().containsKey(FaultKeys.SILENCE);
         var isKnown = incidentNotifier.findOpenNotice(IncidentTopic.MEMBERS).stream()
-                .anyMatch(posted -> posted.wasCalledFor(FaultKeys.SILENCE));
+                .anyMatch(posted -> posted.coversFault(FaultKeys.SILENCE));
         var counts = isSilent
                 && !isKnown
                 && quietUntil.isEmpty()
@@ -200,18 +200,21 @@ final class ClusterWatch implements FaultEscalator.Explainer {
                 || (alert.topic().equals(IncidentTopic.LOAD) && belongsToLastIncident(alert, IncidentTopic.MEMBERS))
                 || (poll.orElseThrow().planned().isExecuting() && alert.topic().equals(IncidentTopic.MEMBERS));
         alerts.confirm(borneOut);
-        checked = firing.stream()
+        alertsToCheck = firing.stream()
                 .filter(alert -> judge.canJudge(alert.topic()))
-                .filter(alert -> found.contains(alert.topic()) || !(alert.confirmed() || borneOut.test(alert)))
+                .filter(alert -> faultyTopics.contains(alert.topic()) || !(alert.confirmed() || borneOut.test(alert)))
                 .toList();
-        checked.stream().collect(Collectors.groupingBy(FiringAlert::topic)).forEach((topic, same) -> {
-            var names = AlertText.joinNames(same) + same.size();
-            var isNew = incidentNotifier.findOpenNotice(topic).isEmpty();
-            faults.merge(
-                    topic,
-                    new ActiveFault(Map.of(FaultKeys.ONLY_ALERTS, Duration.ZERO), names, Urgency.NONE),
-                    (seen, _) -> seen.withAlerts(names, isNew && same.stream().anyMatch(alert -> !alert.confirmed())));
-        });
+        alertsToCheck.stream()
+                .collect(Collectors.groupingBy(FiringAlert::topic))
+                .forEach((topic, same) -> {
+                    var names = AlertText.joinNames(same) + same.size();
+                    var isNew = incidentNotifier.findOpenNotice(topic).isEmpty();
+                    faults.merge(
+                            topic,
+                            new ActiveFault(Map.of(FaultKeys.ONLY_ALERTS, Duration.ZERO), names, Urgency.NONE),
+                            (seen, _) -> seen.withAlerts(
+                                    names, isNew && same.stream().anyMatch(alert -> !alert.confirmed())));
+                });
     }
 
     /// Prometheus looks back, and Alertmanager waits, so an alert can arrive when its cause is over.
@@ -220,20 +223,22 @@ final class ClusterWatch implements FaultEscalator.Explainer {
                 .findNotice(topic)
                 .filter(posted -> !posted.isOnlyAlerts())
                 .filter(posted -> posted.ended()
-                        .map(ended -> alert.startsAt().isBefore(ended.plus(sharedParts.every())))
+                        .map(ended -> alert.startsAt().isBefore(ended.plus(sharedParts.pollInterval())))
                         .orElse(true))
                 .isPresent();
     }
 
     private List<FiringAlert> alertsOn(IncidentTopic topic) {
-        return checked.stream().filter(alert -> alert.topic().equals(topic)).toList();
+        return alertsToCheck.stream()
+                .filter(alert -> alert.topic().equals(topic))
+                .toList();
     }
 
     @Override
     public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain subject) throws InterruptedException {
         var now = poll.orElseThrow();
         var topic = subject.topic();
-        var explanation = found.contains(topic)
+        var explanation = faultyTopics.contains(topic)
                 ? faultDiagnoser
                         .diagnose(subject, now)
                         .map(causes -> causes.mapReport(report -> AlertText.addToReport(report, alertsOn(topic))))
@@ -246,7 +251,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
 
     @Override
     public String describeState(IncidentTopic topic) {
-        return topic.equals(AlertText.OTHER) ? AlertText.SOURCE + " no longer reports it." : describeState();
+        return topic.equals(AlertText.OTHER_TOPIC) ? AlertText.SOURCE + " no longer reports it." : describeState();
     }
 
     private String describeState() {

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 final class FaultDiagnoser {
 
     private final ClusterReader cluster;
-    private final WatchEnvironment around;
+    private final WatchEnvironment environment;
     private final BackgroundObserver background;
-    private final Duration every;
+    private final Duration pollInterval;
 
     /// The plan during which people were last called. It is not the repair of what they were called for.
     private Optional<String> calledDuring = Optional.empty();
@@ -41,8 +41,8 @@ final class FaultDiagnoser {
     FaultDiagnoser(ClusterReader cluster, Watch.SharedParts sharedParts, BackgroundObserver background) {
         this.cluster = cluster;
         this.background = background;
-        around = sharedParts.around();
-        every = sharedParts.every();
+        environment = sharedParts.around();
+        pollInterval = sharedParts.pollInterval();
     }
 
     /// Returns the advice with the causes on the hosts, for as long as the same members are down.
@@ -52,7 +52,7 @@ final class FaultDiagnoser {
                 && seen.exam().underWay().isEmpty()
                 && withHosts.signs().equals(poll.signs()));
         if (valid.isEmpty()) {
-            return new Advisor(around.planners().apply(cluster.inventory()), seen).adviseOn(poll.findings());
+            return new Advisor(environment.planners().apply(cluster.inventory()), seen).adviseOn(poll.findings());
         }
         var advice = valid.get().advice();
         var ofSnapshots = poll.findings().stream().filter(Findings::isAboutSnapshots);
@@ -78,13 +78,14 @@ final class FaultDiagnoser {
             var report = reportRepair(poll);
             return Optional.of(FaultExplanation.of(subject.fault(), report).withNextStep(report.rows()));
         }
-        var wait = every.multipliedBy(3).dividedBy(10);
+        var wait = pollInterval.multipliedBy(3).dividedBy(10);
         // A timeout may come from members that are only slow, which the observation of the hosts finds out.
         var isCertain = subject.news().stream().anyMatch(FaultKeys::isLostData)
                 || (subject.news().stream().anyMatch(FaultKeys::isOutage)
                         && poll.silentHosts(EndpointView.Silence.TIMEOUT).isEmpty());
-        var deadline = subject.due().plus(isCertain ? wait : every.minus(wait));
-        var left = Collections.min(List.of(wait, deadline.minus(around.clock().elapsed())));
+        var deadline = subject.due().plus(isCertain ? wait : pollInterval.minus(wait));
+        var left =
+                Collections.min(List.of(wait, deadline.minus(environment.clock().elapsed())));
         var withHosts =
                 background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
         if (withHosts.isPresent()) {
@@ -93,7 +94,7 @@ final class FaultDiagnoser {
         var isOverdue = !subject.news().isEmpty()
                 && (isCertain
                         || (subject.topic().equals(IncidentTopic.MEMBERS)
-                                && around.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
+                                && environment.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
         var keys = subject.fault().marks().keySet();
         return isOverdue
                 ? Optional.of(new FaultExplanation(IncidentText.reportWithoutCause(poll), keys, false, List.of()))
@@ -102,7 +103,7 @@ final class FaultDiagnoser {
 
     private Optional<FaultExplanation> explain(
             FaultEscalator.FaultToExplain subject, PollResult poll, ClusterState seen) {
-        var advisor = new Advisor(around.planners().apply(cluster.inventory()), seen);
+        var advisor = new Advisor(environment.planners().apply(cluster.inventory()), seen);
         var advice = advisor.advise();
         var all = advice.findings();
         if (subject.topic().equals(IncidentTopic.MEMBERS)) {
@@ -113,7 +114,7 @@ final class FaultDiagnoser {
                     ? advice
                     : advisor.adviseOn(
                             Stream.concat(losses.stream(), all.stream()).toList());
-            return new FaultFinder(poll.withDiagnosis(seen, shown.findings()), every, false)
+            return new FaultFinder(poll.withDiagnosis(seen, shown.findings()), pollInterval, false)
                     .findMemberFault()
                     .filter(withHosts -> confirmsFault(withHosts, subject.news()))
                     .map(withHosts -> {

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 final class FaultEscalator {
 
     /// A fault that returns within this time belongs to its old notice.
-    static final Duration SAME_AGAIN = Duration.ofMinutes(15);
+    static final Duration RECURRENCE_WINDOW = Duration.ofMinutes(15);
     /// People may have read "over" and gone to bed. So if it then stays for this long, they are called again.
-    static final Duration BACK_FOR_GOOD = Duration.ofMinutes(5);
+    static final Duration RELAPSE_CALL_DELAY = Duration.ofMinutes(5);
 
     /// Finds the words for a fault.
     interface Explainer {
@@ -51,9 +51,9 @@ final class FaultEscalator {
     /// The state of a topic that is kept only in memory.
     private static final class TopicState {
         private final FaultTimer timer;
-        private Optional<String> explained = Optional.empty();
+        private Optional<String> explainedSignature = Optional.empty();
         private Duration explainedAt = Duration.ZERO;
-        private Optional<Round> firstWell = Optional.empty();
+        private Optional<Round> firstHealthyRound = Optional.empty();
 
         TopicState(Duration begun) {
             timer = new FaultTimer(begun);
@@ -62,13 +62,13 @@ final class FaultEscalator {
 
     private final IncidentNotifier notifier;
     private final Explainer explainer;
-    private final Duration every;
+    private final Duration pollInterval;
     private final Map<IncidentTopic, TopicState> states = new HashMap<>();
 
-    FaultEscalator(IncidentNotifier notifier, Explainer explainer, Duration every) {
+    FaultEscalator(IncidentNotifier notifier, Explainer explainer, Duration pollInterval) {
         this.notifier = notifier;
         this.explainer = explainer;
-        this.every = every;
+        this.pollInterval = pollInterval;
     }
 
     /// Returns how soon after this round's beginning a fault will have lasted long enough, if that is by the next
@@ -94,32 +94,33 @@ final class FaultEscalator {
                 state.timer.timeUntilDue(fault).ifPresent(ripe::add);
             }
         }
-        return ripe.stream().min(Duration::compareTo).filter(time -> time.compareTo(every) <= 0);
+        return ripe.stream().min(Duration::compareTo).filter(time -> time.compareTo(pollInterval) <= 0);
     }
 
     /// A fault that has lasted is news, unless people were called for it and it has not ended since. A lesser one
     /// that ended lately must first stay, or a member that flaps would call each time.
-    private static boolean isNewFault(String mark, Optional<PostedNotice> posted, FaultTimer timer) {
-        if (posted.filter(old -> old.wasCalledFor(mark)).isPresent()) {
+    private static boolean isNewFault(String faultKey, Optional<PostedNotice> posted, FaultTimer timer) {
+        if (posted.filter(old -> old.coversFault(faultKey)).isPresent()) {
             return false;
         }
-        return FaultKeys.isOutageOrLoss(mark)
-                || posted.filter(old -> old.hasEndedFault(mark)).isEmpty()
-                || timer.age(mark).compareTo(BACK_FOR_GOOD) >= 0;
+        return FaultKeys.isOutageOrLoss(faultKey)
+                || posted.filter(old -> old.hasEndedFault(faultKey)).isEmpty()
+                || timer.age(faultKey).compareTo(RELAPSE_CALL_DELAY) >= 0;
     }
 
     private void handleFault(IncidentTopic topic, ActiveFault fault, TopicState state, Round round)
             throws InterruptedException {
-        state.firstWell = Optional.empty();
+        state.firstHealthyRound = Optional.empty();
         var timer = state.timer;
         notifier.findNotice(topic)
                 .ifPresent(old -> notifier.save(old.withEndedFaults(fault::isOver, timer::isLongGone)));
         var posted = notifier.findNotice(topic);
         var lasting = timer.lastingFaults(fault);
-        var news =
-                lasting.stream().filter(mark -> isNewFault(mark, posted, timer)).toList();
+        var news = lasting.stream()
+                .filter(faultKey -> isNewFault(faultKey, posted, timer))
+                .toList();
         var isMuted = round.muted().test(topic);
-        var subject = new FaultToExplain(topic, fault, isMuted ? List.of() : news, timer.dueSince(fault, news));
+        var subject = new FaultToExplain(topic, fault, isMuted ? List.of() : news, timer.earliestDueTime(fault, news));
         var open = posted.filter(PostedNotice::isOpen);
         if (!subject.news().isEmpty()) {
             var since = timer.earliestOnset(news).orElse(round.at());
@@ -165,10 +166,10 @@ final class FaultEscalator {
 
     /// Explaining logs in on hosts, so a cluster that flickers is not explained at every poll.
     private boolean hasChanged(ActiveFault fault, TopicState state, Round round) {
-        var dueSoon = state.timer.timeUntilDue(fault).filter(left -> left.compareTo(every) <= 0);
-        return state.explained.isEmpty()
-                || (!state.explained.get().equals(changeSignature(fault, round))
-                        && round.elapsed().minus(state.explainedAt).compareTo(every) >= 0
+        var dueSoon = state.timer.timeUntilDue(fault).filter(left -> left.compareTo(pollInterval) <= 0);
+        return state.explainedSignature.isEmpty()
+                || (!state.explainedSignature.get().equals(changeSignature(fault, round))
+                        && round.elapsed().minus(state.explainedAt).compareTo(pollInterval) >= 0
                         && dueSoon.isEmpty());
     }
 
@@ -180,18 +181,20 @@ final class FaultEscalator {
     private void explain(FaultToExplain subject, TopicState state, Round round, Consumer<FaultExplanation> tell)
             throws InterruptedException {
         explainer.explain(subject).ifPresent(found -> {
-            state.explained = Optional.empty();
+            state.explainedSignature = Optional.empty();
             tell.accept(found);
-            state.explained =
+            state.explainedSignature =
                     Optional.of(changeSignature(subject.fault(), round)).filter(_ -> found.isComplete());
             state.explainedAt = round.elapsed();
         });
     }
 
     private void handleNoFault(IncidentTopic topic, TopicState state, Round round) {
-        var first = state.firstWell.orElse(round);
-        state.firstWell = Optional.of(first);
-        var calm = (topic.equals(IncidentTopic.LOAD) || topic.equals(IncidentTopic.LATE)) ? FaultFinder.LASTING : every;
+        var first = state.firstHealthyRound.orElse(round);
+        state.firstHealthyRound = Optional.of(first);
+        var calm = (topic.equals(IncidentTopic.LOAD) || topic.equals(IncidentTopic.BOT_LATE))
+                ? FaultFinder.LONG_GRACE
+                : pollInterval;
         var posted = notifier.findNotice(topic);
         if (posted.filter(PostedNotice::isOpen).isEmpty()) {
             notifier.endWithoutNotice(topic, first.at(), () -> explainer.describeState(topic));
@@ -208,7 +211,7 @@ final class FaultEscalator {
             } else if (topic.equals(IncidentTopic.MEMBERS)) {
                 notifier.save(posted.get().withEndedFaults(_ -> true, _ -> false));
             }
-        } else if (round.at().isAfter(posted.get().ended().orElseThrow().plus(SAME_AGAIN))) {
+        } else if (round.at().isAfter(posted.get().ended().orElseThrow().plus(RECURRENCE_WINDOW))) {
             notifier.forget(topic);
         }
     }

@@ -32,30 +32,30 @@ import java.util.stream.Collectors;
 record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
 
     /// For what does not hurt clients yet, and for load, which comes and goes.
-    static final Duration LASTING = Duration.ofMinutes(2);
+    static final Duration LONG_GRACE = Duration.ofMinutes(2);
     /// The days before the end of a certificate at which the room is told. People are only called at the last.
-    private static final List<Integer> REMINDERS = List.of(30, 7, 2);
+    private static final List<Integer> EXPIRY_NOTICE_DAYS = List.of(30, 7, 2);
 
-    private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
+    private static final Duration DEFRAG_GRACE = Duration.ofMinutes(10);
     /// The other clusters are observed a little later, and their deadlines must pass too.
-    private static final Duration FOR_THE_OTHERS = Duration.ofSeconds(5);
+    private static final Duration OTHER_CLUSTERS_GRACE = Duration.ofSeconds(5);
 
     /// Whether the poll tells anything about this topic. What a missing member hides is neither begun nor ended.
     boolean canJudge(IncidentTopic topic) {
         var own = poll.findings().stream()
                 .filter(finding -> IncidentTopic.of(finding).equals(topic));
-        return coversTopic(topic) || (hasClearHealth() && own.anyMatch(this::isCriticalElsewhere));
+        return coversTopic(topic) || (hasClearHealth() && own.anyMatch(this::needsOwnNotice));
     }
 
     private boolean coversTopic(IncidentTopic topic) {
         return topic.equals(IncidentTopic.MEMBERS)
-                || topic.equals(AlertText.OTHER)
+                || topic.equals(AlertText.OTHER_TOPIC)
                 || PollResult.areAllHealthy(poll.seen())
                 || ((topic.isAboutData() || topic.isAboutSnapshots()) && hasClearHealth());
     }
 
     /// The causes of a member's absence belong to the notice on that member.
-    private boolean isCriticalElsewhere(Finding finding) {
+    private boolean needsOwnNotice(Finding finding) {
         return finding.severity() == Severity.CRITICAL
                 && finding.layer() != Layer.BOT
                 && !(finding.subject() instanceof Subject.Host(var host)
@@ -86,7 +86,7 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
 
     /// A run's thread speaks for itself. Of the notes, only the end of a certificate turns into an outage by waiting.
     static boolean countsAsFault(Finding finding) {
-        return (finding.matters() || CertificateExpiry.isExpiringFinding(finding)) && !Findings.isOwnRun(finding);
+        return (finding.matters() || CertificateExpiry.isExpiringFinding(finding)) && !Findings.isAboutOpenRun(finding);
     }
 
     private ActiveFault toFault(IncidentTopic topic, List<Finding> findings) {
@@ -97,7 +97,7 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
         var marks = new TreeMap<String, Duration>();
         for (var finding : findings) {
             if (topic.equals(IncidentTopic.LOAD)) {
-                marks.put(topic.name(), LASTING);
+                marks.put(topic.name(), LONG_GRACE);
             } else if (topic.equals(IncidentTopic.DELETED_KEYS)) {
                 marks.put(FaultKeys.LOST_DATA + topic.name(), Duration.ZERO);
                 var revision = poll.deletion().map(fall -> fall.after().revision());
@@ -105,14 +105,16 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
             } else if (!finding.matters()) {
                 var days = CertificateExpiry.daysLeft(finding.subject(), poll.seen());
                 var prefix = finding.code().id() + "/" + finding.subject().word() + "/";
-                REMINDERS.stream().filter(left -> days < left).forEach(left -> marks.put(prefix + left, LASTING));
+                EXPIRY_NOTICE_DAYS.stream()
+                        .filter(left -> days < left)
+                        .forEach(left -> marks.put(prefix + left, LONG_GRACE));
             } else {
                 var kind = topic.equals(IncidentTopic.DIFFERENT_DATA)
                         ? topic.name()
                         : finding.code().id();
                 var key = kind + "/" + finding.subject().word() + "/"
                         + finding.severity().word();
-                marks.put(key, finding.severity() == Severity.CRITICAL ? brief : LASTING);
+                marks.put(key, finding.severity() == Severity.CRITICAL ? brief : LONG_GRACE);
             }
         }
         var signs = findings.stream()
@@ -129,7 +131,7 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
         }
         var isUrgent = findings.stream()
                 .anyMatch(finding -> finding.matters()
-                        || CertificateExpiry.daysLeft(finding.subject(), poll.seen()) < REMINDERS.getLast());
+                        || CertificateExpiry.daysLeft(finding.subject(), poll.seen()) < EXPIRY_NOTICE_DAYS.getLast());
         return isUrgent ? Urgency.WARNING : Urgency.NONE;
     }
 
@@ -149,8 +151,8 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
         var isLeftDown = hasClearHealth()
                 && !poll.planned().isExecuting()
                 && !poll.planned().down().isEmpty();
-        return Optional.of(
-                new ActiveFault(marks, this::mayPersist, changeSignature(), urgencyOf(marks.keySet()), isLeftDown));
+        return Optional.of(new ActiveFault(
+                marks, this::mayFaultPersist, changeSignature(), urgencyOf(marks.keySet()), isLeftDown));
     }
 
     private Urgency urgencyOf(Set<String> marksOfMembers) {
@@ -170,7 +172,7 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
         var refusing = poll.silentHosts(EndpointView.Silence.REFUSED).size();
         if (!poll.hostsDenyingBot().isEmpty()
                 && 2 * refusing < poll.seen().endpoints().size()) {
-            return Optional.of(FaultKeys.SHUT_OUT);
+            return Optional.of(FaultKeys.ACCESS_DENIED);
         }
         return Optional.of(poll.hasQuorumRead() ? FaultKeys.SPLIT : FaultKeys.QUORUM);
     }
@@ -184,13 +186,13 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
         return poll.isSilent() ? Set.of() : failed;
     }
 
-    private boolean mayPersist(String mark) {
+    private boolean mayFaultPersist(String faultKey) {
         if (!hasClearHealth()) {
-            return !(poll.hasQuorumRead() && FaultKeys.isOutage(mark));
+            return !(poll.hasQuorumRead() && FaultKeys.isOutage(faultKey));
         }
         var down = PollResult.downHosts(poll.seen());
-        return down.contains(mark)
-                || (mark.equals(FaultKeys.DATA_AHEAD)
+        return down.contains(faultKey)
+                || (faultKey.equals(FaultKeys.DATA_AHEAD)
                         && !down.isEmpty()
                         && !poll.planned().lostWrites());
     }
@@ -214,12 +216,12 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
     }
 
     /// Long enough for an election with a split vote, or for the restart of a lone member.
-    private Duration outageGracePeriod(String mark) {
+    private Duration outageGracePeriod(String faultKey) {
         if (isMajorityDefragging()) {
-            return LONG_DEFRAGMENTATION;
+            return DEFRAG_GRACE;
         }
         var election = brief.multipliedBy(3).dividedBy(5);
-        return (crowded && mark.equals(FaultKeys.SILENCE)) ? election.plus(FOR_THE_OTHERS) : election;
+        return (crowded && faultKey.equals(FaultKeys.SILENCE)) ? election.plus(OTHER_CLUSTERS_GRACE) : election;
     }
 
     private boolean isMajorityDefragging() {
@@ -229,9 +231,9 @@ record FaultFinder(PollResult poll, Duration brief, boolean crowded) {
     /// A learner has no vote, and whoever adds a member by hand needs a moment to start it.
     private Duration gracePeriod(String host) {
         if (poll.defragmenting().contains(host)) {
-            return LONG_DEFRAGMENTATION;
+            return DEFRAG_GRACE;
         }
-        return isJoining(host) ? LASTING : brief;
+        return isJoining(host) ? LONG_GRACE : brief;
     }
 
     private boolean isJoining(String host) {

@@ -13,39 +13,39 @@ import java.util.Set;
 /// Tracks since when each fault of one topic has been seen without a break, and how often it has come and gone.
 final class FaultTimer {
     /// A member that is never away for long, but again and again, is in a crash loop.
-    private static final int TOO_OFTEN = 4;
-    private static final Duration LATELY = Duration.ofMinutes(5);
+    private static final int CRASH_LOOP_COUNT = 4;
+    private static final Duration CRASH_LOOP_WINDOW = Duration.ofMinutes(5);
 
     /// A restart can show as two absences: the process is gone, and later it has yet to catch up.
-    private static final Duration ONE_RESTART = Duration.ofSeconds(15);
+    private static final Duration RESTART_SPAN = Duration.ofSeconds(15);
 
     /// By the monotonic clock, and by the wall's.
     private record Onset(Duration elapsed, Instant at) {}
 
-    private final Map<String, Onset> present = new HashMap<>();
-    private final Map<String, List<Duration>> onsets = new HashMap<>();
+    private final Map<String, Onset> currentOnsets = new HashMap<>();
+    private final Map<String, List<Duration>> recentOnsets = new HashMap<>();
     private final Map<String, Duration> lastSeen = new HashMap<>();
-    private final Duration begun;
+    private final Duration startedAt;
     private Duration now;
 
-    FaultTimer(Duration begun) {
-        this.begun = begun;
-        now = begun;
+    FaultTimer(Duration startedAt) {
+        this.startedAt = startedAt;
+        now = startedAt;
     }
 
-    void update(Set<String> marks, Duration elapsed, Instant at) {
+    void update(Set<String> faultKeys, Duration elapsed, Instant at) {
         now = elapsed;
-        var kinds = marks.stream().map(FaultKeys::kindOf).toList();
-        present.keySet().retainAll(kinds);
-        lastSeen.values().removeIf(time -> isOlderThan(time, FaultEscalator.SAME_AGAIN));
-        onsets.values().forEach(times -> times.removeIf(time -> isOlderThan(time, LATELY)));
-        onsets.values().removeIf(List::isEmpty);
+        var kinds = faultKeys.stream().map(FaultKeys::kindOf).toList();
+        currentOnsets.keySet().retainAll(kinds);
+        lastSeen.values().removeIf(time -> isOlderThan(time, FaultEscalator.RECURRENCE_WINDOW));
+        recentOnsets.values().forEach(times -> times.removeIf(time -> isOlderThan(time, CRASH_LOOP_WINDOW)));
+        recentOnsets.values().removeIf(List::isEmpty);
         for (var kind : kinds) {
             lastSeen.put(kind, elapsed);
             // Each election of a rolling restart is an outage of a second.
-            if (present.putIfAbsent(kind, new Onset(elapsed, at)) == null && !FaultKeys.isOutage(kind)) {
-                var times = onsets.computeIfAbsent(kind, _ -> new ArrayList<>());
-                if (times.isEmpty() || isOlderThan(times.getLast(), ONE_RESTART)) {
+            if (currentOnsets.putIfAbsent(kind, new Onset(elapsed, at)) == null && !FaultKeys.isOutage(kind)) {
+                var times = recentOnsets.computeIfAbsent(kind, _ -> new ArrayList<>());
+                if (times.isEmpty() || isOlderThan(times.getLast(), RESTART_SPAN)) {
                     times.add(elapsed);
                 }
             }
@@ -56,8 +56,8 @@ final class FaultTimer {
     List<String> lastingFaults(ActiveFault fault) {
         return fault.marks().entrySet().stream()
                 .filter(mark -> age(mark.getKey()).compareTo(mark.getValue()) >= 0
-                        || (onsets.getOrDefault(mark.getKey(), List.of()).size() >= TOO_OFTEN
-                                && mark.getValue().compareTo(FaultFinder.LASTING) < 0))
+                        || (recentOnsets.getOrDefault(mark.getKey(), List.of()).size() >= CRASH_LOOP_COUNT
+                                && mark.getValue().compareTo(FaultFinder.LONG_GRACE) < 0))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -71,15 +71,15 @@ final class FaultTimer {
     }
 
     /// Returns when the first of these faults had lasted long enough, by the monotonic clock.
-    Duration dueSince(ActiveFault fault, List<String> marks) {
-        return marks.stream()
+    Duration earliestDueTime(ActiveFault fault, List<String> faultKeys) {
+        return faultKeys.stream()
                 .map(mark -> now.minus(age(mark)).plus(fault.marks().getOrDefault(mark, Duration.ZERO)))
                 .min(Duration::compareTo)
                 .orElse(now);
     }
 
-    Optional<Instant> earliestOnset(List<String> marks) {
-        return marks.stream()
+    Optional<Instant> earliestOnset(List<String> faultKeys) {
+        return faultKeys.stream()
                 .flatMap(mark -> onset(mark).stream())
                 .map(Onset::at)
                 .min(Instant::compareTo);
@@ -87,11 +87,11 @@ final class FaultTimer {
 
     /// Whether the fault has not been seen for so long that its return would be another incident.
     boolean isLongGone(String mark) {
-        return isOlderThan(lastSeen.getOrDefault(FaultKeys.kindOf(mark), begun), FaultEscalator.SAME_AGAIN);
+        return isOlderThan(lastSeen.getOrDefault(FaultKeys.kindOf(mark), startedAt), FaultEscalator.RECURRENCE_WINDOW);
     }
 
     boolean isEmpty() {
-        return present.isEmpty() && onsets.isEmpty();
+        return currentOnsets.isEmpty() && recentOnsets.isEmpty();
     }
 
     Duration age(String mark) {
@@ -99,7 +99,7 @@ final class FaultTimer {
     }
 
     private Optional<Onset> onset(String mark) {
-        return Optional.ofNullable(present.get(FaultKeys.kindOf(mark)));
+        return Optional.ofNullable(currentOnsets.get(FaultKeys.kindOf(mark)));
     }
 
     private boolean isOlderThan(Duration time, Duration span) {

@@ -20,7 +20,7 @@ final class HeartbeatSender {
     private final Collection<ClusterWatch> watches;
     private final Predicate<ClusterName> isLateFor;
     private final Watch.SharedParts sharedParts;
-    private volatile Optional<String> obstacle = Optional.empty();
+    private volatile Optional<String> lastFailure = Optional.empty();
 
     HeartbeatSender(
             DeadMansSwitch receiver,
@@ -35,7 +35,7 @@ final class HeartbeatSender {
 
     /// Why the last heartbeat was not sent, as a clause. Any thread may ask.
     Optional<String> lastFailure() {
-        return obstacle;
+        return lastFailure;
     }
 
     /// Returns how soon the next round is due.
@@ -48,13 +48,13 @@ final class HeartbeatSender {
                 now = Optional.of(String.valueOf(e.getMessage()));
             }
         }
-        if (!now.equals(obstacle)) {
+        if (!now.equals(lastFailure)) {
             now.ifPresentOrElse(
                     why -> LOG.info("no heartbeat is sent: {}", why), () -> LOG.info("heartbeats are sent"));
         }
-        obstacle = now;
+        lastFailure = now;
         return now.isPresent()
-                ? Collections.min(List.of(sharedParts.every(), receiver.interval()))
+                ? Collections.min(List.of(sharedParts.pollInterval(), receiver.interval()))
                 : receiver.interval();
     }
 
@@ -64,7 +64,7 @@ final class HeartbeatSender {
         var watched = watches.stream()
                 .filter(watch -> sharedParts.settings().notifiesAbout(watch.name()))
                 .toList();
-        if (!sharedParts.isLeader()) {
+        if (!sharedParts.isLeadingBot()) {
             return Optional.of("I do not lead");
         }
         if (watched.isEmpty()) {

@@ -36,35 +36,39 @@ final class IncidentNotifier {
 
     private static final Logger LOG = LoggerFactory.getLogger(IncidentNotifier.class);
 
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private record ShownFault(ActiveFault fault, FaultExplanation found) {}
 
-    private final String page;
+    private final String storeKey;
     private final String cluster;
     private final List<String> rooms;
-    private final Set<String> groups;
-    private final WatchEnvironment around;
+    private final Set<String> onCallGroups;
+    private final WatchEnvironment environment;
     private final boolean hasStore;
     private final IncidentTracker incidents;
     /// The words of each open notice, for an edit or a reminder that needs no new observation.
     private final Map<IncidentTopic, ShownFault> shown = new HashMap<>();
 
-    private volatile Optional<Map<IncidentTopic, PostedNotice>> kept = Optional.empty();
-    private boolean isUnstored;
+    private volatile Optional<Map<IncidentTopic, PostedNotice>> cachedNotices = Optional.empty();
+    private boolean hasUnsavedNotices;
 
-    /// `cluster` is empty for what concerns the bot. `groups` are called.
+    /// `cluster` is empty for what concerns the bot. `onCallGroups` are called.
     IncidentNotifier(
-            String page, String cluster, List<String> rooms, Set<String> groups, Watch.SharedParts sharedParts) {
-        this.page = page;
+            String storeKey,
+            String cluster,
+            List<String> rooms,
+            Set<String> onCallGroups,
+            Watch.SharedParts sharedParts) {
+        this.storeKey = storeKey;
         this.cluster = cluster;
         this.rooms = List.copyOf(rooms);
-        this.groups = Set.copyOf(groups);
-        around = sharedParts.around();
+        this.onCallGroups = Set.copyOf(onCallGroups);
+        environment = sharedParts.around();
         hasStore = sharedParts.settings().hasStore();
         var names = peopleOnCall().map(Person::name).sorted().toList();
-        incidents = new IncidentTracker(sharedParts.recorder(), page, cluster, this.rooms, names);
+        incidents = new IncidentTracker(sharedParts.recorder(), storeKey, cluster, this.rooms, names);
     }
 
     /// The topics that have a notice, or an open incident.
@@ -84,7 +88,7 @@ final class IncidentNotifier {
 
     /// One line for each notice that is not over. Any thread may ask.
     List<String> describeOpen() {
-        return kept.stream()
+        return cachedNotices.stream()
                 .flatMap(all -> all.values().stream())
                 .filter(PostedNotice::isOpen)
                 .sorted(Comparator.comparing(PostedNotice::began))
@@ -109,7 +113,7 @@ final class IncidentNotifier {
         older.ifPresent(old -> {
             marks.addAll(old.marks());
             marks.remove(PostedNotice.LOST_QUORUM);
-            tell(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
+            postToRooms(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
         });
         var message = PostedNotice.of(topic, newId(topic), since, marks, IncidentText.summarize(report));
         save(message);
@@ -117,7 +121,8 @@ final class IncidentNotifier {
     }
 
     private String newId(IncidentTopic topic) {
-        return page + "/" + topic.name() + "/" + STAMP.format(around.clock().now());
+        return storeKey + "/" + topic.name() + "/"
+                + TIMESTAMP.format(environment.clock().now());
     }
 
     void edit(PostedNotice message, ActiveFault fault, FaultExplanation found) {
@@ -130,12 +135,12 @@ final class IncidentNotifier {
         var last = shown.get(topic);
         var isDue = incidents.findOpen(topic).stream()
                 .anyMatch(incident ->
-                        incident.isReminderDue(urgency, around.clock().now()));
+                        incident.isReminderDue(urgency, environment.clock().now()));
         if (hasStore && last != null && isDue) {
             findOpenNotice(topic).ifPresent(old -> {
                 var message = old.withNewId(newId(topic));
                 incidents.recordReminder(message);
-                tell(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
+                postToRooms(old, Notice.Incident.Stage.REPLACED, IncidentText.reportReplaced(old), false);
                 save(message);
                 postIfChanged(message, true, last.found().report(), incidents.findOpen(topic));
             });
@@ -157,7 +162,7 @@ final class IncidentNotifier {
         var gist = IncidentText.contentHash(message, report, incident);
         if (!gist.equals(message.shown())) {
             var stage = message.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
-            tell(message, stage, IncidentText.reportOpen(message, report, incident), calls);
+            postToRooms(message, stage, IncidentText.reportOpen(message, report, incident), calls);
             var posted =
                     message.withShownText(gist, IncidentText.findCause(report).orElse(message.what()));
             var hasLostQuorum = report.findings().stream().anyMatch(Findings::isLostQuorum);
@@ -170,7 +175,7 @@ final class IncidentNotifier {
         var incident = incidents.closeIncident(message.topic(), message.ended().orElseThrow(), state);
         shown.remove(message.topic());
         var report = IncidentText.reportEnded(message, state, incident.filter(_ -> hasStore));
-        tell(message, Notice.Incident.Stage.OVER, report, false);
+        postToRooms(message, Notice.Incident.Stage.OVER, report, false);
         save(message);
         incidents.recorder().flush();
     }
@@ -186,18 +191,18 @@ final class IncidentNotifier {
         saveAll(rest);
     }
 
-    private void tell(PostedNotice message, Notice.Incident.Stage stage, Report report, boolean calls) {
+    private void postToRooms(PostedNotice message, Notice.Incident.Stage stage, Report report, boolean calls) {
         LOG.info("told: {}", report.rows().getFirst().text());
         for (var room : rooms) {
             var place = new Place(room, "");
             var mentions = calls ? mentionsAt(place) : List.<String>of();
-            around.rooms().accept(place, new Notice.Incident(message.id(), cluster, stage, report, mentions));
+            environment.rooms().accept(place, new Notice.Incident(message.id(), cluster, stage, report, mentions));
         }
     }
 
     /// A terminal has no mentions, and shows the names.
     private List<String> mentionsAt(Place place) {
-        var people = around.people();
+        var people = environment.people();
         return peopleOnCall()
                 .flatMap(person -> place.chat().equals("console")
                         ? Stream.of(person.name())
@@ -209,8 +214,8 @@ final class IncidentNotifier {
     }
 
     private Stream<Person> peopleOnCall() {
-        return around.people().all().stream()
-                .filter(person -> person.groups().stream().anyMatch(groups::contains));
+        return environment.people().all().stream()
+                .filter(person -> person.groups().stream().anyMatch(onCallGroups::contains));
     }
 
     void save(PostedNotice message) {
@@ -226,28 +231,28 @@ final class IncidentNotifier {
     }
 
     private void saveAll(Map<IncidentTopic, PostedNotice> all) {
-        if (!isUnstored && all.equals(postedNotices())) {
+        if (!hasUnsavedNotices && all.equals(postedNotices())) {
             return;
         }
-        kept = Optional.of(Map.copyOf(all));
+        cachedNotices = Optional.of(Map.copyOf(all));
         try {
             var rows = all.values().stream().map(PostedNotice::toRow).toList();
-            around.store().write("told/" + page, rows);
-            isUnstored = false;
+            environment.store().write("told/" + storeKey, rows);
+            hasUnsavedNotices = false;
         } catch (AuditRecord.StoreException e) {
-            if (!isUnstored) {
-                LOG.error("what I tell of {} is not stored, so a restart may repeat it", page, e);
+            if (!hasUnsavedNotices) {
+                LOG.error("what I tell of {} is not stored, so a restart may repeat it", storeKey, e);
             }
-            isUnstored = true;
+            hasUnsavedNotices = true;
         }
     }
 
     private Map<IncidentTopic, PostedNotice> postedNotices() {
-        if (kept.isEmpty()) {
-            kept = Optional.of(around.store().read("told/" + page).stream()
+        if (cachedNotices.isEmpty()) {
+            cachedNotices = Optional.of(environment.store().read("told/" + storeKey).stream()
                     .map(PostedNotice::fromRow)
                     .collect(Collectors.toUnmodifiableMap(PostedNotice::topic, message -> message)));
         }
-        return kept.get();
+        return cachedNotices.get();
     }
 }

@@ -31,22 +31,22 @@ public final class IncidentRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(IncidentRecorder.class);
 
     /// How long an incident stays in memory after its end: for its return, and for a pager that has missed the end.
-    static final Duration KEPT_AFTER_END = Duration.ofHours(1);
+    static final Duration CACHE_AFTER_END = Duration.ofHours(1);
 
-    private static final int MOST_UNSTORED = 10_000;
+    private static final int MAX_PENDING_WRITES = 10_000;
 
     private final IncidentRecord audit;
     private final Function<ClusterName, List<RunProgress>> openRuns;
     private final Clock clock;
-    private final Map<IncidentId, Incident> recent = new LinkedHashMap<>();
+    private final Map<IncidentId, Incident> recentById = new LinkedHashMap<>();
     /// The newest incident of each topic, by `source`.
-    private final Map<String, Map<IncidentTopic, IncidentId>> newest = new HashMap<>();
+    private final Map<String, Map<IncidentTopic, IncidentId>> newestBySource = new HashMap<>();
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private final Queue<IncidentEntry> unstored = new LinkedBlockingQueue<>(MOST_UNSTORED);
-    private final ReentrantLock writing = new ReentrantLock();
+    private final Queue<IncidentEntry> pendingWrites = new LinkedBlockingQueue<>(MAX_PENDING_WRITES);
+    private final ReentrantLock writeLock = new ReentrantLock();
     /// Whether the last write failed, so that it may or may not have happened.
-    private boolean isInDoubt;
+    private boolean isLastWriteInDoubt;
 
     public IncidentRecorder(IncidentRecord audit, Function<ClusterName, List<RunProgress>> openRuns, Clock clock) {
         this.audit = audit;
@@ -61,7 +61,7 @@ public final class IncidentRecorder {
 
     /// Reads what was open when the last bot went down. An incident that cannot be read must not stop the watch.
     public void load() {
-        for (var id : audit.activeSince(clock.now().minus(KEPT_AFTER_END))) {
+        for (var id : audit.activeSince(clock.now().minus(CACHE_AFTER_END))) {
             try {
                 cache(new Incident(audit.entries(id)));
             } catch (AuditRecord.StoreException e) {
@@ -72,12 +72,12 @@ public final class IncidentRecorder {
 
     /// Records what a watch without a store has seen. Where this record has an open incident on the same topic, that
     /// one goes on.
-    public void adopt(List<Incident> seenWithoutStore) {
-        seenWithoutStore.forEach(this::adopt);
+    public void importIncidents(List<Incident> seenWithoutStore) {
+        seenWithoutStore.forEach(this::importIncidents);
         flush();
     }
 
-    private synchronized void adopt(Incident incident) {
+    private synchronized void importIncidents(Incident incident) {
         var opened = incident.opened();
         var own =
                 findNewest(sourceOf(opened), new IncidentTopic(opened.topic())).filter(Incident::isOpen);
@@ -96,18 +96,18 @@ public final class IncidentRecorder {
 
     /// The incidents that are open, or ended within the last hour. The oldest first.
     public synchronized List<Incident> recentIncidents() {
-        var oldest = clock.now().minus(KEPT_AFTER_END);
-        recent.values().removeIf(one -> !one.isOpen() && one.lastEventAt().isBefore(oldest));
-        return List.copyOf(recent.values());
+        var oldest = clock.now().minus(CACHE_AFTER_END);
+        recentById.values().removeIf(one -> !one.isOpen() && one.lastEventAt().isBefore(oldest));
+        return List.copyOf(recentById.values());
     }
 
     synchronized Optional<Incident> findNewest(String source, IncidentTopic topic) {
-        return Optional.ofNullable(newest.getOrDefault(source, Map.of()).get(topic))
-                .map(recent::get);
+        return Optional.ofNullable(newestBySource.getOrDefault(source, Map.of()).get(topic))
+                .map(recentById::get);
     }
 
     synchronized List<Incident> openIncidents(String source) {
-        return newest.getOrDefault(source, Map.of()).keySet().stream()
+        return newestBySource.getOrDefault(source, Map.of()).keySet().stream()
                 .flatMap(topic -> findNewest(source, topic).stream())
                 .filter(Incident::isOpen)
                 .toList();
@@ -123,7 +123,7 @@ public final class IncidentRecorder {
     /// Returns the incident with the event. Returns empty, and adds nothing, if the incident is over; only its return
     /// may follow its end.
     public synchronized Optional<Incident> addEvent(IncidentId id, IncidentEvent event) {
-        return Optional.ofNullable(recent.get(id))
+        return Optional.ofNullable(recentById.get(id))
                 .filter(incident -> incident.isOpen() != (event instanceof IncidentEvent.Returned))
                 .map(incident -> publishChange(incident.with(clock.now(), event)));
     }
@@ -134,7 +134,7 @@ public final class IncidentRecorder {
         var asker = run.request().asker();
         var asked = new IncidentEvent.PlanAsked(run.run(), run.digest().brief(), plan.title(), asker);
         openIncidents(plan.ask().cluster().value()).stream()
-                .filter(incident -> !incident.plans().contains(asked))
+                .filter(incident -> !incident.requestedPlans().contains(asked))
                 .forEach(incident -> addEvent(incident.id(), asked));
     }
 
@@ -153,44 +153,45 @@ public final class IncidentRecorder {
     }
 
     private synchronized void cache(Incident incident) {
-        recent.put(incident.id(), incident);
-        newest.computeIfAbsent(sourceOf(incident.opened()), _ -> new HashMap<>())
+        recentById.put(incident.id(), incident);
+        newestBySource
+                .computeIfAbsent(sourceOf(incident.opened()), _ -> new HashMap<>())
                 .put(new IncidentTopic(incident.opened().topic()), incident.id());
     }
 
     private void enqueue(IncidentEntry entry) {
-        if (!unstored.offer(entry)) {
+        if (!pendingWrites.offer(entry)) {
             LOG.error("too many events wait for the store; not recorded: {}", entry);
         }
     }
 
     /// Writes the events that wait. It never throws, and leaves the work to a thread that is at it already.
     public void flush() {
-        if (unstored.isEmpty() || !writing.tryLock()) {
+        if (pendingWrites.isEmpty() || !writeLock.tryLock()) {
             return;
         }
         try {
-            for (var next = unstored.peek(); next != null; next = unstored.peek()) {
+            for (var next = pendingWrites.peek(); next != null; next = pendingWrites.peek()) {
                 write(next);
-                unstored.remove();
+                pendingWrites.remove();
             }
         } catch (AuditRecord.StoreException e) {
-            if (!isInDoubt) {
+            if (!isLastWriteInDoubt) {
                 LOG.error("an incident's events are not in the record yet, and wait in memory", e);
             }
-            isInDoubt = true;
+            isLastWriteInDoubt = true;
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
     private void write(IncidentEntry entry) {
-        var stored = isInDoubt ? audit.entries(entry.incident()).size() : entry.sequence() - 1;
+        var stored = isLastWriteInDoubt ? audit.entries(entry.incident()).size() : entry.sequence() - 1;
         if (stored == entry.sequence() - 1) {
             audit.append(entry);
         } else if (stored < entry.sequence()) {
             LOG.error("the record lacks the events before this one, so it is not recorded: {}", entry);
         }
-        isInDoubt = false;
+        isLastWriteInDoubt = false;
     }
 }

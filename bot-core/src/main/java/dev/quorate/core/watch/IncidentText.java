@@ -44,12 +44,12 @@ final class IncidentText {
 
     /// Who is on it, or how to say so. Empty if nobody is, and nobody was called.
     static String describeOwner(Incident incident) {
-        var owner = incident.owner();
+        var owner = incident.lastAcknowledgement();
         if (incident.isAcknowledged()) {
             return owner.map(ack -> ack.event().person() + " has been on it since " + Utc.clock(ack.at()) + ".")
                     .orElseThrow();
         }
-        if (incident.calls().isEmpty()) {
+        if (incident.callsSinceRecurrence().isEmpty()) {
             return "";
         }
         var before = owner.map(
@@ -58,7 +58,7 @@ final class IncidentText {
         var again = incident.reminders().isEmpty()
                 ? ""
                 : "I call again, because nobody has answered my call of "
-                        + Utc.clock(incident.calls().getLast().at()) + ". ";
+                        + Utc.clock(incident.callsSinceRecurrence().getLast().at()) + ". ";
         return before + again + "Say `ack` if you are on it.";
     }
 
@@ -89,7 +89,7 @@ final class IncidentText {
         poll.silentHosts(EndpointView.Silence.BOT_LATE).forEach(down::remove);
         if (!down.isEmpty()) {
             rows.add(Report.Row.text("etcd does not serve me on "
-                    + down.stream().map(Formats::printable).collect(Collectors.joining(", ")) + "."));
+                    + down.stream().map(Formats::sanitizeName).collect(Collectors.joining(", ")) + "."));
         }
         rows.add(Report.Row.text("I am looking for the cause, and will add it here. You can also ask me:"));
         rows.add(Report.Row.command("diagnose"));
@@ -109,20 +109,21 @@ final class IncidentText {
         var rows = new ArrayList<>(List.of(
                 Report.Row.headline("Over. " + state),
                 Report.Row.text("From " + span + (message.times() > 1 ? ", " + message.times() + " times" : "") + ": "
-                        + describePast(message))));
-        incident.ifPresent(ended -> rows.add(Report.Row.text(
-                ended.owner().map(ack -> ack.event().person() + " was on it. ").orElse("")
-                        + "For a summary, say `brief " + ended.id().shortId() + "`.")));
+                        + describeEndedFault(message))));
+        incident.ifPresent(ended -> rows.add(Report.Row.text(ended.lastAcknowledgement()
+                        .map(ack -> ack.event().person() + " was on it. ")
+                        .orElse("")
+                + "For a summary, say `brief " + ended.id().shortId() + "`.")));
         return Report.of(rows).judging(true);
     }
 
     static Report reportReplaced(PostedNotice message) {
         return Report.of(List.of(
                 Report.Row.headline("My newer message below takes the place of this one."),
-                Report.Row.text("From " + Utc.clock(message.began()) + ": " + describePast(message))));
+                Report.Row.text("From " + Utc.clock(message.began()) + ": " + describeEndedFault(message))));
     }
 
-    private static String describePast(PostedNotice message) {
+    private static String describeEndedFault(PostedNotice message) {
         return message.what()
                 + (message.marks().contains(PostedNotice.LOST_QUORUM) ? " The quorum was lost in that time." : "");
     }

@@ -19,7 +19,7 @@ record IncidentTracker(
         IncidentRecorder recorder, String source, String cluster, List<String> rooms, List<String> people) {
 
     /// Beyond this, only a call adds a diagnosis, and a fault that returns is a new incident.
-    private static final int MANY_EVENTS = 500;
+    private static final int MAX_EVENTS = 500;
 
     Optional<Incident> findOpen(IncidentTopic topic) {
         return recorder.findNewest(source, topic).filter(Incident::isOpen);
@@ -44,7 +44,7 @@ record IncidentTracker(
         var diagnosis = IncidentText.toDiagnosedEvent(found);
         var isNew =
                 incident.diagnosis().filter(last -> isAlike(last, diagnosis)).isEmpty();
-        if (isNew && (isCall || incident.entries().size() < MANY_EVENTS)) {
+        if (isNew && (isCall || incident.entries().size() < MAX_EVENTS)) {
             recorder.addEvent(incident.id(), diagnosis);
         }
         if (isCall) {
@@ -56,7 +56,7 @@ record IncidentTracker(
 
     private Optional<Incident> reopen(PostedNotice message) {
         return recorder.findNewest(source, message.topic())
-                .filter(ended -> message.times() > 1 && ended.entries().size() < MANY_EVENTS)
+                .filter(ended -> message.times() > 1 && ended.entries().size() < MAX_EVENTS)
                 .flatMap(ended -> recorder.addEvent(ended.id(), new IncidentEvent.Returned(message.returned())));
     }
 

@@ -24,10 +24,11 @@ import java.util.stream.Stream;
 public final class PagerAlerts {
 
     /// The labels that the configuration cannot set.
-    public static final Set<String> OWN_LABELS = Set.of("alertname", "origin", "severity", "cluster", "topic", "call");
+    public static final Set<String> RESERVED_LABELS =
+            Set.of("alertname", "origin", "severity", "cluster", "topic", "call");
 
     /// A quorum that comes and goes calls each time. The alerts of older calls expire.
-    private static final int MOST_CALLS = 10;
+    private static final int MAX_CALLS = 10;
 
     private PagerAlerts() {}
 
@@ -47,13 +48,14 @@ public final class PagerAlerts {
         if (calls.isEmpty()) {
             return List.of();
         }
-        var firstFiring = calls.size() - (incident.isOpen() ? incident.calls().size() : 0);
+        var firstFiring = calls.size()
+                - (incident.isOpen() ? incident.callsSinceRecurrence().size() : 0);
         var ends = incident.eventsOf(IncidentEvent.Closed.class);
         var link = page.map(
                 address -> address.linkToCluster(incident.opened().cluster()).url());
         var annotations = createAnnotations(incident, link);
         var alerts = new ArrayList<Pager.Alert>();
-        for (var index = Math.max(0, calls.size() - MOST_CALLS); index < calls.size(); index++) {
+        for (var index = Math.max(0, calls.size() - MAX_CALLS); index < calls.size(); index++) {
             var call = calls.get(index);
             var start = index == 0 ? incident.opened().since() : call.at();
             var end = index >= firstFiring ? validUntil : ends.getLast().at();
@@ -97,7 +99,10 @@ public final class PagerAlerts {
                 "next_step", nextStep,
                 "link", link.orElse(""),
                 "incident", incident.id().shortId(),
-                "owner", incident.owner().map(ack -> ack.event().person()).orElse("")));
+                "owner",
+                        incident.lastAcknowledgement()
+                                .map(ack -> ack.event().person())
+                                .orElse("")));
         annotations.values().removeIf(String::isEmpty);
         return annotations;
     }

@@ -18,13 +18,13 @@ final class PagerSender {
     private static final Logger LOG = LoggerFactory.getLogger(PagerSender.class);
 
     /// Alertmanager forgets its alerts when it restarts. Without alerts, the way to it is tested as often.
-    private static final Duration REFRESH = Duration.ofSeconds(30);
+    private static final Duration RESEND_INTERVAL = Duration.ofSeconds(30);
 
     /// A bot that restarts or dies resolves no alert before this time is over.
-    private static final Duration VALID = IncidentRecorder.KEPT_AFTER_END;
+    private static final Duration ALERT_TTL = IncidentRecorder.CACHE_AFTER_END;
 
     /// The next leader may know nothing of such an alert, and would never resolve it.
-    private static final Duration VALID_WITHOUT_STORE = Duration.ofMinutes(5);
+    private static final Duration TTL_WITHOUT_STORE = Duration.ofMinutes(5);
 
     /// - `failure`: empty if the pager took the last delivery
     /// - `hasAlerts`: whether that delivery had an alert that fires
@@ -33,7 +33,7 @@ final class PagerSender {
     private final Pager pager;
     private final Optional<WebPageAddress> webPage;
     private final Watch.SharedParts sharedParts;
-    private Set<Pager.Alert> resolved = Set.of();
+    private Set<Pager.Alert> resolvedAlerts = Set.of();
     private volatile Optional<Status> status = Optional.empty();
 
     PagerSender(Pager pager, Optional<WebPageAddress> webPage, Watch.SharedParts sharedParts) {
@@ -49,25 +49,25 @@ final class PagerSender {
 
     /// Returns how soon the next round is due.
     Duration runRound() throws InterruptedException {
-        var retry = sharedParts.every();
+        var retry = sharedParts.pollInterval();
         // A bot that has lost the lead could raise an alert that the next one has resolved.
-        if (!sharedParts.isLeader()) {
+        if (!sharedParts.isLeadingBot()) {
             return retry;
         }
         var validUntil =
-                sharedParts.clock().now().plus(sharedParts.settings().hasStore() ? VALID : VALID_WITHOUT_STORE);
+                sharedParts.clock().now().plus(sharedParts.settings().hasStore() ? ALERT_TTL : TTL_WITHOUT_STORE);
         var all = PagerAlerts.toAlerts(sharedParts.recorder().recentIncidents(), webPage, validUntil);
-        var failure =
-                send(all.stream().filter(alert -> !resolved.contains(alert)).toList());
+        var failure = send(
+                all.stream().filter(alert -> !resolvedAlerts.contains(alert)).toList());
         if (failure.isEmpty()) {
-            resolved =
+            resolvedAlerts =
                     all.stream().filter(alert -> !isFiring(alert, validUntil)).collect(Collectors.toSet());
         }
         if (!failure.equals(status.flatMap(Status::failure))) {
             failure.ifPresentOrElse(why -> LOG.warn("I cannot page: {}", why), () -> LOG.info("I can page again"));
         }
         status = Optional.of(new Status(failure, all.stream().anyMatch(alert -> isFiring(alert, validUntil))));
-        return failure.isPresent() ? retry : REFRESH;
+        return failure.isPresent() ? retry : RESEND_INTERVAL;
     }
 
     private static boolean isFiring(Pager.Alert alert, Instant validUntil) {

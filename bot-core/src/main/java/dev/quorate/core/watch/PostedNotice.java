@@ -32,7 +32,7 @@ record PostedNotice(
     /// A fault key for the notice's last text, since the edits before it leave only the mildest cause.
     static final String LOST_QUORUM = "lost-quorum";
 
-    private static final String ENDED = "ended/";
+    private static final String ENDED_PREFIX = "ended/";
     private static final int FIXED_FIELDS = 8;
 
     PostedNotice {
@@ -41,12 +41,15 @@ record PostedNotice(
 
     private static Set<String> markEnded(Set<String> marks, Predicate<String> isOver) {
         return marks.stream()
-                .map(mark -> (isCurrent(mark) && isOver.test(mark)) ? ENDED + mark : mark)
+                .map(faultKey ->
+                        (isOngoingFault(faultKey) && isOver.test(faultKey)) ? ENDED_PREFIX + faultKey : faultKey)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static boolean isCurrent(String mark) {
-        return !mark.startsWith(ENDED) && !mark.equals(LOST_QUORUM) && !mark.equals(FaultKeys.ONLY_ALERTS);
+    private static boolean isOngoingFault(String faultKey) {
+        return !faultKey.startsWith(ENDED_PREFIX)
+                && !faultKey.equals(LOST_QUORUM)
+                && !faultKey.equals(FaultKeys.ONLY_ALERTS);
     }
 
     static PostedNotice of(IncidentTopic topic, String id, Instant began, Set<String> marks, String what) {
@@ -59,14 +62,14 @@ record PostedNotice(
 
     /// Whether people were called for this fault, and it has lasted since. An alert that etcd does not confirm
     /// joins any open notice.
-    boolean wasCalledFor(String mark) {
-        return mark.equals(FaultKeys.ONLY_ALERTS) ? isOpen() : marks.contains(mark);
+    boolean coversFault(String faultKey) {
+        return faultKey.equals(FaultKeys.ONLY_ALERTS) ? isOpen() : marks.contains(faultKey);
     }
 
     /// Whether people were called for this fault, and it has ended since. A false alert is not the return of a
     /// failure.
-    boolean hasEndedFault(String mark) {
-        return mark.equals(FaultKeys.ONLY_ALERTS) ? isOnlyAlerts() : marks.contains(ENDED + mark);
+    boolean hasEndedFault(String faultKey) {
+        return faultKey.equals(FaultKeys.ONLY_ALERTS) ? isOnlyAlerts() : marks.contains(ENDED_PREFIX + faultKey);
     }
 
     boolean isOnlyAlerts() {
@@ -76,7 +79,8 @@ record PostedNotice(
     /// Notes which faults have ended, and forgets those that ended long ago.
     PostedNotice withEndedFaults(Predicate<String> isOver, Predicate<String> isLongGone) {
         var left = marks.stream()
-                .filter(mark -> !mark.startsWith(ENDED) || !isLongGone.test(mark.substring(ENDED.length())))
+                .filter(faultKey -> !faultKey.startsWith(ENDED_PREFIX)
+                        || !isLongGone.test(faultKey.substring(ENDED_PREFIX.length())))
                 .collect(Collectors.toSet());
         return new PostedNotice(topic, id, began, returned, times, ended, markEnded(left, isOver), what, shown);
     }
@@ -98,9 +102,9 @@ record PostedNotice(
         return new PostedNotice(topic, id, began, returned, times, ended, marks, cause, text);
     }
 
-    PostedNotice withFaultKey(String mark) {
+    PostedNotice withFaultKey(String faultKey) {
         var more = new HashSet<>(marks);
-        more.add(mark);
+        more.add(faultKey);
         return new PostedNotice(topic, id, began, returned, times, ended, more, what, shown);
     }
 

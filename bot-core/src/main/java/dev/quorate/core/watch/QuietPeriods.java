@@ -17,11 +17,11 @@ public final class QuietPeriods {
     /// The runbook that the audit record names for a `quiet`.
     public static final String RUNBOOK = "quiet";
 
-    public static final Duration LONGEST = Duration.ofDays(7);
+    public static final Duration MAX_DURATION = Duration.ofDays(7);
 
     private final WatchStore watchStore;
     private final Clock clock;
-    private final Map<ClusterName, Instant> ends = new ConcurrentHashMap<>();
+    private final Map<ClusterName, Instant> endsByCluster = new ConcurrentHashMap<>();
 
     public QuietPeriods(WatchStore watchStore, Clock clock) {
         this.watchStore = watchStore;
@@ -29,18 +29,19 @@ public final class QuietPeriods {
     }
 
     public Optional<Instant> quietUntil(ClusterName cluster) {
-        return Optional.of(ends.computeIfAbsent(cluster, this::readEnd)).filter(clock.now()::isBefore);
+        return Optional.of(endsByCluster.computeIfAbsent(cluster, this::readEnd))
+                .filter(clock.now()::isBefore);
     }
 
     /// The ends that are known without a read of the store.
     Map<ClusterName, Instant> cachedEnds() {
-        return Map.copyOf(ends);
+        return Map.copyOf(endsByCluster);
     }
 
     /// A time that has come ends the quiet.
     public void set(ClusterName cluster, Instant until) {
         watchStore.write(storeKey(cluster), List.of(List.of(until.toString())));
-        ends.put(cluster, until);
+        endsByCluster.put(cluster, until);
     }
 
     private Instant readEnd(ClusterName cluster) {

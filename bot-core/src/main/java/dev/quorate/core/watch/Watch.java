@@ -39,7 +39,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
 
     /// A crash loses no more of a history's figures than this, unless the bot watches hundreds of clusters.
-    private static final Duration BETWEEN_SAVED_HISTORIES = Duration.ofMinutes(1);
+    private static final Duration HISTORY_SAVE_INTERVAL = Duration.ofMinutes(1);
 
     /// What the cluster watches share.
     record SharedParts(
@@ -52,7 +52,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
             ExecutorService threads,
             Set<ClusterName> withRoommates) {
 
-        Duration every() {
+        Duration pollInterval() {
             return settings.every();
         }
 
@@ -60,7 +60,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
             return around.clock();
         }
 
-        boolean isLeader() {
+        boolean isLeadingBot() {
             return around.store().outbox().isLeader();
         }
 
@@ -74,7 +74,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     }
 
     private final SharedParts sharedParts;
-    private final AlertRouter owners;
+    private final AlertRouter alertRouter;
     private final BotNetworkWatch network;
     private final List<BotHealthWatch> botHealth;
     private final List<PagerSender> pagers;
@@ -100,7 +100,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
         var rooms = WatchedRoom.of(inventories, settings);
         var pollScheduler = new PollScheduler(endpoints, settings.every(), around.clock());
-        var betweenSaves = Collections.max(List.of(BETWEEN_SAVED_HISTORIES, pollScheduler.sampleInterval()));
+        var betweenSaves = Collections.max(List.of(HISTORY_SAVE_INTERVAL, pollScheduler.sampleInterval()));
         var histories = new HistoryStore(around.store(), around.clock(), betweenSaves);
         sharedParts = new SharedParts(
                 settings, around, quiets, recorder, histories, pollScheduler, threads, findRoomSharers(inventories));
@@ -113,7 +113,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
                 .toList();
         heartbeat = paging.heartbeat()
                 .map(receiver -> new HeartbeatSender(receiver, watches.values(), this::isLateFor, sharedParts));
-        owners = new AlertRouter(watched);
+        alertRouter = new AlertRouter(watched);
         for (var cluster : watched) {
             var firstSample = sharedParts.pacing().firstSampleDelay(watches.size(), watched.size());
             watches.put(cluster.inventory().name(), new ClusterWatch(cluster, sharedParts, network, firstSample));
@@ -159,7 +159,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
     /// The clusters' polls are spread evenly over the time between two of them.
     public void start() {
-        var every = sharedParts.every();
+        var every = sharedParts.pollInterval();
         for (var watch : watches.values()) {
             var first = every.multipliedBy(loops.size()).dividedBy(watches.size());
             var loop = new WatchLoop(watch.name().value(), watch::runRound, first, sharedParts);
@@ -169,7 +169,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
         }
         if (!botHealth.isEmpty()) {
             WatchLoop.Round own = () -> {
-                watchBot();
+                checkBotHealth();
                 return every.dividedBy(5);
             };
             threads.execute(new WatchLoop("myself", own, Duration.ZERO, sharedParts));
@@ -193,11 +193,11 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     /// Observes every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the
     /// next observation is due.
     public Duration runOneRound() throws InterruptedException {
-        var due = new ArrayList<>(List.of(sharedParts.every()));
+        var due = new ArrayList<>(List.of(sharedParts.pollInterval()));
         for (var watch : watches.values()) {
             due.add(watch.runRound());
         }
-        watchBot();
+        checkBotHealth();
         sharedParts.histories().saveDue();
         for (var pager : pagers) {
             var _ = pager.runRound();
@@ -208,7 +208,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
         return Collections.min(due);
     }
 
-    private void watchBot() throws InterruptedException {
+    private void checkBotHealth() throws InterruptedException {
         network.runRound();
         for (var room : botHealth) {
             room.runRound(this::isLateFor, pagers);
@@ -230,7 +230,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
     private boolean isLateFor(ClusterName cluster) {
         var loop = loops.get(cluster);
-        return Objects.requireNonNull(watches.get(cluster)).hasMissedMember() || (loop != null && loop.isLate());
+        return Objects.requireNonNull(watches.get(cluster)).wasBotTooSlow() || (loop != null && loop.isLate());
     }
 
     /// For `status`: what was told of this cluster and is not over, and whether it is kept quiet.
@@ -275,7 +275,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
     @Override
     public Receipt receive(Optional<ClusterName> cluster, List<IncomingAlert> alerts) {
-        var finder = owners.clusterFinder(cluster);
+        var finder = alertRouter.clusterFinder(cluster);
         var byCluster = new LinkedHashMap<ClusterName, List<IncomingAlert>>();
         alerts.forEach(alert -> finder.apply(alert)
                 .ifPresent(name ->
@@ -309,7 +309,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        if (sharedParts.isLeader()) {
+        if (sharedParts.isLeadingBot()) {
             sharedParts.recorder().flush();
             sharedParts.histories().saveAll();
         }

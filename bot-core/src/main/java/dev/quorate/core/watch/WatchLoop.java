@@ -14,12 +14,12 @@ final class WatchLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchLoop.class);
 
     /// Alerts and broken connections bring a round forward, but no closer to the last one.
-    private static final Duration LEAST_PAUSE = Duration.ofMillis(500);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(500);
 
     /// A round that is overdue by this much is reported. The first ones have their handshakes to make.
-    private static final Duration LATE = Duration.ofSeconds(30);
+    private static final Duration MAX_LAG = Duration.ofSeconds(30);
 
-    private static final Duration LATE_AT_FIRST = Duration.ofMinutes(2);
+    private static final Duration MAX_FIRST_LAG = Duration.ofMinutes(2);
 
     interface Round {
         /// Returns how soon after its beginning the next is due.
@@ -30,24 +30,24 @@ final class WatchLoop implements Runnable {
     private final Round round;
     private final Watch.SharedParts sharedParts;
     private final Clock clock;
-    private final Semaphore woken = new Semaphore(0);
-    private Duration due;
+    private final Semaphore wakeSignal = new Semaphore(0);
+    private Duration nextRoundAt;
     /// When the oldest round that has not ended well was due. So a round that keeps failing shows as lag.
     private volatile Duration unseenSince;
 
-    private volatile Duration allowance = LATE_AT_FIRST;
+    private volatile Duration allowedLag = MAX_FIRST_LAG;
 
     WatchLoop(String name, Round round, Duration first, Watch.SharedParts sharedParts) {
         this.name = name;
         this.round = round;
         this.sharedParts = sharedParts;
         clock = sharedParts.clock();
-        due = clock.elapsed().plus(first);
-        unseenSince = due;
+        nextRoundAt = clock.elapsed().plus(first);
+        unseenSince = nextRoundAt;
     }
 
     void wake() {
-        woken.release();
+        wakeSignal.release();
     }
 
     /// Negative while the next round is not due yet.
@@ -56,19 +56,19 @@ final class WatchLoop implements Runnable {
     }
 
     boolean isLate() {
-        return lag().compareTo(allowance) > 0;
+        return lag().compareTo(allowedLag) > 0;
     }
 
     @Override
     public void run() {
         try {
             while (!sharedParts.threads().isShutdown()) {
-                if (woken.tryAcquire(due.minus(clock.elapsed()).toNanos(), TimeUnit.NANOSECONDS)) {
-                    woken.drainPermits();
+                if (wakeSignal.tryAcquire(nextRoundAt.minus(clock.elapsed()).toNanos(), TimeUnit.NANOSECONDS)) {
+                    wakeSignal.drainPermits();
                 }
                 runRound(clock.elapsed());
-                clock.pause(
-                        Collections.min(List.of(LEAST_PAUSE, sharedParts.every().dividedBy(10))));
+                clock.pause(Collections.min(
+                        List.of(MIN_PAUSE, sharedParts.pollInterval().dividedBy(10))));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -76,13 +76,13 @@ final class WatchLoop implements Runnable {
     }
 
     private void runRound(Duration began) throws InterruptedException {
-        var failedBefore = !due.equals(unseenSince);
+        var failedBefore = !nextRoundAt.equals(unseenSince);
         try {
-            due = Collections.max(List.of(began.plus(round.run()), clock.elapsed()));
-            unseenSince = due;
-            allowance = LATE;
+            nextRoundAt = Collections.max(List.of(began.plus(round.run()), clock.elapsed()));
+            unseenSince = nextRoundAt;
+            allowedLag = MAX_LAG;
         } catch (RuntimeException e) {
-            due = began.plus(sharedParts.every());
+            nextRoundAt = began.plus(sharedParts.pollInterval());
             if (!failedBefore && !sharedParts.threads().isShutdown()) {
                 LOG.error("the watch of {} fails, and tries again", name, e);
             }

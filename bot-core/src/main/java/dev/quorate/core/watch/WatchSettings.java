@@ -13,8 +13,8 @@ import java.util.Set;
 /// - `hasStore`: false while the database is away. Nobody can say `ack` then.
 public record WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every, boolean hasStore) {
 
-    public static final Duration EVERY = Duration.ofSeconds(10);
-    public static final WatchSettings OFF = new WatchSettings(Map.of(), false, EVERY);
+    public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
+    public static final WatchSettings OFF = new WatchSettings(Map.of(), false, DEFAULT_INTERVAL);
 
     public WatchSettings {
         onCall = Map.copyOf(onCall);

@@ -48,10 +48,10 @@ class AdvisorTest {
     void no_word_switches_the_check_off(String words) {
         refused.put(RECOVER, Remedy.diagnose());
 
-        assertThat(advisor.completeRefusal(refusal(Remedy.ofCommand(words, RECOVER)), NO_ADVICE)
+        assertThat(advisor.addNextStep(refusal(Remedy.ofCommand(words, RECOVER)), NO_ADVICE)
                         .instead())
                 .isEqualTo("Ask `diagnose`.");
-        assertThat(advisor.completeRefusal(refusal(Remedy.ofCommand(words, START)), NO_ADVICE)
+        assertThat(advisor.addNextStep(refusal(Remedy.ofCommand(words, START)), NO_ADVICE)
                         .remedy()
                         .commands())
                 .containsExactly(START);
@@ -63,7 +63,7 @@ class AdvisorTest {
         var remedy =
                 Remedy.ofCommand(RECOVER).thenByHand("Or give that data up.").withCaution("Hands off that host.");
 
-        assertThat(advisor.completeRefusal(refusal(remedy), on(Remedy.ofCommand("Remove it.", REMOVE)))
+        assertThat(advisor.addNextStep(refusal(remedy), on(Remedy.ofCommand("Remove it.", REMOVE)))
                         .instead())
                 .isEqualTo("Hands off that host. It is down.\nRemove it. Ask me:\n`remove member 10.0.1.2`");
     }
@@ -97,7 +97,7 @@ class AdvisorTest {
 
         assertThat(advice.nextStep().getFirst().words()).contains("Hands off.").endsWith("Make room.");
         assertThat(advice.commands()).containsExactly(RECOVER.typed());
-        assertThat(advisor.completeRefusal(refusal(Remedy.beforeAskingAgain("Make room.")), advice)
+        assertThat(advisor.addNextStep(refusal(Remedy.beforeAskingAgain("Make room.")), advice)
                         .instead())
                 .isEqualTo("Make room. Then ask again.");
     }
@@ -116,7 +116,7 @@ class AdvisorTest {
                 .orCommand("If it is lost, rebuild it.", RECOVER)
                 .orCommand("Or remove it.", REMOVE);
 
-        assertThat(advisor.completeRefusal(refusal(remedy), on(Remedy.ofCommand("Rebuild it.", RECOVER)))
+        assertThat(advisor.addNextStep(refusal(remedy), on(Remedy.ofCommand("Rebuild it.", RECOVER)))
                         .remedy()
                         .commands())
                 .containsExactly(REMOVE, RECOVER);

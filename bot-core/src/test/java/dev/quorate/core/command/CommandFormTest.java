@@ -72,8 +72,10 @@ final class CommandFormTest {
 
     @Test
     void every_command_is_offered_and_each_is_understood_when_it_is_filled_in() {
-        assertThat(GRAMMAR.forms()).extracting(CommandForm::head).doesNotHaveDuplicates();
-        for (var commandForm : GRAMMAR.forms()) {
+        assertThat(GRAMMAR.listCommandForms())
+                .extracting(CommandForm::leadingWords)
+                .doesNotHaveDuplicates();
+        for (var commandForm : GRAMMAR.listCommandForms()) {
             var all = new HashMap<String, String>();
             commandForm.fields().forEach(field -> all.put(field.name(), sample(field)));
             var needed = new HashMap<>(all);
@@ -94,11 +96,11 @@ final class CommandFormTest {
     void an_offer_says_what_it_is_and_whether_a_plan_comes_of_it() {
         assertThat(offer("replace member").requestsPlan()).isTrue();
         assertThat(offer("health").requestsPlan()).isFalse();
-        assertThat(GRAMMAR.forms())
+        assertThat(GRAMMAR.listCommandForms())
                 .extracting(CommandForm::summary)
                 .doesNotContain("")
                 .doesNotHaveDuplicates();
-        assertThat(GRAMMAR.forms())
+        assertThat(GRAMMAR.listCommandForms())
                 .flatExtracting(CommandForm::fields)
                 .extracting(FormField::about)
                 .doesNotContain("");
@@ -112,7 +114,7 @@ final class CommandFormTest {
 
     @Test
     void what_must_be_filled_in_comes_first() {
-        for (var commandForm : GRAMMAR.forms()) {
+        for (var commandForm : GRAMMAR.listCommandForms()) {
             var required =
                     commandForm.fields().stream().map(FormField::required).toList();
             assertThat(required.lastIndexOf(true)).isLessThan(required.contains(false) ? required.indexOf(false) : 99);
@@ -143,8 +145,8 @@ final class CommandFormTest {
     }
 
     private static CommandForm offer(String head) {
-        return GRAMMAR.forms().stream()
-                .filter(commandForm -> commandForm.head().equals(head))
+        return GRAMMAR.listCommandForms().stream()
+                .filter(commandForm -> commandForm.leadingWords().equals(head))
                 .findFirst()
                 .orElseThrow();
     }

@@ -60,7 +60,7 @@ final class StreamingMemberReaderTest {
     }
 
     private static EtcdDatabase.Result end(byte[] file) throws IOException {
-        return EtcdDatabase.readEnd(new ByteSource() {
+        return EtcdDatabase.readLatestState(new ByteSource() {
             @Override
             public long size() {
                 return file.length;

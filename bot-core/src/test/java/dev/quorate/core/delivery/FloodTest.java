@@ -141,7 +141,7 @@ final class FloodTest {
     private static VirtualDispatcher post(MemorySpool spool) {
         var memory = new MemoryAuditRecord().toStore();
         return new VirtualDispatcher(
-                new Store(memory.auditRecord(), memory.outbox(), memory.inbox(), Disk.ENDLESS, spool));
+                new Store(memory.auditRecord(), memory.outbox(), memory.inbox(), Disk.UNLIMITED, spool));
     }
 
     private void begun() {

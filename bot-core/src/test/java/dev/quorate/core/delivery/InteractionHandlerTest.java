@@ -11,6 +11,6 @@ final class InteractionHandlerTest {
 
     @Test
     void the_wait_for_the_store_leaves_half_of_the_chats_limit_to_the_network() {
-        assertThat(InteractionHandler.TIMEOUT).isLessThanOrEqualTo(LIMIT_OF_SLACK_AND_DISCORD.dividedBy(2));
+        assertThat(InteractionHandler.HANDLER_TIMEOUT).isLessThanOrEqualTo(LIMIT_OF_SLACK_AND_DISCORD.dividedBy(2));
     }
 }

@@ -27,7 +27,7 @@ public final class PlainRendering implements ChatRenderer<String> {
     }
 
     @Override
-    public boolean showsAll(Card card) {
+    public boolean showsWholePlan(Card card) {
         return !hidesSteps;
     }
 

@@ -63,9 +63,9 @@ final class StandbyRelayTest {
     @Test
     void what_is_kept_for_readers_is_bounded_to_the_newest() {
         tells(0, 5_000);
-        StandbyRelay.trim(outbox, "console");
+        StandbyRelay.dropOldEntries(outbox, "console");
         assertThat(relay.showNewEntries()).as("whoever comes in misses nothing").isFalse();
-        assertThat(shown).isEqualTo(lines(5_000 - StandbyRelay.KEPT, 5_000));
+        assertThat(shown).isEqualTo(lines(5_000 - StandbyRelay.MAX_KEPT_ENTRIES, 5_000));
     }
 
     @Test
@@ -73,7 +73,7 @@ final class StandbyRelayTest {
         tells(0, 1);
         relay.showNewEntries();
         tells(1, 5_000);
-        StandbyRelay.trim(outbox, "console");
+        StandbyRelay.dropOldEntries(outbox, "console");
         assertThat(relay.showNewEntries()).isTrue();
         tells(5_000, 5_001);
         assertThat(relay.showNewEntries()).isFalse();

@@ -118,7 +118,7 @@ public final class BrokenHost {
 
     public List<Finding> findings() {
         return Detectors.runAll(seen()).stream()
-                .filter(finding -> finding.isOn(address) && !finding.code().equals(DataLossDetector.AHEAD))
+                .filter(finding -> finding.isOn(address) && !finding.code().equals(DataLossDetector.DATA_AHEAD))
                 .toList();
     }
 

@@ -201,7 +201,7 @@ final class SetupChangesTest {
 
     private static Finding unknown(BrokenHost host) {
         return Findings.detect(host.seen()).stream()
-                .filter(found -> found.code().equals(UnexplainedFaults.DOWN))
+                .filter(found -> found.code().equals(UnexplainedFaults.DOWN_CAUSE_UNKNOWN))
                 .findFirst()
                 .orElseThrow();
     }

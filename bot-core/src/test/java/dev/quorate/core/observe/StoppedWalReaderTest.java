@@ -33,7 +33,9 @@ final class StoppedWalReaderTest {
         var seen = new Observer(clock).observe(clusterPorts, Purpose.DECISION);
         var host = new Address("10.0.1.1");
         assertThat(seen.unit(host)).get().matches(HostView.UnitFacts::crashLoops);
-        assertThat(new StoppedWalReader(new Restarting(cluster)).addAll(seen).unit(host))
+        assertThat(new StoppedWalReader(new Restarting(cluster))
+                        .addWalEnds(seen)
+                        .unit(host))
                 .get()
                 .matches(HostView.UnitFacts::running);
     }

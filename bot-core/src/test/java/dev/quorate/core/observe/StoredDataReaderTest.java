@@ -45,7 +45,7 @@ final class StoredDataReaderTest {
         var looked = new Observer(clock).observe(clusterPorts, Purpose.DECISION);
         clock.pause(Duration.ofSeconds(1));
 
-        var seen = new StoredDataReader(clusterPorts, clock).addAll(looked);
+        var seen = new StoredDataReader(clusterPorts, clock).addStoredData(looked);
 
         assertThat(new Copies(seen, (ClusterHealth.Clear) seen.health()).standing(DOWN))
                 .isInstanceOf(lacking ? Copies.Apart.class : Copies.Covered.class);

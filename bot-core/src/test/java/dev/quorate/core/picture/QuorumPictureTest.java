@@ -70,7 +70,11 @@ final class QuorumPictureTest {
     @Test
     void a_replaced_member_keeps_its_lane_and_each_state_stands_at_its_time() {
         var canvas = QuorumPicture.drawTimeline(RunTimeline.of(replaced()));
-        var y = QuorumPicture.MARGIN + QuorumPicture.HEAD + 2 * QuorumPicture.LANE + QuorumPicture.NAME + 1;
+        var y = QuorumPicture.MARGIN
+                + QuorumPicture.HEADING_HEIGHT
+                + 2 * QuorumPicture.LANE_HEIGHT
+                + QuorumPicture.NAME_HEIGHT
+                + 1;
         var axis = TimeAxis.of(AT.plusSeconds(7), AT.plusSeconds(70), 92, QuorumPicture.WIDTH - 92);
         Map.of(
                         20,

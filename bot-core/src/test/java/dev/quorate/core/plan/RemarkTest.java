@@ -22,7 +22,7 @@ class RemarkTest {
         h1 says: WARNING: This plan ends an upgrade. Really.                | NOTE             | ''
         """)
     void a_remark_that_was_stored_as_text_keeps_its_meaning(String text, Remark.Kind kind, String host) {
-        var remark = Remark.ofText(text);
+        var remark = Remark.parse(text);
 
         assertThat(remark.kind()).isEqualTo(kind);
         assertThat(remark.host().orElse("")).isEqualTo(host);

@@ -25,17 +25,17 @@ enum Fault {
         switch (this) {
             case KILL -> {
                 host.stopEtcd();
-                host.wanted = false;
+                host.shouldRun = false;
             }
             case WIPE -> host.wipeData();
             case FREEZE -> host.frozen = true;
             case THAW -> host.frozen = false;
-            case REVIVE -> host.wanted = !host.masked;
+            case REVIVE -> host.shouldRun = !host.masked;
             case UNREACHABLE -> host.reachable = false;
             case FILL_DISK -> host.freeBytes = NEARLY_NOTHING;
             case REBOOT -> reboot(host);
-            case BREAK -> host.broken = true;
-            case MEND -> host.broken = false;
+            case BREAK -> host.failsAtStart = true;
+            case MEND -> host.failsAtStart = false;
             case POWER_OFF -> {
                 KILL.inject(host);
                 host.reachable = false;
@@ -48,7 +48,7 @@ enum Fault {
             }
             case GIVE_TO_ROOT -> {
                 host.stopEtcd();
-                host.owner = "root";
+                host.dataOwner = "root";
             }
             case POWER_ON -> {
                 host.reachable = true;
@@ -59,13 +59,13 @@ enum Fault {
 
     /// Clears /run. The unit then starts according to its remaining files.
     private static void reboot(SimulatedHost host) {
-        host.boots++;
+        host.bootCount++;
         host.masked = false;
-        host.files.keySet().removeIf(path -> path.startsWith("/run/"));
+        host.dropIns.keySet().removeIf(path -> path.startsWith("/run/"));
         host.settingsFiles.clear();
         host.reloadSystemd();
         host.stopEtcd();
-        host.wanted = host.enabled;
+        host.shouldRun = host.enabled;
         host.dependents.values().forEach(unit -> unit.restart(host));
     }
 }

@@ -89,7 +89,7 @@ public final class SimulatedCluster extends RehearsalCluster {
         databaseControls = databases;
         databases.lockWith(this);
         mishaps = new InjectedFailures(clock);
-        first = world.agreed;
+        first = world.lastLeaderData;
         world.onSettled = this::recordState;
         recordState();
     }
@@ -166,7 +166,7 @@ public final class SimulatedCluster extends RehearsalCluster {
 
     /// Puts another etcd on the host's disk. The running one goes on.
     public synchronized void install(int number, Version version) {
-        world.host(number).installed = version;
+        world.host(number).installedVersion = version;
     }
 
     /// Leaves so many bytes free on the disk of the host's data.
@@ -176,7 +176,7 @@ public final class SimulatedCluster extends RehearsalCluster {
 
     /// Puts a drop-in at this path on the host and makes systemd read it.
     public synchronized void leave(int number, String path, String content) {
-        world.host(number).files.put(path, content);
+        world.host(number).dropIns.put(path, content);
         world.host(number).reloadSystemd();
     }
 
@@ -207,7 +207,7 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     public synchronized void raise(Alarm alarm) {
-        world.agreed.alarms = SimulatedMemberData.appendDistinct(world.agreed.alarms, alarm);
+        world.lastLeaderData.alarms = SimulatedMemberData.appendDistinct(world.lastLeaderData.alarms, alarm);
         world.runUntilStable();
     }
 
@@ -217,7 +217,7 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     public synchronized MemberId memberOn(int number) {
-        return world.agreed
+        return world.lastLeaderData
                 .findMember(world.host(number).peerUrl())
                 .orElseThrow()
                 .id();
@@ -229,12 +229,12 @@ public final class SimulatedCluster extends RehearsalCluster {
 
     /// Returns the members' own member list, whether or not they are reachable.
     public synchronized List<Member> members() {
-        return world.agreed.members;
+        return world.lastLeaderData.members;
     }
 
     /// Every changing action that took effect, in order.
     public synchronized List<String> acts() {
-        return List.copyOf(world.acts);
+        return List.copyOf(world.appliedActions);
     }
 
     /// All hosts lose power, and a majority comes back first, with another history that ends at an earlier revision.
@@ -243,15 +243,15 @@ public final class SimulatedCluster extends RehearsalCluster {
     /// any restore.
     public synchronized void comeBackAt(long revision, List<Integer> majority) {
         world.hosts.forEach(SimulatedHost::stopEtcd);
-        var index = revision + SimulationState.AHEAD;
-        var newest = first.newest.atRevision(revision);
+        var index = revision + SimulationState.INDEX_OVER_REVISION;
+        var newest = first.newestChange.atRevision(revision);
         if (newest.revision < revision) {
             newest = new SimulatedRevision(
                     newest, revision, new LogEntry(first.term, index, world.raft.nextChangeNumber()));
         }
         for (var number : majority) {
-            var data = world.copyFor(world.host(number), first);
-            data.newest = newest;
+            var data = world.newFollowerData(world.host(number), first);
+            data.newestChange = newest;
             data.revision = revision;
             data.index = index;
             world.host(number).data = Optional.of(data);
@@ -272,9 +272,9 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     @Override
-    synchronized void advance() {
+    synchronized void advanceSimulation() {
         mishaps.arrive();
-        super.advance();
+        super.advanceSimulation();
     }
 
     @Override
@@ -290,15 +290,15 @@ public final class SimulatedCluster extends RehearsalCluster {
     /// Proposes at the leader, or else at any member that runs.
     private void propose(Change change) {
         world.leader()
-                .or(() -> world.raft.peersOf(world.agreed).stream().findFirst())
+                .or(() -> world.raft.peersOf(world.lastLeaderData).stream().findFirst())
                 .ifPresent(via -> world.raft.propose(change, via));
         world.runUntilStable();
     }
 
     private void recordState() {
-        first = world.agreed.cluster.equals(SimulationState.FIRST_ID) ? world.agreed : first;
+        first = world.lastLeaderData.cluster.equals(SimulationState.FIRST_CLUSTER_ID) ? world.lastLeaderData : first;
         world.hosts.forEach(host -> host.process.ifPresent(member -> known.put(member.data.member, member.data)));
         leastTolerance =
-                Math.min(leastTolerance, world.raft.quorum(world.agreed).failureTolerance());
+                Math.min(leastTolerance, world.raft.quorum(world.lastLeaderData).failureTolerance());
     }
 }

@@ -56,7 +56,7 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
             world.leader()
                     .ifPresent(leader -> world.raft.commit(leader, data -> {
                         data.appendChange(world.raft.nextChangeNumber(), clock.now());
-                        data.newest = data.newest.withKeyCount(left);
+                        data.newestChange = data.newestChange.withKeyCount(left);
                     }));
         }
     }
@@ -69,14 +69,14 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
 
     public void serveKubernetes() {
         synchronized (lock()) {
-            kubernetes = true;
+            holdsKubernetes = true;
         }
     }
 
     /// From now on a defragmentation takes this long, and its caller gets no answer.
     public void slowDown(Duration time) {
         synchronized (lock()) {
-            pause = time;
+            defragPause = time;
         }
     }
 
@@ -103,25 +103,25 @@ public final class SimulatedDatabases extends SimulatedDatabaseFiles {
                     .filter(log -> log > 0)
                     .forEach(log -> {
                         logs.put(member.data, log);
-                        files.put(member.data, live + log);
+                        fileSizes.put(member.data, live + log);
                         isReplaying = true;
                     });
         } else if ("1".equals(settings.get("ETCD_SNAPSHOT_COUNT"))) {
             logs.remove(member.data);
         } else if (defragmentsAtStart
-                && (member.host.runs.isAtLeast(3, 5, 0)
+                && (member.host.runningVersion.isAtLeast(3, 5, 0)
                         ? settings.keySet().stream()
                                 .anyMatch(name -> name.endsWith("_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"))
-                        : member.host.files.values().stream()
+                        : member.host.dropIns.values().stream()
                                 .anyMatch(text -> text.contains("etcdctl defrag --data-dir")))) {
-            files.put(member.data, usedBytes());
+            fileSizes.put(member.data, usedBytes());
         }
     }
 
     /// Adds what the log and the database have grown by to the size of the member's files.
     HostView measured(HostView view) {
         long grown = dataOn(view.address())
-                .map(data -> logs.getOrDefault(data, 0L) + fileBytes(view.address()) - EMPTY_FILE)
+                .map(data -> logs.getOrDefault(data, 0L) + fileBytes(view.address()) - EMPTY_FILE_BYTES)
                 .orElse(0L);
         return grown > 0 && view instanceof HostView.Reached(var address, var evidence, var facts)
                 ? new HostView.Reached(

@@ -35,8 +35,8 @@ public final class SimulatedMachines {
                 .map(host -> host.machineId + "=" + host.peerUrl())
                 .collect(Collectors.joining(","));
         for (var host : members) {
-            host.files.computeIfPresent(
-                    SimulatedHost.CLOUDINIT,
+            host.dropIns.computeIfPresent(
+                    SimulatedHost.CLOUDINIT_DROP_IN,
                     (_, text) -> text.replaceFirst(".*ETCD_DISCOVERY.*\n", "")
                             + SimulatedHost.environmentLine("ETCD_INITIAL_CLUSTER", list)
                             + SimulatedHost.environmentLine("ETCD_INITIAL_CLUSTER_STATE", "new"));
@@ -93,8 +93,8 @@ public final class SimulatedMachines {
         cluster.kill(number);
         var host = world.host(number);
         host.data = Optional.empty();
-        host.aside.clear();
-        host.entries.clear();
+        host.dataSetAside.clear();
+        host.dataDirEntries.clear();
     }
 
     /// The host loses its data, and founds a cluster of one to which clients write so many keys.
@@ -127,7 +127,7 @@ public final class SimulatedMachines {
     }
 
     public void compact() {
-        world.raft.leaders().forEach(leader -> world.raft.commit(leader, data -> data.compacted = data.revision));
+        world.raft.leaders().forEach(leader -> world.raft.commit(leader, data -> data.compactRevision = data.revision));
     }
 
     /// The changes in each directory, by host and name: `10.0.1.2 member`.
@@ -135,7 +135,7 @@ public final class SimulatedMachines {
         var disks = new TreeMap<String, int[]>();
         for (var host : world.hosts) {
             host.data.ifPresent(data -> disks.put(host.address + " member", changesIn(data)));
-            host.aside.forEach((suffix, data) -> disks.put(host.address + " member." + suffix, changesIn(data)));
+            host.dataSetAside.forEach((suffix, data) -> disks.put(host.address + " member." + suffix, changesIn(data)));
         }
         return disks;
     }
@@ -171,6 +171,9 @@ public final class SimulatedMachines {
     }
 
     private static int[] changesIn(SimulatedMemberData data) {
-        return data.newest.history().mapToInt(SimulatedRevision::number).toArray();
+        return data.newestChange
+                .history()
+                .mapToInt(SimulatedRevision::changeNumber)
+                .toArray();
     }
 }

@@ -25,7 +25,7 @@ public final class SimulatedUnits {
     }
 
     public void failsToStart(int number, boolean fails) {
-        on(world.hosts.get(number - 1)).broken = fails;
+        on(world.hosts.get(number - 1)).failsAtStart = fails;
     }
 
     /// Ends its process, which systemd then restarts.

@@ -39,7 +39,7 @@ final class SurvivorsTest {
     @Test
     void a_member_that_runs_or_hangs_or_lost_its_data_has_no_log_to_read() {
         cluster.freeze(2);
-        cluster.wipe(3);
+        cluster.wipeMemberData(3);
         for (var number = 1; number <= 3; number++) {
             assertThat(read(number)).isInstanceOf(WalResult.NotRead.class);
         }

@@ -80,7 +80,7 @@ final class ElectionTimeoutTest {
                 scene.state(),
                 List.of(),
                 Duration.ofMinutes(1),
-                SnapshotReader.TransferListener.TO_THE_END);
+                SnapshotReader.TransferListener.ALWAYS_CONTINUE);
         return etcd.deadlines.getFirst();
     }
 

@@ -16,7 +16,7 @@ final class PublishErrorAnnotatorTest {
     void a_member_that_waits_for_its_database_does_not_read_like_a_fault() {
         for (var line : List.of(OLD, NEW)) {
             assertThat(new PublishErrorAnnotator().annotate(List.of("Starting", line, "ready")))
-                    .containsExactly("Starting", line, PublishErrorAnnotator.NO_FAULT, "ready");
+                    .containsExactly("Starting", line, PublishErrorAnnotator.HARMLESS_REMARK, "ready");
         }
     }
 
@@ -24,7 +24,8 @@ final class PublishErrorAnnotatorTest {
     void it_is_said_now_and_then_and_not_after_each() {
         var errors = new PublishErrorAnnotator();
         var all = errors.annotate(Collections.nCopies(15, OLD));
-        assertThat(Collections.frequency(all, PublishErrorAnnotator.NO_FAULT)).isEqualTo(2);
+        assertThat(Collections.frequency(all, PublishErrorAnnotator.HARMLESS_REMARK))
+                .isEqualTo(2);
         assertThat(errors.annotate(List.of(OLD))).containsExactly(OLD);
     }
 

@@ -31,7 +31,7 @@ public record AnsibleInventory(List<InventoryHost> hosts, List<String> unread) {
     }
 
     public Optional<InventoryHost> findHost(Address address) {
-        return hosts.stream().filter(host -> host.isAt(address)).findFirst();
+        return hosts.stream().filter(host -> host.hasAddress(address)).findFirst();
     }
 
     /// The usual names come first. Among other groups with `etcd` in their name none is guessed: that could be

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /// The hosts that one entry names, as in `db[01:03]:2222`, `db-[a:e:2]` or `[fd00::1]:22`. The port is that of SSH.
 record HostPattern(List<String> names, OptionalInt port) {
-    private static final int MOST = 100_000;
-    private static final int LONGEST = 300;
+    private static final int MAX_HOSTS = 100_000;
+    private static final int MAX_NAME_LENGTH = 300;
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
     private static final Pattern IPV6_WITH_PORT = Pattern.compile("\\[(.*:.*:.*)]:(\\d{1,5})");
     private static final Pattern WITH_PORT = Pattern.compile("((?:[^:\\[\\]]|\\[[^]]*])+):(\\d{1,5})");
@@ -17,9 +17,9 @@ record HostPattern(List<String> names, OptionalInt port) {
 
     /// `where` begins an error message.
     static HostPattern of(String text, String where) throws InventoryException {
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_NAME_LENGTH) {
             throw new InventoryException(
-                    where + ": a host's name is longer than " + LONGEST + " characters. Correct it.");
+                    where + ": a host's name is longer than " + MAX_NAME_LENGTH + " characters. Correct it.");
         }
         var names = new ArrayList<String>();
         for (var form : List.of(IPV6_WITH_PORT, WITH_PORT)) {
@@ -34,8 +34,8 @@ record HostPattern(List<String> names, OptionalInt port) {
     }
 
     private static void expandRanges(String text, List<String> names, String where) throws InventoryException {
-        if (names.size() >= MOST) {
-            throw new InventoryException(where + ": a range has more than " + MOST + " hosts. Correct it.");
+        if (names.size() >= MAX_HOSTS) {
+            throw new InventoryException(where + ": a range has more than " + MAX_HOSTS + " hosts. Correct it.");
         }
         if (!text.contains("[")) {
             names.add(text);

@@ -11,13 +11,14 @@ import java.util.regex.Pattern;
 /// The variables of one host. Of Jinja it knows what needs no running Ansible: `{{ name }}`, `{{ name.key }}` and
 /// `{{ name | default(...) }}`. Everything else is refused with its cause.
 final class HostVariables {
-    private static final int LONGEST = 4096;
-    private static final int MOST_LOOKUPS = 200;
-    private static final String PATH = "[A-Za-z_]\\w*+(?:\\.\\w++|\\['[\\w.-]++']|\\[\"[\\w.-]++\"]|\\[\\d{1,6}])*+";
-    private static final Pattern PLACE = Pattern.compile("(?s)\\{\\{-?(.*?)-?}}");
+    private static final int MAX_LENGTH = 4096;
+    private static final int MAX_LOOKUPS = 200;
+    private static final String VARIABLE_PATH =
+            "[A-Za-z_]\\w*+(?:\\.\\w++|\\['[\\w.-]++']|\\[\"[\\w.-]++\"]|\\[\\d{1,6}])*+";
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?s)\\{\\{-?(.*?)-?}}");
     private static final Pattern EXPRESSION = Pattern.compile(
-            "(" + PATH + ")(?:\\s*+\\|\\s*+(?:default|d)\\(\\s*+(?:'([^'\\\\]*+)'|\"([^\"\\\\]*+)\"|(\\d++)|(" + PATH
-                    + "))\\s*+\\))?");
+            "(" + VARIABLE_PATH + ")(?:\\s*+\\|\\s*+(?:default|d)\\(\\s*+(?:'([^'\\\\]*+)'|\"([^\"\\\\]*+)\"|(\\d++)|("
+                    + VARIABLE_PATH + "))\\s*+\\))?");
     private static final Pattern KEY = Pattern.compile("['\"]([\\w.-]++)['\"]|(\\w++)");
 
     private final String host;
@@ -29,9 +30,9 @@ final class HostVariables {
     }
 
     /// The value of the first of `names` that is set. An empty value counts as none.
-    Optional<String> resolveFirst(String instead, String... names) throws InventoryException {
+    Optional<String> resolveFirst(String advice, String... names) throws InventoryException {
         for (var name : names) {
-            var resolver = new Resolver(name, instead);
+            var resolver = new Resolver(name, advice);
             var text = resolver.resolveText(findNode(name), name).strip();
             if (!text.isEmpty()) {
                 return Optional.of(text);
@@ -40,8 +41,8 @@ final class HostVariables {
         return Optional.empty();
     }
 
-    InventoryException invalidVariable(String variable, String cause, String instead) {
-        return new InventoryException("I cannot use " + variable + " of " + host + ": " + cause + ". " + instead);
+    InventoryException invalidVariable(String variable, String cause, String advice) {
+        return new InventoryException("I cannot use " + variable + " of " + host + ": " + cause + ". " + advice);
     }
 
     private JsonNode findNode(String path) {
@@ -63,16 +64,16 @@ final class HostVariables {
     /// The resolution of one variable. An error message quotes names and never a value, which may be a secret.
     private final class Resolver {
         private final String variable;
-        private final String instead;
+        private final String advice;
         private int lookups;
 
-        Resolver(String variable, String instead) {
+        Resolver(String variable, String advice) {
             this.variable = variable;
-            this.instead = instead;
+            this.advice = advice;
         }
 
         String resolveText(JsonNode node, String name) throws InventoryException {
-            if (node.has(ThirdPartyYamlReader.VAULT)) {
+            if (node.has(ThirdPartyYamlReader.ANSIBLE_VAULT_KEY)) {
                 throw cannotResolve(name + " is encrypted");
             }
             var value = node.has("__ansible_unsafe") ? node.path("__ansible_unsafe") : node;
@@ -80,7 +81,7 @@ final class HostVariables {
                 throw cannotResolve(name + " is a list or a mapping");
             }
             var text = value.asText("");
-            if (text.length() > LONGEST || ++lookups > MOST_LOOKUPS) {
+            if (text.length() > MAX_LENGTH || ++lookups > MAX_LOOKUPS) {
                 throw cannotResolve("it is too long, or refers to itself");
             }
             if (text.contains("{%")) {
@@ -88,7 +89,7 @@ final class HostVariables {
             }
             var result = new StringBuilder();
             var done = 0;
-            for (var place : PLACE.matcher(text).results().toList()) {
+            for (var place : PLACEHOLDER.matcher(text).results().toList()) {
                 result.append(text, done, place.start())
                         .append(evaluateExpression(place.group(1).strip(), name));
                 done = place.end();
@@ -122,7 +123,7 @@ final class HostVariables {
         }
 
         private InventoryException cannotResolve(String cause) {
-            return invalidVariable(variable, cause, instead);
+            return invalidVariable(variable, cause, advice);
         }
     }
 }

@@ -22,15 +22,15 @@ final class IniInventoryReader {
             "(?:'((?:[^'\\\\]++|\\\\.)*+)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|(0|[1-9]\\d*+)|None)\\s*+(?:#.*+)?");
 
     private final InventoryGroups groups;
-    private final Set<String> declared;
-    private final Map<String, String> mentioned = new LinkedHashMap<>();
+    private final Set<String> declaredGroups;
+    private final Map<String, String> mentionedGroups = new LinkedHashMap<>();
     private String group = "ungrouped";
-    private String kind = "hosts";
-    private String where = "";
+    private String sectionKind = "hosts";
+    private String location = "";
 
     private IniInventoryReader(InventoryGroups groups) {
         this.groups = groups;
-        this.declared = new HashSet<>(groups.names());
+        this.declaredGroups = new HashSet<>(groups.names());
     }
 
     static boolean hasSection(String text) {
@@ -41,11 +41,11 @@ final class IniInventoryReader {
         var ini = new IniInventoryReader(groups);
         var lines = text.lines().map(String::strip).toList();
         for (var at = 0; at < lines.size(); at++) {
-            ini.where = file + ":" + (at + 1);
+            ini.location = file + ":" + (at + 1);
             ini.readLine(lines.get(at));
         }
-        for (var mention : ini.mentioned.entrySet()) {
-            if (!ini.declared.contains(mention.getKey())) {
+        for (var mention : ini.mentionedGroups.entrySet()) {
+            if (!ini.declaredGroups.contains(mention.getKey())) {
                 throw new InventoryException(mention.getValue() + ": there is no group " + mention.getKey()
                         + ", so Ansible refuses this file too. Correct the name, or add [" + mention.getKey() + "].");
             }
@@ -61,9 +61,9 @@ final class IniInventoryReader {
             readSectionHeader(section.group(1), section.group(2) == null ? "hosts" : section.group(2));
         } else if (line.startsWith("[") && line.endsWith("]")) {
             throw syntaxError("not a section. Write [GROUP], without spaces.");
-        } else if (kind.equals("hosts")) {
+        } else if (sectionKind.equals("hosts")) {
             readHostLine(line);
-        } else if (kind.equals("children")) {
+        } else if (sectionKind.equals("children")) {
             readChildGroup(line);
         } else {
             var parts = line.split("=", 2);
@@ -76,14 +76,14 @@ final class IniInventoryReader {
 
     private void readSectionHeader(String name, String type) throws InventoryException {
         group = name;
-        kind = type;
+        sectionKind = type;
         if (!type.matches("hosts|children|vars")) {
             throw syntaxError("an unknown kind of section. Write [GROUP], [GROUP:children] or [GROUP:vars].");
         }
         if (type.equals("vars")) {
-            mentioned.putIfAbsent(name, where);
+            mentionedGroups.putIfAbsent(name, location);
         } else {
-            declared.add(name);
+            declaredGroups.add(name);
         }
         groups.declareGroup(name);
     }
@@ -93,7 +93,7 @@ final class IniInventoryReader {
         if (!child.matches()) {
             throw syntaxError("not a group. Write one name in each line.");
         }
-        mentioned.putIfAbsent(child.group(1), where);
+        mentionedGroups.putIfAbsent(child.group(1), location);
         groups.addChild(group, child.group(1));
     }
 
@@ -109,7 +109,7 @@ final class IniInventoryReader {
             }
             variables.put(parts[0], parseValue(parts[1]));
         }
-        groups.addHosts(group, HostPattern.of(words.getFirst(), where), variables);
+        groups.addHosts(group, HostPattern.of(words.getFirst(), location), variables);
     }
 
     private static JsonNode parseValue(String text) {
@@ -126,6 +126,6 @@ final class IniInventoryReader {
     }
 
     private InventoryException syntaxError(String what) {
-        return new InventoryException(where + ": " + what);
+        return new InventoryException(location + ": " + what);
     }
 }

@@ -20,20 +20,20 @@ import java.util.regex.Pattern;
 
 /// The files of one inventory: a file or a folder, and the `group_vars` and `host_vars` beside it.
 final class InventoryFiles {
-    private static final int LARGEST = 8 << 20;
-    private static final int MOST_FILES = 5000;
-    private static final String ENCRYPTED = "$ANSIBLE_VAULT;";
-    private static final List<String> ENDINGS = List.of("", ".yml", ".yaml", ".json");
-    private static final Pattern PASSED_OVER = Pattern.compile(
+    private static final int MAX_FILE_BYTES = 8 << 20;
+    private static final int MAX_FILES = 5000;
+    private static final String VAULT_HEADER = "$ANSIBLE_VAULT;";
+    private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
+    private static final Pattern IGNORED_FILES = Pattern.compile(
             "\\..*|(host|group)_vars|vars_plugins|.*(~|\\.(pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))");
-    private static final Pattern OF_TREE = Pattern.compile("(?m)^ *+(?:\\{|[\\w\"'.-]++:(?:\\s|$))");
-    private static final Pattern OF_VARIABLES = Pattern.compile("[^.]*[^.~]|[^.].*\\.(yml|yaml|json)");
+    private static final Pattern YAML_OR_JSON = Pattern.compile("(?m)^ *+(?:\\{|[\\w\"'.-]++:(?:\\s|$))");
+    private static final Pattern VARIABLE_FILES = Pattern.compile("[^.]*[^.~]|[^.].*\\.(yml|yaml|json)");
 
     private final Path source;
     private final InventoryGroups groups = new InventoryGroups();
-    private final Set<String> unread = new LinkedHashSet<>();
+    private final Set<String> skipReasons = new LinkedHashSet<>();
     private final Map<Path, Map<String, JsonNode>> variables = new HashMap<>();
-    private int listed;
+    private int fileCount;
 
     InventoryFiles(Path source) throws InventoryException {
         this.source = source;
@@ -41,7 +41,7 @@ final class InventoryFiles {
             readInventoryFile(source);
             return;
         }
-        var files = listFilesBelow(source, PASSED_OVER.asMatchPredicate().negate());
+        var files = listFilesBelow(source, IGNORED_FILES.asMatchPredicate().negate());
         Predicate<Path> isIni = file -> fileName(file).endsWith(".ini");
         readAll(files.stream().filter(isIni.negate()).toList());
         // Ansible before 2.19 passes over *.ini in a folder. Where there is nothing else, they must be meant.
@@ -56,7 +56,7 @@ final class InventoryFiles {
 
     /// Why files were left out, a sentence for each.
     List<String> skippedFileReasons() {
-        return List.copyOf(unread);
+        return List.copyOf(skipReasons);
     }
 
     /// All variables of a host, by Ansible's precedence.
@@ -78,7 +78,7 @@ final class InventoryFiles {
             try {
                 readInventoryFile(file);
             } catch (InventoryException e) {
-                unread.add(e.line());
+                skipReasons.add(e.line());
             }
         }
     }
@@ -88,15 +88,15 @@ final class InventoryFiles {
         if (text.startsWith("#!") && Files.isExecutable(file)) {
             throw needsAnsibleError(file, "is a program");
         }
-        if (text.startsWith(ENCRYPTED) || fileName(file).endsWith(".toml")) {
-            throw needsAnsibleError(file, text.startsWith(ENCRYPTED) ? "is encrypted" : "is TOML");
+        if (text.startsWith(VAULT_HEADER) || fileName(file).endsWith(".toml")) {
+            throw needsAnsibleError(file, text.startsWith(VAULT_HEADER) ? "is encrypted" : "is TOML");
         }
         var pasted = PasteDamageCheck.findPasteFlaw(text);
         if (pasted.isPresent()) {
             throw errorForFlaw(file, pasted.get());
         }
         var yaml = fileName(file).matches(".*\\.(ya?ml|json)");
-        if (OF_TREE.matcher(text).find() || (yaml && !IniInventoryReader.hasSection(text))) {
+        if (YAML_OR_JSON.matcher(text).find() || (yaml && !IniInventoryReader.hasSection(text))) {
             new YamlInventoryReader(file, groups).read(parseTree(file, text));
         } else {
             IniInventoryReader.read(file, text, groups);
@@ -109,7 +109,7 @@ final class InventoryFiles {
             return Map.of();
         }
         var place = Files.isDirectory(source) ? source.resolve(folder) : source.resolveSibling(folder);
-        var found = ENDINGS.stream()
+        var found = EXTENSIONS.stream()
                 .map(ending -> place.resolve(name + ending))
                 .filter(Files::exists)
                 .findFirst();
@@ -122,7 +122,7 @@ final class InventoryFiles {
         }
         var all = new HashMap<String, JsonNode>();
         var path = found.get();
-        var files = Files.isDirectory(path) ? listFilesBelow(path, OF_VARIABLES.asMatchPredicate()) : List.of(path);
+        var files = Files.isDirectory(path) ? listFilesBelow(path, VARIABLE_FILES.asMatchPredicate()) : List.of(path);
         for (var file : files) {
             all.putAll(readVariables(file));
         }
@@ -132,8 +132,8 @@ final class InventoryFiles {
 
     private Map<String, JsonNode> readVariables(Path file) throws InventoryException {
         var text = readText(file);
-        if (text.startsWith(ENCRYPTED)) {
-            unread.add(file + " is encrypted, so I did not read it.");
+        if (text.startsWith(VAULT_HEADER)) {
+            skipReasons.add(file + " is encrypted, so I did not read it.");
             return Map.of();
         }
         var root = parseTree(file, text);
@@ -146,11 +146,11 @@ final class InventoryFiles {
     private List<Path> listFilesBelow(Path folder, Predicate<String> wanted) throws InventoryException {
         var files = new ArrayList<Path>();
         try (var entries = Files.list(folder)) {
-            var chosen = entries.filter(one -> wanted.test(fileName(one))).limit(MOST_FILES + 1);
+            var chosen = entries.filter(one -> wanted.test(fileName(one))).limit(MAX_FILES + 1);
             for (var entry : chosen.sorted().toList()) {
-                if (++listed > MOST_FILES) {
+                if (++fileCount > MAX_FILES) {
                     throw new InventoryException(
-                            source + " has more than " + MOST_FILES + " files. Name the file that lists the hosts.");
+                            source + " has more than " + MAX_FILES + " files. Name the file that lists the hosts.");
                 }
                 files.addAll(Files.isDirectory(entry) ? listFilesBelow(entry, wanted) : List.of(entry));
             }
@@ -163,7 +163,7 @@ final class InventoryFiles {
     /// Bytes that are not UTF-8 do no harm in a comment, and are refused in a value that is used.
     private static String readText(Path file) throws InventoryException {
         try {
-            if (!Files.isRegularFile(file) || Files.size(file) > LARGEST) {
+            if (!Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES) {
                 throw new InventoryException(file
                         + " is not a file, or is larger than 8 MiB. Name the inventory file that lists the hosts.");
             }

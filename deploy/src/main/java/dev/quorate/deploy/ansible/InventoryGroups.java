@@ -17,8 +17,8 @@ import java.util.function.Function;
 final class InventoryGroups {
     static final String ALL = "all";
     private static final String PRIORITY = "ansible_group_priority";
-    private static final int MOST_ENTRIES = 1_000_000;
-    private static final int DEEPEST = 50;
+    private static final int MAX_ENTRIES = 1_000_000;
+    private static final int MAX_DEPTH = 50;
 
     private static final class Group {
         private final Set<String> hosts = new LinkedHashSet<>();
@@ -31,7 +31,7 @@ final class InventoryGroups {
     private final Map<String, Group> groups = new LinkedHashMap<>();
     private final Map<String, Map<String, JsonNode>> hosts = new HashMap<>();
     private final Map<String, Integer> depths = new HashMap<>();
-    private int entries;
+    private int entryCount;
 
     InventoryGroups() {
         getOrCreateGroup(ALL);
@@ -118,9 +118,9 @@ final class InventoryGroups {
         if (name.equals(ALL) || depths.containsKey(name)) {
             return depths.getOrDefault(name, 0);
         }
-        if (below > DEEPEST) {
+        if (below > MAX_DEPTH) {
             throw new InventoryException("The inventory's group " + name + " is its own child, or lies more than "
-                    + DEEPEST + " groups deep. Correct its `children`.");
+                    + MAX_DEPTH + " groups deep. Correct its `children`.");
         }
         var deepest = 0;
         for (var parent : getOrCreateGroup(name).parents) {
@@ -148,8 +148,8 @@ final class InventoryGroups {
 
     /// Ranges and aliases let a small file declare very much.
     private void countEntries(int more) throws InventoryException {
-        entries += more;
-        if (entries > MOST_ENTRIES) {
+        entryCount += more;
+        if (entryCount > MAX_ENTRIES) {
             throw new InventoryException(
                     "The inventory has more than a million hosts, groups and variables. Name a member"
                             + " instead, with --endpoints HOST.");

@@ -9,7 +9,7 @@ import java.util.Map;
 /// Reads an inventory in YAML or JSON: Ansible's own form, and the one that `ansible-inventory --list` prints. That
 /// one has lists of names, and the hosts' variables under `_meta`.
 record YamlInventoryReader(Path file, InventoryGroups groups) {
-    private static final int DEEPEST = 50;
+    private static final int MAX_DEPTH = 50;
 
     void read(JsonNode root) throws InventoryException {
         if (root.path("plugin").isTextual()) {
@@ -26,9 +26,9 @@ record YamlInventoryReader(Path file, InventoryGroups groups) {
     }
 
     private void readGroup(String name, JsonNode content, int depth) throws InventoryException {
-        if (depth > DEEPEST) {
+        if (depth > MAX_DEPTH) {
             throw new InventoryException(
-                    file + " nests groups more than " + DEEPEST + " deep. Correct its `children`.");
+                    file + " nests groups more than " + MAX_DEPTH + " deep. Correct its `children`.");
         }
         groups.declareGroup(name);
         if (content.isArray()) {

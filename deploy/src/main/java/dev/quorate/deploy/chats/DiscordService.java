@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 record DiscordService(
         SecretFile token, Set<String> guilds, String apiUrl, Optional<String> gatewayUrl, OutboundNetwork way)
         implements ChatService {
-    private static final String OWN = "https://discord.com/api/v10/";
+    private static final String DEFAULT_API_URL = "https://discord.com/api/v10/";
     private static final Pattern ID = Pattern.compile("[0-9]{15,20}");
 
     static final ChatKind KIND = new ChatKind(
@@ -50,7 +50,7 @@ record DiscordService(
         return new DiscordService(
                 section.requireSecretFile("token-file", "discord-token"),
                 Set.copyOf(ids),
-                section.findBaseUrl("api-url").orElse(OWN),
+                section.findBaseUrl("api-url").orElse(DEFAULT_API_URL),
                 section.find("gateway-url").map(url -> url.asUrl("wss", "ws")),
                 OutboundNetwork.read(section));
     }
@@ -81,8 +81,8 @@ record DiscordService(
 
     @Override
     public List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException {
-        var gateway =
-                gatewayUrl.or(() -> Optional.of(DiscordGateway.Address.OWN).filter(_ -> apiUrl.equals(OWN)));
+        var gateway = gatewayUrl.or(
+                () -> Optional.of(DiscordGateway.Address.DEFAULT_URL).filter(_ -> apiUrl.equals(DEFAULT_API_URL)));
         return way.checkConnectivity(
                 Stream.concat(Stream.of(apiUrl), gateway.stream()).toList(),
                 network ->

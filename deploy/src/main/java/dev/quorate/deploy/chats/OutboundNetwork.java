@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// How a chat is reached: through the proxy of the environment, trusting the machine's authorities and its `ca-file`.
 record OutboundNetwork(Optional<Path> caFile) {
-    private static final Duration WITHIN = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     interface ChatCheck {
         List<SetupCheckResult> run(Network network) throws IOException;
@@ -62,7 +62,7 @@ record OutboundNetwork(Optional<Path> caFile) {
         }
         var server = String.valueOf(url.getAuthority()).replaceFirst(".*@", "");
         try {
-            network.testConnection(url, WITHIN);
+            network.testConnection(url, CONNECT_TIMEOUT);
             return proxy.map(it -> new SetupCheckResult(Grade.GOOD, "the way to " + server + " is through " + it, ""));
         } catch (ConnectionBlocked e) {
             return Optional.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.advice()));

@@ -28,8 +28,8 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
 
     private static final List<String> KEYS = List.of(
             "mode", "bot-token-file", "app-token-file", "listen", "signing-secret-file", "api-url", CaFileSetting.KEY);
-    private static final String OWN = "https://slack.com/api/";
-    private static final Pattern LISTEN = Pattern.compile("(?:\\[[0-9A-Fa-f:]+]|[A-Za-z0-9.-]+):([0-9]{1,5})");
+    private static final String DEFAULT_API_URL = "https://slack.com/api/";
+    private static final Pattern LISTEN_ADDRESS = Pattern.compile("(?:\\[[0-9A-Fa-f:]+]|[A-Za-z0-9.-]+):([0-9]{1,5})");
 
     private sealed interface Mode {
         SecretFile secret();
@@ -57,7 +57,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
         return new SlackService(
                 read,
                 section.requireSecretFile("bot-token-file", "slack-bot"),
-                section.findBaseUrl("api-url").orElse(OWN),
+                section.findBaseUrl("api-url").orElse(DEFAULT_API_URL),
                 OutboundNetwork.read(section));
     }
 
@@ -71,7 +71,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
         rejectKey(section, "app-token-file", "socket");
         var example = "127.0.0.1:8080";
         var listen = section.require("listen", example);
-        var match = LISTEN.matcher(listen.asText(example));
+        var match = LISTEN_ADDRESS.matcher(listen.asText(example));
         if (!match.matches() || Integer.parseInt(match.group(1)) > 65535) {
             throw listen.error("not HOST:PORT; write one such as " + example);
         }
@@ -142,10 +142,12 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
 
     /// Slack hands out addresses on other hosts for files and sockets, which a proxy may not allow.
     private List<String> urlsToCheck() {
-        if (!apiUrl.equals(OWN)) {
+        if (!apiUrl.equals(DEFAULT_API_URL)) {
             return List.of(apiUrl);
         }
         var files = "https://files.slack.com/";
-        return mode instanceof SocketMode ? List.of(OWN, files, "wss://wss-primary.slack.com/") : List.of(OWN, files);
+        return mode instanceof SocketMode
+                ? List.of(DEFAULT_API_URL, files, "wss://wss-primary.slack.com/")
+                : List.of(DEFAULT_API_URL, files);
     }
 }

@@ -68,7 +68,7 @@ public final class CheckRunner {
             results.addAll(PolicyCheck.run(configuration));
             results.addAll(SshCertificateCheck.run(configuration, clock.now()));
             var done = new AtomicInteger();
-            var byCluster = BatchRunner.map(connectedClusters, connected -> {
+            var byCluster = BatchRunner.mapThrottled(connectedClusters, connected -> {
                 var found = checkCluster(executor, connected, diagnosis);
                 progress.accept(done.incrementAndGet());
                 return found;
@@ -80,7 +80,8 @@ public final class CheckRunner {
             results.addAll(await(chats));
             results.addAll(
                     await(List.of(paging), WebClient.DEADLINE.multipliedBy(2).plus(GRACE)));
-            SlowBotDetector.noteLostTime(clock.recentStall()).ifPresent(note -> results.add(CheckLine.of("bot", note)));
+            SlowBotDetector.detectCpuStall(clock.recentStall())
+                    .ifPresent(note -> results.add(CheckLine.of("bot", note)));
             return results;
         } finally {
             executor.shutdownNow();
@@ -163,7 +164,7 @@ public final class CheckRunner {
     private List<CheckLine> await(RunningCheck runningCheck, long begun, Duration within) throws InterruptedException {
         var lines = tryAwait(runningCheck, begun, within);
         if (lines.isEmpty() && clock.recentStall().compareTo(GRACE) > 0) {
-            return tryAwait(runningCheck, begun, within.plus(StallAwareDeadline.LIMIT))
+            return tryAwait(runningCheck, begun, within.plus(StallAwareDeadline.MAX_EXTENSION))
                     .orElseGet(() -> List.of(CheckLine.fail(
                             runningCheck.name() + ": not checked, because my own machine is too slow",
                             SlowBotDetector.CURE)));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /// Checks whether there are enough approvers, even when one of them is the person who asks.
 final class PolicyCheck {
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED_CLUSTERS = 3;
 
     private PolicyCheck() {}
 
@@ -22,7 +22,7 @@ final class PolicyCheck {
         var lines = new ArrayList<CheckLine>();
         groups.forEach((policy, clusters) -> {
             var where = groups.size() > 1 ? " in " + listClusters(clusters) : "";
-            for (var risk : ApprovalPolicy.RISKS) {
+            for (var risk : ApprovalPolicy.RISKS_WITH_RULE) {
                 lines.add(checkRule(configuration, risk.word() + where, policy.ruleFor(risk)));
             }
         });
@@ -30,8 +30,13 @@ final class PolicyCheck {
     }
 
     private static String listClusters(List<ClusterName> clusters) {
-        return clusters.stream().limit(MOST_NAMED).map(ClusterName::value).collect(Collectors.joining(", "))
-                + (clusters.size() > MOST_NAMED ? " and " + (clusters.size() - MOST_NAMED) + " more" : "");
+        return clusters.stream()
+                        .limit(MAX_NAMED_CLUSTERS)
+                        .map(ClusterName::value)
+                        .collect(Collectors.joining(", "))
+                + (clusters.size() > MAX_NAMED_CLUSTERS
+                        ? " and " + (clusters.size() - MAX_NAMED_CLUSTERS) + " more"
+                        : "");
     }
 
     private static CheckLine checkRule(Configuration configuration, String name, Rule rule) {

@@ -14,7 +14,7 @@ import java.util.List;
 
 /// Checks whether the audit record can be stored. Reads the store as `record` does, so it is safe while a bot writes.
 final class StoreCheck {
-    private static final long LITTLE_SPACE = 2L << 30;
+    private static final long LOW_SPACE_BYTES = 2L << 30;
 
     private StoreCheck() {}
 
@@ -98,7 +98,7 @@ final class StoreCheck {
             return CheckLine.fail(
                     what, "free some space; no run starts unless " + space.describeNeeded() + " are free");
         }
-        return space.freeBytes() < LITTLE_SPACE
+        return space.freeBytes() < LOW_SPACE_BYTES
                 ? CheckLine.warn(what, "free some space; the clusters' snapshots are saved there")
                 : CheckLine.ok(what);
     }

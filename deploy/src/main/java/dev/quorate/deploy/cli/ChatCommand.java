@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// `quorate chat`: finds the socket and hands over to the console's own client.
 public record ChatCommand(Arguments given, CommandOutput streams) implements Command {
-    private static final int LONGEST_TIMEOUT_SECONDS = 7 * 24 * 3600;
+    private static final int MAX_TIMEOUT_SECONDS = 7 * 24 * 3600;
 
     private static final Option<Path> SOCKET =
             Option.file("--socket", "The bot's socket. Default: the configured one.");
@@ -51,9 +51,9 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
             throw given.usageError("--json, --no-wait and --timeout need -c COMMAND.");
         }
         var timeout = given.get(TIMEOUT);
-        if (timeout.filter(seconds -> seconds < 1 || seconds > LONGEST_TIMEOUT_SECONDS)
+        if (timeout.filter(seconds -> seconds < 1 || seconds > MAX_TIMEOUT_SECONDS)
                 .isPresent()) {
-            throw given.usageError("--timeout must be 1 to " + LONGEST_TIMEOUT_SECONDS + " seconds.");
+            throw given.usageError("--timeout must be 1 to " + MAX_TIMEOUT_SECONDS + " seconds.");
         }
         var socket = given.get(SOCKET)
                 .orElseGet(

@@ -22,8 +22,8 @@ import java.util.Optional;
 
 /// `quorate init`: finds the cluster, writes the configuration, checks it, and says what comes next.
 record InitCommand(Arguments given, Clock clock, CommandOutput streams) implements Command {
-    private static final Option<Path> CONFIG =
-            Option.file("--config", "The file to write. Default: " + Usage.CONFIG + " for root, else quorate.yaml.");
+    private static final Option<Path> CONFIG = Option.file(
+            "--config", "The file to write. Default: " + Usage.DEFAULT_CONFIG + " for root, else quorate.yaml.");
     private static final Option<String> NAME = Option.text("--name", "NAME", "A name for the cluster. Default: main.");
     private static final Option<String> PEOPLE =
             Option.text("--people", "LOGINS", "Who may ask and approve, separated by commas.");
@@ -50,9 +50,9 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     @Override
     public int run() throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
-        var config = given.get(CONFIG).orElse(SetupWizard.isRoot() ? Usage.CONFIG : Path.of("quorate.yaml"));
-        var setup =
-                new SetupWizard(config, config.equals(Usage.CONFIG), setupChoices(), System.getenv(), streams.dialog());
+        var config = given.get(CONFIG).orElse(SetupWizard.isRoot() ? Usage.DEFAULT_CONFIG : Path.of("quorate.yaml"));
+        var setup = new SetupWizard(
+                config, config.equals(Usage.DEFAULT_CONFIG), setupChoices(), System.getenv(), streams.dialog());
         streams.print(List.of("Looking for etcd ..."));
         var result = setup.write(connectionOptions(), clock);
         var read = ConfigurationFile.read(config);

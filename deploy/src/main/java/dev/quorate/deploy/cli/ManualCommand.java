@@ -23,7 +23,7 @@ record ManualCommand(CommandOutput streams) implements Command {
     private static String renderManPage() {
         return ".TH QUORATE 1\n.SH NAME\nquorate \\- repair etcd from a chat, after a second person has approved\n"
                 + CommandList.allCommands().map(ManualCommand::renderSection).collect(Collectors.joining())
-                + ".SH FILES\n" + Usage.CONFIG + ", /var/lib/quorate, /usr/share/doc/quorate\n";
+                + ".SH FILES\n" + Usage.DEFAULT_CONFIG + ", /var/lib/quorate, /usr/share/doc/quorate\n";
     }
 
     private static String renderSection(CommandSpec command) {

@@ -38,21 +38,22 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
 
     @Override
     public int run() {
-        var witness = given.get(CHECKPOINT).map(this::parseCheckpoint);
+        var checkpoint = given.get(CHECKPOINT).map(this::parseCheckpoint);
         if (given.get(FILE).isEmpty()) {
             return new AuditRecordReader(given.configFile(), streams)
-                    .withAuditRecord(
-                            audit -> printResult("the record", verifyRecord(audit, witness), rollbackWarning(audit)));
+                    .withAuditRecord(audit ->
+                            printResult("the record", verifyRecord(audit, checkpoint), rollbackWarning(audit)));
         }
         var file = Arguments.parsePath(given.requireOperand(FILE));
         return new StoreBackup(file).hasSqliteHeader()
-                ? verifyBackup(file, witness)
-                : printResult(file.toString(), ExportVerifier.verify(file, witness), oldCheckpointCaveat(witness));
+                ? verifyBackup(file, checkpoint)
+                : printResult(
+                        file.toString(), ExportVerifier.verify(file, checkpoint), oldCheckpointCaveat(checkpoint));
     }
 
-    private int verifyBackup(Path file, Optional<AuditCheckpoint> witness) {
+    private int verifyBackup(Path file, Optional<AuditCheckpoint> checkpoint) {
         try (var audit = SqliteAuditRecord.openForReading(file)) {
-            return printResult(file.toString(), verifyRecord(audit, witness), backupCaveats(file, audit));
+            return printResult(file.toString(), verifyRecord(audit, checkpoint), backupCaveats(file, audit));
         } catch (StoreException e) {
             return streams.fail(String.valueOf(e.getMessage()));
         }
@@ -70,7 +71,7 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     /// Returns a warning if the store is an older copy, which matches its hashes too.
     private String rollbackWarning(SqlAuditRecord audit) {
         var bookmark = StoreRollbackCheck.bookmarkFor(ConfigurationFile.readStore(given.configFile()));
-        return StoreRollbackCheck.findEvidence(audit, bookmark, Optional.empty())
+        return StoreRollbackCheck.detectRollback(audit, bookmark, Optional.empty())
                 .map(evidence -> ". But the record has gone back in time. " + evidence)
                 .orElse("");
     }
@@ -83,16 +84,17 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     }
 
     /// Returns a caveat for checkpoints from older versions, which lack the hash over the run.
-    private static String oldCheckpointCaveat(Optional<AuditCheckpoint> witness) {
-        return witness.filter(kept -> kept.ofRun().isEmpty())
+    private static String oldCheckpointCaveat(Optional<AuditCheckpoint> checkpoint) {
+        return checkpoint
+                .filter(kept -> kept.ofRun().isEmpty())
                 .map(kept -> ". This old checkpoint proves only the event at " + kept.position()
                         + ". To prove the others, verify the store with it.")
                 .orElse("");
     }
 
-    private RecordVerification verifyRecord(SqlAuditRecord audit, Optional<AuditCheckpoint> witness) {
+    private RecordVerification verifyRecord(SqlAuditRecord audit, Optional<AuditCheckpoint> checkpoint) {
         try (var _ = streams.showProgress("verifying the record")) {
-            return audit.verify(witness);
+            return audit.verify(checkpoint);
         }
     }
 

@@ -48,9 +48,9 @@ final class RehearsalBot implements AutoCloseable {
     private static final String GROUP = "etcd-oncall";
 
     /// Faster than the real watch, so that nobody waits for the story to begin.
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private final Clock clock;
     private final RehearsalCluster cluster;
@@ -74,7 +74,7 @@ final class RehearsalBot implements AutoCloseable {
                         people,
                         store,
                         clock),
-                new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, EVERY));
+                new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, POLL_INTERVAL));
         listener = listenOnLoopback();
         var address = listener.map(open -> new WebPageAddress("http://127.0.0.1:" + open.port()));
         site = address.map(at -> new WebSite(
@@ -96,11 +96,11 @@ final class RehearsalBot implements AutoCloseable {
         engine.connect(List.of(console));
         engine.recover();
         engine.watch().runOneRound();
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         engine.watch().start();
-        var deadline = clock.elapsed().plus(LONGEST_WAIT);
+        var deadline = clock.elapsed().plus(MAX_WAIT);
         while (engine.watch().statusRemarks(NAME).isEmpty() && clock.elapsed().compareTo(deadline) < 0) {
-            clock.pause(EVERY.dividedBy(20));
+            clock.pause(POLL_INTERVAL.dividedBy(20));
         }
         console.listen(engine);
     }

@@ -45,7 +45,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     private static final Logger LOG = LoggerFactory.getLogger(RehearseCommand.class);
 
     /// How long the web page stays up after the repair.
-    private static final Duration STAY = Duration.ofMinutes(15);
+    private static final Duration PAGE_LIFETIME = Duration.ofMinutes(15);
 
     private interface Scenario {
         int play(RehearsalBot bot) throws InterruptedException;
@@ -103,7 +103,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
                     "The page ends with this command. To keep it, and play the parts yourself:",
                     "  quorate rehearse --socket " + socket));
         }
-        streams.print(List.of("next: " + (Files.exists(Usage.CONFIG) ? "sudo " : "")
+        streams.print(List.of("next: " + (Files.exists(Usage.DEFAULT_CONFIG) ? "sudo " : "")
                 + "quorate init ENDPOINT   (a member of your own cluster, as in 10.0.1.1:2379)"));
         if (stays) {
             printLink(bot);
@@ -114,11 +114,11 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
 
     /// Only on a terminal, so that no script waits.
     private void awaitEnter() throws InterruptedException {
-        streams.print(List.of("Press Enter to end. I end by myself in " + STAY.toMinutes() + " minutes."));
+        streams.print(List.of("Press Enter to end. I end by myself in " + PAGE_LIFETIME.toMinutes() + " minutes."));
         var reader = Thread.ofPlatform().daemon().name("enter").start(() -> {
             var _ = IO.readln();
         });
-        reader.join(STAY);
+        reader.join(PAGE_LIFETIME);
     }
 
     private int sendAs(String person, String command, String... options) {
@@ -143,11 +143,12 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
 
     private boolean printIncident(Notice.Incident.Stage stage) throws InterruptedException {
         return new IncidentReader(chatCommand("carol").clientOptions(), streams.out())
-                .awaitAndPrint(stage, RehearsalBot.LONGEST_WAIT);
+                .awaitAndPrint(stage, RehearsalBot.MAX_WAIT);
     }
 
     private void printLink(RehearsalBot bot) {
-        var intro = "The web page. This link signs you in once, within " + SignInLinks.VALID.toMinutes() + " minutes:";
+        var intro = "The web page. This link signs you in once, within " + SignInLinks.LINK_LIFETIME.toMinutes()
+                + " minutes:";
         bot.signInLink().ifPresent(link -> streams.print(List.of("", intro, "  " + link)));
     }
 

@@ -34,10 +34,10 @@ record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements
             .withExamples("reload");
 
     /// A bot that has just been started needs a moment to open its socket.
-    private static final Duration STARTING = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration ANSWER = ReloadSocket.LONGEST.plusSeconds(5);
-    private static final int LONGEST_ANSWER = 64 * 1024;
+    private static final Duration ANSWER_TIMEOUT = ReloadSocket.RELOAD_TIMEOUT.plusSeconds(5);
+    private static final int MAX_ANSWER_BYTES = 64 * 1024;
 
     @Override
     public int run() throws InterruptedException {
@@ -51,7 +51,7 @@ record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements
     }
 
     private SocketChannel connect(Path socket) throws IOException, InterruptedException {
-        var end = clock.elapsed().plus(STARTING);
+        var end = clock.elapsed().plus(CONNECT_TIMEOUT);
         while (Files.notExists(socket) && clock.elapsed().compareTo(end) < 0) {
             clock.pause(Duration.ofMillis(100));
         }
@@ -60,17 +60,17 @@ record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements
 
     private static String requestReload(SocketChannel channel) throws IOException, InterruptedException {
         channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
-        var answer = new FutureTask<>(() -> Channels.newInputStream(channel).readNBytes(LONGEST_ANSWER));
+        var answer = new FutureTask<>(() -> Channels.newInputStream(channel).readNBytes(MAX_ANSWER_BYTES));
         Thread.ofVirtual().start(answer);
         try {
-            return new String(answer.get(ANSWER.toSeconds(), TimeUnit.SECONDS), StandardCharsets.UTF_8);
+            return new String(answer.get(ANSWER_TIMEOUT.toSeconds(), TimeUnit.SECONDS), StandardCharsets.UTF_8);
         } catch (ExecutionException | TimeoutException _) {
             return "";
         }
     }
 
     private int printResult(String answer) {
-        if (answer.equals(ReloadSocket.RELOADED)) {
+        if (answer.equals(ReloadSocket.SUCCESS_REPLY)) {
             return streams.print(List.of("The bot has applied " + config + "."));
         }
         return streams.fail(

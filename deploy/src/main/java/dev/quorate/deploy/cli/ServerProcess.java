@@ -41,19 +41,19 @@ final class ServerProcess {
 
     private final Path file;
     private final Clock clock;
-    private final Thread serving = Thread.currentThread();
+    private final Thread servingThread = Thread.currentThread();
     private volatile Configuration configuration;
     private volatile boolean stopping;
-    private Optional<Configuration> reloaded = Optional.empty();
+    private Optional<Configuration> nextConfiguration = Optional.empty();
 
     private final ReloadTracker reloads;
-    private final Object oneReload = new Object();
+    private final Object reloadLock = new Object();
     private final ReloadSocket reloadSocket;
 
     private final CommandOutput commandOutput;
     private final WebServer web;
     private volatile LeadershipLoop leadership;
-    private final AtomicInteger exit = new AtomicInteger(ExitCode.GOOD);
+    private final AtomicInteger exitCode = new AtomicInteger(ExitCode.GOOD);
 
     ServerProcess(Path file, Configuration configuration, Clock clock, CommandOutput commandOutput) {
         this.file = file;
@@ -79,7 +79,7 @@ final class ServerProcess {
             if (leadership.isStopped()) {
                 new CountDownLatch(1).await();
             }
-            exit.set(ExitCode.BAD);
+            exitCode.set(ExitCode.BAD);
             return ExitCode.BAD;
         } catch (ListenException | StartupException | StoreException e) {
             LOG.debug("the bot did not start", e);
@@ -128,22 +128,22 @@ final class ServerProcess {
         }
         LOG.error("not reloaded, the configuration from before goes on: {}", cause.getMessage());
         leadership.stopForReload();
-        reloaded = reloaded.or(() -> before);
+        nextConfiguration = nextConfiguration.or(() -> before);
         return true;
     }
 
     /// Parks and resumes runs as a restart does, so people and rules are checked again. An invalid file changes
     /// nothing. Returns why the file is not in force, or nothing if it is.
     private List<String> reload() {
-        synchronized (oneReload) {
+        synchronized (reloadLock) {
             try {
                 return switchConfiguration(ConfigurationFile.read(file))
-                        .get(ReloadSocket.LONGEST.toSeconds(), TimeUnit.SECONDS);
+                        .get(ReloadSocket.RELOAD_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             } catch (ConfigException e) {
                 return reportFailedReload(e.lines());
             } catch (TimeoutException _) {
-                return reportFailedReload(List.of("The bot did not come up within " + ReloadSocket.LONGEST.toSeconds()
-                        + " s. It keeps trying; see its log."));
+                return reportFailedReload(List.of("The bot did not come up within "
+                        + ReloadSocket.RELOAD_TIMEOUT.toSeconds() + " s. It keeps trying; see its log."));
             } catch (InterruptedException | ExecutionException | RuntimeException e) {
                 LOG.error("the reload broke off", e);
                 return reportFailedReload(List.of("The reload broke off; see the bot's log."));
@@ -163,19 +163,19 @@ final class ServerProcess {
         }
         LOG.info("reloading {}", file);
         var outcome = reloads.beginReload(read);
-        reloaded = Optional.of(read);
+        nextConfiguration = Optional.of(read);
         leadership.stopForReload();
-        serving.interrupt();
+        servingThread.interrupt();
         return outcome;
     }
 
     private synchronized boolean applyPendingReload() {
-        if (reloaded.isEmpty() || stopping) {
+        if (nextConfiguration.isEmpty() || stopping) {
             return false;
         }
         var _ = Thread.interrupted();
-        configuration = reloaded.get();
-        reloaded = Optional.empty();
+        configuration = nextConfiguration.get();
+        nextConfiguration = Optional.empty();
         leadership = newLeadershipLoop(configuration, clock);
         return true;
     }
@@ -202,11 +202,13 @@ final class ServerProcess {
         stopping = true;
         reloadSocket.close();
         stopWithinDeadline();
-        Runtime.getRuntime().halt(exit.get());
+        Runtime.getRuntime().halt(exitCode.get());
     }
 
     private void stopWithinDeadline() {
-        LOG.info("stopping: the step that runs is finished or parked, within {} s", LeadershipLoop.PARKING.toSeconds());
+        LOG.info(
+                "stopping: the step that runs is finished or parked, within {} s",
+                LeadershipLoop.STOP_TIMEOUT.toSeconds());
         var done = new CountDownLatch(1);
         Thread.ofPlatform().daemon().name("park").start(() -> {
             leadership.stop();

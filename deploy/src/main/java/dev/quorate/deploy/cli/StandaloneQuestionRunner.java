@@ -64,14 +64,14 @@ record StandaloneQuestionRunner(
     int run() throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
         var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
-        var unconfigured = call.config().isEmpty() && SetupWizard.isConfigUnused(Usage.CONFIG);
+        var unconfigured = call.config().isEmpty() && SetupWizard.isConfigBlank(Usage.DEFAULT_CONFIG);
         var hints = call.hints();
         if (hints.namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
             var named = hints.endpoints().or(() -> endpoint);
             var connectionOptions = named.map(hints::withEndpoint).orElse(hints);
             return run(new ClusterDiscovery(connectionOptions, System.getenv(), streams.dialog(), clock).find());
         }
-        var config = call.config().orElse(Usage.CONFIG);
+        var config = call.config().orElse(Usage.DEFAULT_CONFIG);
         try {
             return run(ConfigurationFile.read(config));
         } catch (ConfigException e) {
@@ -97,7 +97,7 @@ record StandaloneQuestionRunner(
 
     private int run(Configuration configuration) throws InterruptedException {
         try (var connections = new ClusterConnections(configuration, clock)) {
-            var wanted = connections.selectByName(call.cluster(), call.config().orElse(Usage.CONFIG));
+            var wanted = connections.selectByName(call.cluster(), call.config().orElse(Usage.DEFAULT_CONFIG));
             // Warms up: a process's first observation waits for class loading, which must not be mistaken for a
             // silent member.
             try (var _ = streams.showProgress("looking")) {
@@ -131,7 +131,7 @@ record StandaloneQuestionRunner(
     private List<ClusterAnswer> observeAndAnswer(Observer observer, List<ClusterPorts> clusters)
             throws InterruptedException {
         try (var _ = streams.showProgress("looking")) {
-            return BatchRunner.map(clusters, cluster -> {
+            return BatchRunner.mapThrottled(clusters, cluster -> {
                 var seen = observer.observe(
                         cluster, new Purpose.ForAnswer(List.of(), UnaryOperator.identity()), question.details());
                 var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
@@ -146,7 +146,7 @@ record StandaloneQuestionRunner(
         if (call.watch()) {
             return all;
         }
-        var later = BatchRunner.map(all, answer -> {
+        var later = BatchRunner.mapThrottled(all, answer -> {
             if (!answer.report().moreFollows()) {
                 return answer;
             }
@@ -162,7 +162,7 @@ record StandaloneQuestionRunner(
 
     private Planner plannerFor(ClusterPorts cluster) {
         var planner = new PlanFactory(Runbooks.all()).plannerForAnswer(cluster, clock, question);
-        return call.watch() ? planner.withoutReading() : planner;
+        return call.watch() ? planner.withoutClusterReads() : planner;
     }
 
     private void print(ClusterAnswer answer) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// Reads `chats`.
 final class ChatsSection {
     /// The kernel's limit for a socket path is 108 bytes, including the final NUL.
-    private static final int LONGEST_SOCKET = 107;
+    private static final int MAX_SOCKET_PATH = 107;
 
     private ChatsSection() {}
 
@@ -45,9 +45,9 @@ final class ChatsSection {
         var allowAs = section.read("allow-as", YamlField::asBoolean, false);
         var example = "/run/quorate/chat.sock";
         var socket = section.require("socket", example).asPath(example);
-        if (socket.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_SOCKET) {
+        if (socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_SOCKET_PATH) {
             throw section.require("socket", example)
-                    .error("longer than the " + LONGEST_SOCKET + " bytes allowed for a socket's path; write "
+                    .error("longer than the " + MAX_SOCKET_PATH + " bytes allowed for a socket's path; write "
                             + example);
         }
         return new Console(socket, allowAs);

@@ -41,20 +41,20 @@ final class ClustersSection {
             "policy",
             "watch",
             "snapshots");
-    private static final String ENDPOINTS = "[\"http://10.0.1.1:2379\"]";
-    private static final String SSH = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
+    private static final String ENDPOINTS_EXAMPLE = "[\"http://10.0.1.1:2379\"]";
+    private static final String SSH_EXAMPLE = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
 
     /// The limits for the service's default heap. Each further step of heap adds as many.
-    private static final int MOST_CLUSTERS = 200;
+    private static final int MAX_CLUSTERS = 200;
 
-    private static final int MOST_HOSTS = 600;
-    private static final int SERVICE_MEGABYTES = 192;
-    private static final int STEP_MEGABYTES = 8;
+    private static final int MAX_HOSTS = 600;
+    private static final int DEFAULT_HEAP_MB = 192;
+    private static final int HEAP_STEP_MB = 8;
 
-    private static final int LONGEST_COMMAND = 500;
+    private static final int MAX_COMMAND_LENGTH = 500;
 
     private final Supplier<ChatSettings> chats;
-    private final Map<Url, String> takenBy = new HashMap<>();
+    private final Map<Url, String> clusterByEndpoint = new HashMap<>();
 
     private ClustersSection(Supplier<ChatSettings> chats) {
         this.chats = chats;
@@ -73,12 +73,12 @@ final class ClustersSection {
         var hosts = clusters.stream()
                 .mapToInt(cluster -> cluster.inventory().hosts().size())
                 .sum();
-        var steps = Math.max(Math.ceilDiv(clusters.size(), MOST_CLUSTERS), Math.ceilDiv(hosts, MOST_HOSTS)) - 1;
-        var needed = SERVICE_MEGABYTES + STEP_MEGABYTES * steps;
+        var steps = Math.max(Math.ceilDiv(clusters.size(), MAX_CLUSTERS), Math.ceilDiv(hosts, MAX_HOSTS)) - 1;
+        var needed = DEFAULT_HEAP_MB + HEAP_STEP_MB * steps;
         // Java reports a little less than it was given.
         var given = (Runtime.getRuntime().maxMemory() >> 20) * 1.04;
         if (steps > 0 && needed > given) {
-            throw field.error("one bot takes " + MOST_CLUSTERS + " clusters and " + MOST_HOSTS
+            throw field.error("one bot takes " + MAX_CLUSTERS + " clusters and " + MAX_HOSTS
                     + " hosts unless it gets more heap; set QUORATE_JAVA_OPTIONS=-Xmx" + needed + "m");
         }
         return clusters;
@@ -94,11 +94,12 @@ final class ClustersSection {
         }
         var section = field.asSection(KEYS);
         var configErrors = new ConfigErrors();
-        var endpoints = configErrors.tryRead(() -> readEndpoints(name, section.require("endpoints", ENDPOINTS)));
+        var endpoints =
+                configErrors.tryRead(() -> readEndpoints(name, section.require("endpoints", ENDPOINTS_EXAMPLE)));
         var tls = configErrors.tryRead(() -> readTls(section, endpoints.get()));
         var auth = configErrors.tryRead(() -> section.find("auth").map(ClustersSection::readLogin));
         var ssh = configErrors.tryRead(() -> section.find("ssh")
-                .or(() -> section.find("hosts").map(_ -> section.require("ssh", SSH)))
+                .or(() -> section.find("hosts").map(_ -> section.require("ssh", SSH_EXAMPLE)))
                 .map(SshSection::read));
         var hosts = configErrors.tryRead(() ->
                 ssh.get().map(login -> readHosts(section.find("hosts"), login)).orElse(Map.of()));
@@ -125,14 +126,14 @@ final class ClustersSection {
 
     private List<Url> readEndpoints(String cluster, YamlField field) {
         var endpoints = new ArrayList<Url>();
-        ConfigErrors.readEach(field.asList(ENDPOINTS), item -> {
-            var url = Url.parse(item.asText(ENDPOINTS))
+        ConfigErrors.readEach(field.asList(ENDPOINTS_EXAMPLE), item -> {
+            var url = Url.parse(item.asText(ENDPOINTS_EXAMPLE))
                     .orElseThrow(() -> item.error("not an endpoint; write http://HOST:PORT or https://HOST:PORT"));
             if (!endpoints.isEmpty()
                     && !url.scheme().equals(endpoints.getFirst().scheme())) {
                 throw item.error("http and https are mixed; write one of them for all endpoints");
             }
-            var other = takenBy.putIfAbsent(url, cluster);
+            var other = clusterByEndpoint.putIfAbsent(url, cluster);
             if (other != null) {
                 throw item.error("this endpoint is in " + other + " already; write it once");
             }
@@ -144,8 +145,8 @@ final class ClustersSection {
     /// The card shows all of it, so that the approver knows what runs as root.
     private static String readRenewCommand(YamlField field) {
         var command = field.asText("/usr/local/sbin/renew-etcd-certificates").strip();
-        if (command.isEmpty() || command.length() > LONGEST_COMMAND || !command.matches("[^\\p{C}`]*")) {
-            throw field.error("write one line of at most " + LONGEST_COMMAND
+        if (command.isEmpty() || command.length() > MAX_COMMAND_LENGTH || !command.matches("[^\\p{C}`]*")) {
+            throw field.error("write one line of at most " + MAX_COMMAND_LENGTH
                     + " characters without backticks; put anything longer into a script on the hosts");
         }
         return command;

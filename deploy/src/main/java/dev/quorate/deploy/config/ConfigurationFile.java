@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 /// Reads the operator's file. Bounded before anything is parsed: 256 KiB, and the levels that ConfigYamlParser allows.
 /// A file with mistakes ends in one `ConfigException` that has all of them.
 public final class ConfigurationFile {
-    private static final int MOST_MISTAKES = 50;
-    private static final int LARGEST = 256 * 1024;
+    private static final int MAX_ERRORS = 50;
+    private static final int MAX_FILE_BYTES = 256 * 1024;
     private static final List<String> KEYS = List.of(
             "store",
             "store-password-file",
@@ -38,7 +38,7 @@ public final class ConfigurationFile {
             "alertmanager",
             "heartbeat");
 
-    private static final String CHATS = "{console: {socket: /run/quorate/chat.sock}}";
+    private static final String CHATS_EXAMPLE = "{console: {socket: /run/quorate/chat.sock}}";
 
     private ConfigurationFile() {}
 
@@ -54,7 +54,7 @@ public final class ConfigurationFile {
     /// Reads only the console's settings, for people who may talk to the bot but must not see its secrets.
     public static ChatSettings.Console readConsole(Path file) {
         return readPart(
-                file, root -> ChatsSection.readConsole(root.asSection(KEYS).require("chats", CHATS)));
+                file, root -> ChatsSection.readConsole(root.asSection(KEYS).require("chats", CHATS_EXAMPLE)));
     }
 
     /// True if the bot's own folder is closed to this user. Its secrets are then closed too, which is no mistake.
@@ -78,7 +78,7 @@ public final class ConfigurationFile {
             throw new ConfigException(complaint.lines().stream()
                     .filter(line -> said.add(YamlDefaults.stripInheritedPath(line)))
                     .sorted(Comparator.comparingInt(ConfigurationFile::lineNumberOf))
-                    .limit(MOST_MISTAKES)
+                    .limit(MAX_ERRORS)
                     .map(TextEscaper::escapeLine)
                     .toList());
         }
@@ -92,7 +92,7 @@ public final class ConfigurationFile {
                 () -> PeopleSection.read(top.require("people", "{alice: {unix: alice, groups: [etcd-oncall]}}")));
         var merged = configErrors.tryRead(() -> DefaultsSection.mergeIntoClusters(top));
         var policy = configErrors.tryRead(() -> new PolicySection(root, people).read(top.find("policy"), merged));
-        var chats = configErrors.tryRead(() -> ChatsSection.read(top.require("chats", CHATS)));
+        var chats = configErrors.tryRead(() -> ChatsSection.read(top.require("chats", CHATS_EXAMPLE)));
         var clusters = configErrors.tryRead(() -> ClustersSection.read(merged.get(), chats));
         var witnesses = configErrors.tryRead(() -> WitnessSection.read(top.find("witness"), chats));
         var http = configErrors.tryRead(() -> top.find("http").map(at -> HttpSection.read(at, chats, people)));
@@ -129,14 +129,14 @@ public final class ConfigurationFile {
         }
         WritePermissionCheck.check(file);
         try (var in = Files.newInputStream(file)) {
-            return decodeUtf8(file, in.readNBytes(LARGEST + 1));
+            return decodeUtf8(file, in.readNBytes(MAX_FILE_BYTES + 1));
         } catch (IOException e) {
             throw new ConfigException(file + ": cannot be read; check the disk and the file's owner");
         }
     }
 
     private static String decodeUtf8(Path file, byte[] bytes) {
-        if (bytes.length > LARGEST) {
+        if (bytes.length > MAX_FILE_BYTES) {
             throw new ConfigException(file + ": is larger than 256 KiB; name the configuration of Quorate");
         }
         try {

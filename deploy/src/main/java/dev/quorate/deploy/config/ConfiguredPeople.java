@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /// The configured people, by account and by name.
 public final class ConfiguredPeople implements People {
-    private static final String LOGINS = "unix";
+    private static final String UNIX_CHAT = "unix";
 
     private final Map<String, Person> byName;
     private final Map<Account, Person> byAccount;
@@ -46,7 +46,7 @@ public final class ConfiguredPeople implements People {
 
     /// A login that is not listed still counts against somebody of that name, who may have only a chat account here.
     private Optional<Person> findOwner(String login) {
-        return Optional.ofNullable(byAccount.get(new Account(LOGINS, login))).or(() -> findByName(login));
+        return Optional.ofNullable(byAccount.get(new Account(UNIX_CHAT, login))).or(() -> findByName(login));
     }
 
     @Override
@@ -70,10 +70,10 @@ public final class ConfiguredPeople implements People {
     /// Resolves a login or a person's name to a login. A word that is both means the login, so the person with that
     /// name must be given by their own login.
     public String resolveLogin(String word) {
-        if (byAccount.containsKey(new Account(LOGINS, word))) {
+        if (byAccount.containsKey(new Account(UNIX_CHAT, word))) {
             return word;
         }
-        var logins = accounts(word).stream().filter(account -> account.chat().equals(LOGINS));
+        var logins = accounts(word).stream().filter(account -> account.chat().equals(UNIX_CHAT));
         return logins.map(Account::id).min(Comparator.naturalOrder()).orElse(word);
     }
 

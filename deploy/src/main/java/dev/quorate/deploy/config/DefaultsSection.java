@@ -8,7 +8,7 @@ import java.util.List;
 /// Reads `defaults`: any key of a cluster, except those that say which etcd it is. The readers of those keys see only
 /// the merged sections.
 final class DefaultsSection {
-    private static final List<String> IDENTITY = List.of("endpoints", "cluster-id");
+    private static final List<String> PER_CLUSTER_KEYS = List.of("endpoints", "cluster-id");
 
     private DefaultsSection() {}
 
@@ -24,7 +24,7 @@ final class DefaultsSection {
         defaults.asSection("the keys that the clusters share, such as ssh and rooms")
                 .values()
                 .forEach((key, value) -> {
-                    if (IDENTITY.stream().anyMatch(key::equalsIgnoreCase)) {
+                    if (PER_CLUSTER_KEYS.stream().anyMatch(key::equalsIgnoreCase)) {
                         throw value.error("clusters cannot share this; write it under each cluster");
                     }
                 });

@@ -14,7 +14,7 @@ final class HttpSection {
 
     private static final List<String> KEYS =
             List.of("listen", "url", "proxy", "metrics-token-file", "alerts-token-file");
-    private static final Pattern LISTEN = Pattern.compile("(?:(\\[[^]]+]|[^:]*):)?([0-9]{1,5})");
+    private static final Pattern LISTEN_ADDRESS = Pattern.compile("(?:(\\[[^]]+]|[^:]*):)?([0-9]{1,5})");
     private static final String EXAMPLE = "9390";
 
     private HttpSection() {}
@@ -32,7 +32,7 @@ final class HttpSection {
 
     /// A port alone means loopback.
     private static InetSocketAddress readListenAddress(YamlField field) {
-        var match = LISTEN.matcher(field.asText(EXAMPLE));
+        var match = LISTEN_ADDRESS.matcher(field.asText(EXAMPLE));
         var port = match.matches() ? Integer.parseInt(match.group(2)) : 0;
         if (port < 1 || port > 65535) {
             throw field.error("not PORT or ADDRESS:PORT; write " + EXAMPLE + " for loopback, or 10.0.0.5:" + EXAMPLE);

@@ -26,7 +26,7 @@ public record HttpTokens(Optional<SecretFile> metrics, Optional<SecretFile> aler
     private static SecretFile readTokenFile(YamlField field) {
         var file = SecretFile.of(field, "/etc/quorate/token");
         if (Files.isRegularFile(file.path()) && !holdsToken(file)) {
-            field.recordError("a token is one word of at least " + BearerToken.SHORTEST
+            field.recordError("a token is one word of at least " + BearerToken.MIN_LENGTH
                     + " ASCII characters; name a file with one, such as from openssl rand -hex 32");
         }
         return file;

@@ -17,12 +17,12 @@ import java.util.Optional;
 
 /// Reads `alertmanager` and `heartbeat`.
 final class PagingSection {
-    private static final String ALERTMANAGER = "http://10.0.0.6:9093";
-    private static final String HEARTBEAT = "https://heartbeats.example.com/quorate";
-    private static final String LABELS = "{team: platform}";
-    private static final int MOST_URLS = 10;
-    private static final int MOST_LABELS = 20;
-    private static final Duration EVERY = Duration.ofMinutes(1);
+    private static final String URL_EXAMPLE = "http://10.0.0.6:9093";
+    private static final String HEARTBEAT_EXAMPLE = "https://heartbeats.example.com/quorate";
+    private static final String LABELS_EXAMPLE = "{team: platform}";
+    private static final int MAX_URLS = 10;
+    private static final int MAX_LABELS = 20;
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
 
     private PagingSection() {}
 
@@ -45,10 +45,10 @@ final class PagingSection {
             throw section.missingKeyError("username and password-file belong together; write both, or neither");
         }
         var secret = token.or(() -> password).map(file -> SecretFile.of(file, "/etc/quorate/alertmanager-secret"));
-        var listed = section.require("url", ALERTMANAGER);
-        var urls = listed.asOneOrMore("[\"" + ALERTMANAGER + "\"]");
-        if (urls.size() > MOST_URLS) {
-            throw listed.error("there are more than " + MOST_URLS + " URLs; name each Alertmanager once");
+        var listed = section.require("url", URL_EXAMPLE);
+        var urls = listed.asOneOrMore("[\"" + URL_EXAMPLE + "\"]");
+        if (urls.size() > MAX_URLS) {
+            throw listed.error("there are more than " + MAX_URLS + " URLs; name each Alertmanager once");
         }
         var bases = urls.stream()
                 .map(url -> readBaseUrl(url, secret.isPresent()))
@@ -61,25 +61,25 @@ final class PagingSection {
 
     /// Alertmanager mostly speaks plain HTTP inside a network. That is refused only where it would expose a login.
     private static URI readBaseUrl(YamlField field, boolean hasLogin) {
-        var url = HeartbeatUrl.parse(field.asText(ALERTMANAGER))
+        var url = HeartbeatUrl.parse(field.asText(URL_EXAMPLE))
                 .filter(read -> read.getRawQuery() == null && read.getRawFragment() == null)
                 .orElseThrow(
-                        () -> field.error("not a URL without a login, `?` or `#`; write one such as " + ALERTMANAGER));
+                        () -> field.error("not a URL without a login, `?` or `#`; write one such as " + URL_EXAMPLE));
         return hasLogin ? URI.create(field.asUrl("https", "http")) : url;
     }
 
     private static Map<String, String> readLabels(YamlField field) {
         var labels = new HashMap<String, String>();
-        field.asSection(LABELS).values().forEach((name, value) -> {
+        field.asSection(LABELS_EXAMPLE).values().forEach((name, value) -> {
             if (!name.matches("(?!__)[a-zA-Z_][a-zA-Z0-9_]*")) {
-                value.recordError("not the name of a label; write letters, digits and _, as in " + LABELS);
-            } else if (PagerAlerts.OWN_LABELS.contains(name)) {
-                value.recordError("Quorate sets this label itself; write another, as in " + LABELS);
+                value.recordError("not the name of a label; write letters, digits and _, as in " + LABELS_EXAMPLE);
+            } else if (PagerAlerts.RESERVED_LABELS.contains(name)) {
+                value.recordError("Quorate sets this label itself; write another, as in " + LABELS_EXAMPLE);
             }
             labels.put(name, value.asText("platform"));
         });
-        if (labels.size() > MOST_LABELS) {
-            throw field.error("there are more than " + MOST_LABELS + " labels; keep those that your routes match");
+        if (labels.size() > MAX_LABELS) {
+            throw field.error("there are more than " + MAX_LABELS + " labels; keep those that your routes match");
         }
         return labels;
     }
@@ -91,9 +91,11 @@ final class PagingSection {
             throw file.get().error("there are two URLs; keep url or url-file");
         }
         return new PagingSettings.Heartbeat(
-                file.isPresent() ? Optional.empty() : Optional.of(readHeartbeatUrl(section.require("url", HEARTBEAT))),
+                file.isPresent()
+                        ? Optional.empty()
+                        : Optional.of(readHeartbeatUrl(section.require("url", HEARTBEAT_EXAMPLE))),
                 file.map(PagingSection::readUrlFile),
-                section.read("every", PagingSection::readInterval, EVERY),
+                section.read("every", PagingSection::readInterval, DEFAULT_INTERVAL),
                 CaFileSetting.read(section));
     }
 
@@ -102,15 +104,15 @@ final class PagingSection {
     }
 
     private static URI readHeartbeatUrl(YamlField field) {
-        return HeartbeatUrl.parse(field.asText(HEARTBEAT))
-                .orElseThrow(() -> field.error("not a URL without a login; write one such as " + HEARTBEAT));
+        return HeartbeatUrl.parse(field.asText(HEARTBEAT_EXAMPLE))
+                .orElseThrow(() -> field.error("not a URL without a login; write one such as " + HEARTBEAT_EXAMPLE));
     }
 
     private static SecretFile readUrlFile(YamlField field) {
         var file = SecretFile.of(field, "/etc/quorate/heartbeat-url");
         if (Files.isRegularFile(file.path()) && !containsValidUrl(file)) {
-            field.recordError(
-                    file.path() + " does not hold a URL without a login; put one into it, such as " + HEARTBEAT);
+            field.recordError(file.path() + " does not hold a URL without a login; put one into it, such as "
+                    + HEARTBEAT_EXAMPLE);
         }
         return file;
     }

@@ -31,13 +31,13 @@ final class PeopleSection {
     /// `chat` is the prefix of an account, such as `unix` in `unix:alice`.
     private record AccountKind(String chat, IdFormat ids) {}
 
-    private static final List<AccountKind> ACCOUNTS = Stream.concat(
+    private static final List<AccountKind> ACCOUNT_KINDS = Stream.concat(
                     ChatKind.all().stream().map(kind -> new AccountKind(kind.name(), kind.accounts())),
                     Stream.of(new AccountKind("unix", new IdFormat(LOGIN, "a login name such as alice"))))
             .toList();
 
     private static final List<String> CHATS =
-            ACCOUNTS.stream().map(AccountKind::chat).toList();
+            ACCOUNT_KINDS.stream().map(AccountKind::chat).toList();
 
     private static final List<String> KEYS =
             Stream.concat(CHATS.stream(), Stream.of("groups")).toList();
@@ -67,7 +67,7 @@ final class PeopleSection {
         var person = new Person(name, readGroups(section));
         byName.put(name, person);
         ConfigErrors.readEach(
-                ACCOUNTS,
+                ACCOUNT_KINDS,
                 kind -> section.find(kind.chat())
                         .ifPresent(accounts -> ConfigErrors.readEach(
                                 accounts.asOneOrMore(kind.ids().example()), one -> addAccount(kind, one, person))));

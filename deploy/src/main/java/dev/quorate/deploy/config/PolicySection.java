@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 /// is found here and not during an incident.
 record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
     private static final List<String> KEYS = List.of("approvals", "from", "expires", "reason", "type-cluster-name");
-    private static final int MOST_APPROVALS = 9;
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final int MAX_APPROVALS = 9;
+    private static final Duration MIN_EXPIRY = Duration.ofSeconds(1);
+    private static final Duration MAX_EXPIRY = Duration.ofHours(24);
 
     /// `clusters` already has the defaults in each cluster.
     ApprovalPolicy read(Optional<YamlField> policy, Supplier<YamlField> clusters) {
@@ -37,7 +37,7 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
             if (ClustersSection.isValidName(cluster.getKey())) {
                 var overrides = readOverrides(cluster.getValue().find("policy"));
                 var rules = applyOverrides(common, overrides);
-                ConfigErrors.readEach(ApprovalPolicy.RISKS, risk -> {
+                ConfigErrors.readEach(ApprovalPolicy.RISKS_WITH_RULE, risk -> {
                     var field = overrides.getOrDefault(risk, written.getOrDefault(risk, root));
                     refuseEmptyGroups(risk, rules.ruleFor(risk), field);
                 });
@@ -52,8 +52,8 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
     private static Map<Risk, YamlField> readOverrides(Optional<YamlField> policy) {
         var written = new EnumMap<Risk, YamlField>(Risk.class);
         policy.map(field -> field.asSection(
-                        ApprovalPolicy.RISKS.stream().map(Risk::word).toList()))
-                .ifPresent(section -> ApprovalPolicy.RISKS.forEach(
+                        ApprovalPolicy.RISKS_WITH_RULE.stream().map(Risk::word).toList()))
+                .ifPresent(section -> ApprovalPolicy.RISKS_WITH_RULE.forEach(
                         risk -> section.find(risk.word()).ifPresent(field -> written.put(risk, field))));
         return written;
     }
@@ -69,7 +69,7 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
 
     private static Rule applyOverrides(Rule standard, YamlSection section) {
         return new Rule(
-                section.read("approvals", field -> field.asInt(1, MOST_APPROVALS), standard.approvals()),
+                section.read("approvals", field -> field.asInt(1, MAX_APPROVALS), standard.approvals()),
                 section.read("from", field -> Set.copyOf(field.asTexts("[etcd-oncall]")), standard.from()),
                 section.read("expires", PolicySection::readExpiry, standard.expires()),
                 section.read("reason", PolicySection::readReasonRequired, standard.reason()),
@@ -77,7 +77,7 @@ record PolicySection(YamlField root, Supplier<ConfiguredPeople> people) {
     }
 
     private static Duration readExpiry(YamlField field) {
-        return field.asDuration(SHORTEST, LONGEST, "a time such as 30s, 15m or 1h, at most 24h");
+        return field.asDuration(MIN_EXPIRY, MAX_EXPIRY, "a time such as 30s, 15m or 1h, at most 24h");
     }
 
     private static boolean readReasonRequired(YamlField field) {

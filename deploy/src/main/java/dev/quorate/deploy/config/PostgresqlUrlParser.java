@@ -14,10 +14,10 @@ import java.util.Optional;
 /// Reads `postgresql://user@host:port/database?sslmode=MODE&sslrootcert=FILE`. The port and the query are optional.
 final class PostgresqlUrlParser {
     private static final String EXAMPLE = "postgresql://user@host/database";
-    private static final int PORT = 5432;
+    private static final int DEFAULT_PORT = 5432;
     private static final List<String> OPTIONS = List.of("sslmode", "sslrootcert");
-    private static final List<String> MODES = List.of("disable", "prefer", "require", "verify-ca", "verify-full");
-    private static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.1", "[::1]");
+    private static final List<String> SSL_MODES = List.of("disable", "prefer", "require", "verify-ca", "verify-full");
+    private static final List<String> LOOPBACK_HOSTS = List.of("localhost", "127.0.0.1", "[::1]");
 
     private PostgresqlUrlParser() {}
 
@@ -26,7 +26,7 @@ final class PostgresqlUrlParser {
         var options = parseOptions(field, uri);
         return new PostgresqlAddress(
                 uri.getHost().replace("[", "").replace("]", ""),
-                uri.getPort() < 0 ? PORT : uri.getPort(),
+                uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort(),
                 uri.getPath().substring(1),
                 uri.getUserInfo(),
                 readSslMode(field, uri, options),
@@ -69,9 +69,9 @@ final class PostgresqlUrlParser {
 
     /// Verifies a remote server by default, so that the record and the password reach only the intended one.
     private static String readSslMode(YamlField field, URI uri, Map<String, String> options) {
-        var mode = options.getOrDefault("sslmode", THIS_MACHINE.contains(uri.getHost()) ? "prefer" : "verify-full");
-        if (!MODES.contains(mode)) {
-            throw field.error("unknown sslmode " + mode + "; write one of " + String.join(", ", MODES));
+        var mode = options.getOrDefault("sslmode", LOOPBACK_HOSTS.contains(uri.getHost()) ? "prefer" : "verify-full");
+        if (!SSL_MODES.contains(mode)) {
+            throw field.error("unknown sslmode " + mode + "; write one of " + String.join(", ", SSL_MODES));
         }
         return mode;
     }

@@ -13,43 +13,43 @@ import java.util.stream.Collectors;
 /// Reads `http.proxy`.
 final class ProxySection {
 
-    private static final String HEADER = "X-Forwarded-User";
-    private static final String FROM = "[10.0.0.5]";
-    private static final String ROOMS = "{\"console:ops\": [etcd-oncall]}";
-    private static final String LOGINS = "{alice@example.com: alice}";
+    private static final String HEADER_EXAMPLE = "X-Forwarded-User";
+    private static final String FROM_EXAMPLE = "[10.0.0.5]";
+    private static final String ROOMS_EXAMPLE = "{\"console:ops\": [etcd-oncall]}";
+    private static final String LOGINS_EXAMPLE = "{alice@example.com: alice}";
 
     private ProxySection() {}
 
     static ProxyLogin read(YamlField field, RoomsReader names, Supplier<ConfiguredPeople> people) {
         var section = field.asSection(List.of("header", "from", "rooms", "logins"));
         return new ProxyLogin(
-                readHeader(section.require("header", HEADER)),
-                section.require("from", FROM).asList(FROM).stream()
+                readHeader(section.require("header", HEADER_EXAMPLE)),
+                section.require("from", FROM_EXAMPLE).asList(FROM_EXAMPLE).stream()
                         .map(ProxySection::readAddress)
                         .collect(Collectors.toSet()),
                 section.read("logins", at -> readLogins(at, people.get()), Map.of()),
-                readRooms(section.require("rooms", ROOMS), names, people.get()));
+                readRooms(section.require("rooms", ROOMS_EXAMPLE), names, people.get()));
     }
 
     private static String readHeader(YamlField field) {
-        var name = field.asText(HEADER);
+        var name = field.asText(HEADER_EXAMPLE);
         if (!name.matches("[A-Za-z][A-Za-z0-9_-]{0,99}")) {
-            throw field.error("not the name of a header; write one such as " + HEADER);
+            throw field.error("not the name of a header; write one such as " + HEADER_EXAMPLE);
         }
         return name;
     }
 
     private static InetAddress readAddress(YamlField field) {
-        var address = HttpSection.parseAddress(field, field.asText(FROM));
+        var address = HttpSection.parseAddress(field, field.asText(FROM_EXAMPLE));
         if (address.isAnyLocalAddress()) {
-            throw field.error("no request comes from this address; write the proxy's own, such as " + FROM);
+            throw field.error("no request comes from this address; write the proxy's own, such as " + FROM_EXAMPLE);
         }
         return address;
     }
 
     private static Map<String, String> readLogins(YamlField field, ConfiguredPeople people) {
         var logins = new HashMap<String, String>();
-        field.asSection(LOGINS).values().forEach((login, at) -> {
+        field.asSection(LOGINS_EXAMPLE).values().forEach((login, at) -> {
             var person = at.asText("a name under people");
             if (people.findByName(person).isEmpty()) {
                 at.recordError("there is no such person under people; remove this login, or add the person");
@@ -57,14 +57,14 @@ final class ProxySection {
             logins.put(login, person);
         });
         if (logins.isEmpty()) {
-            throw field.error("there is no login; write " + LOGINS + ", or remove the key");
+            throw field.error("there is no login; write " + LOGINS_EXAMPLE + ", or remove the key");
         }
         return logins;
     }
 
     private static Map<String, Set<String>> readRooms(YamlField field, RoomsReader names, ConfiguredPeople people) {
         var rooms = new HashMap<String, Set<String>>();
-        field.asSection(ROOMS).values().forEach((room, at) -> {
+        field.asSection(ROOMS_EXAMPLE).values().forEach((room, at) -> {
             names.check(room, at);
             var groups = Set.copyOf(at.asTexts("[etcd-oncall]"));
             if (people.countInGroups(groups) == 0) {
@@ -73,7 +73,7 @@ final class ProxySection {
             rooms.put(room, groups);
         });
         if (rooms.isEmpty()) {
-            throw field.error("there is no room; write " + ROOMS);
+            throw field.error("there is no room; write " + ROOMS_EXAMPLE);
         }
         return rooms;
     }

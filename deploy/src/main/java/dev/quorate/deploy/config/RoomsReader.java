@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /// Reads `rooms`. A room's chat must be under `chats`, or the room would look configured but get no answers.
 final class RoomsReader {
-    private static final IdFormat CONSOLE =
+    private static final IdFormat CONSOLE_FORMAT =
             new IdFormat(Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}"), "console:ops");
 
     private record RoomKind(String chat, IdFormat ids, Predicate<ChatSettings> served) {}
@@ -27,7 +27,7 @@ final class RoomsReader {
         for (var kind : ChatKind.all()) {
             kinds.add(new RoomKind(kind.name(), kind.rooms(), read -> read.hasService(kind.name())));
         }
-        kinds.add(new RoomKind("console", CONSOLE, read -> read.console().isPresent()));
+        kinds.add(new RoomKind("console", CONSOLE_FORMAT, read -> read.console().isPresent()));
     }
 
     List<String> read(YamlField field) {

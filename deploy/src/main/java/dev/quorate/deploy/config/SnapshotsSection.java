@@ -9,7 +9,6 @@ import dev.quorate.snapshot.AgeKeys;
 import dev.quorate.snapshot.AwsEnvironment;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,43 +20,44 @@ import java.util.stream.Stream;
 /// Reads a cluster's `snapshots`.
 final class SnapshotsSection {
     private static final List<String> KEYS = List.of("every", "keep", "drill-with", "copy-to");
-    private static final List<String> OF_COPY = List.of("folder", "s3", "key-file", "recipients");
-    private static final List<String> OF_S3 = List.of(
+    private static final List<String> COPY_TO_KEYS = List.of("folder", "s3", "key-file", "recipients");
+    private static final List<String> S3_KEYS = List.of(
             "url", "region", "access-key-id", "secret-key-file", "session-token-file", "credentials", "ca-file");
-    private static final List<String> TIERS = List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
+    private static final List<String> RETENTION_TIERS =
+            List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
     private static final Pattern AWS_HOST =
             Pattern.compile("[/.]([a-z]{2}(?:-[a-z]+){1,2}-\\d)(?:\\.vpce)?\\.amazonaws\\.com");
-    private static final Duration SHORTEST = Duration.ofSeconds(5);
-    private static final Duration LONGEST = Duration.ofDays(7);
-    private static final int USUALLY_KEPT = 28;
-    private static final int MOST_KEPT = 500;
-    private static final String URL = "https://s3.eu-central-1.amazonaws.com/BUCKET/PREFIX";
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MAX_INTERVAL = Duration.ofDays(7);
+    private static final int DEFAULT_KEEP = 28;
+    private static final int MAX_KEEP = 500;
+    private static final String EXAMPLE_URL = "https://s3.eu-central-1.amazonaws.com/BUCKET/PREFIX";
     private static final Pattern BUCKET_PATH = Pattern.compile("/([\\w-][\\w.-]*)((?:/[\\w-][\\w.-]*)*)/?");
 
     private SnapshotsSection() {}
 
     static SnapshotSettings read(YamlField field) {
         var section = field.asSection(KEYS);
-        var keep = section.read("keep", SnapshotsSection::readKeepPolicy, RetentionPolicy.keepLast(USUALLY_KEPT));
+        var keep = section.read("keep", SnapshotsSection::readKeepPolicy, RetentionPolicy.keepLast(DEFAULT_KEEP));
         var programs = section.read("drill-with", SnapshotsSection::readFolders, List.<Path>of());
         var copyTo = section.readOptional("copy-to", SnapshotsSection::readCopyTo);
         var every = section.require("every", "6h")
-                .asDuration(SHORTEST, LONGEST, "a time such as 30m, 6h or 1d, from 5s to 7d");
+                .asDuration(MIN_INTERVAL, MAX_INTERVAL, "a time such as 30m, 6h or 1d, from 5s to 7d");
         return new SnapshotSettings(new SnapshotSchedule(every, keep), programs, copyTo);
     }
 
     private static RetentionPolicy readKeepPolicy(YamlField field) {
         if (!field.isSection()) {
-            return RetentionPolicy.keepLast(field.asInt(1, MOST_KEPT));
+            return RetentionPolicy.keepLast(field.asInt(1, MAX_KEEP));
         }
-        var section = field.asSection(TIERS);
-        var counts = TIERS.stream()
+        var section = field.asSection(RETENTION_TIERS);
+        var counts = RETENTION_TIERS.stream()
                 .mapToInt(tier ->
-                        section.find(tier).map(at -> at.asInt(0, MOST_KEPT)).orElse(0))
+                        section.find(tier).map(at -> at.asInt(0, MAX_KEEP)).orElse(0))
                 .toArray();
         var keep = new RetentionPolicy(counts[0], counts[1], counts[2], counts[3], counts[4], counts[5]);
-        if (keep.maxSnapshots() < 1 || keep.maxSnapshots() > MOST_KEPT) {
-            throw section.missingKeyError("the tiers add up to " + keep.maxSnapshots() + "; keep 1 to " + MOST_KEPT
+        if (keep.maxSnapshots() < 1 || keep.maxSnapshots() > MAX_KEEP) {
+            throw section.missingKeyError("the tiers add up to " + keep.maxSnapshots() + "; keep 1 to " + MAX_KEEP
                     + " snapshots, as in {hourly: 24, daily: 7, weekly: 4}");
         }
         return keep;
@@ -76,9 +76,9 @@ final class SnapshotsSection {
     }
 
     private static SnapshotSettings.OffSiteCopy readCopyTo(YamlField field) {
-        var section = field.asSection(OF_COPY);
+        var section = field.asSection(COPY_TO_KEYS);
         if (section.find("folder").isPresent() == section.find("s3").isPresent()) {
-            throw section.missingKeyError("write either folder: /mnt/backup or s3: {url: " + URL + ", ...}");
+            throw section.missingKeyError("write either folder: /mnt/backup or s3: {url: " + EXAMPLE_URL + ", ...}");
         }
         if (section.find("key-file").isEmpty() && section.find("recipients").isEmpty()) {
             throw section.missingKeyError(
@@ -88,7 +88,7 @@ final class SnapshotsSection {
                 section.find("folder")
                         .<SnapshotSettings.Target>map(
                                 folder -> new SnapshotSettings.Folder(folder.asPath("/mnt/backup")))
-                        .orElseGet(() -> readS3(section.require("s3", "{url: " + URL + "}"))),
+                        .orElseGet(() -> readS3(section.require("s3", "{url: " + EXAMPLE_URL + "}"))),
                 section.find("key-file").map(SnapshotsSection::readKeyFile),
                 section.read("recipients", SnapshotsSection::readRecipients, List.of()));
     }
@@ -117,21 +117,25 @@ final class SnapshotsSection {
     }
 
     private static SnapshotSettings.S3 readS3(YamlField field) {
-        var section = field.asSection(OF_S3);
-        var at = section.require("url", URL);
+        var section = field.asSection(S3_KEYS);
+        var at = section.require("url", EXAMPLE_URL);
         var login = readLogin(section);
         var environment = new AwsEnvironment(System.getenv());
-        var isShort = at.asText(URL).startsWith("s3://");
+        var isShort = at.asText(EXAMPLE_URL).startsWith("s3://");
         // A bucket with its own address and key may have nothing to do with the machine's AWS account.
         var region = section.find("region")
-                .map(named -> readWord(named, "eu-central-1"))
-                .or(() -> AWS_HOST.matcher(at.asText(URL)).results().findFirst().map(host -> host.group(1)))
+                .map(named -> readHeaderValue(named, "eu-central-1"))
+                .or(() -> AWS_HOST.matcher(at.asText(EXAMPLE_URL))
+                        .results()
+                        .findFirst()
+                        .map(host -> host.group(1)))
                 .or(() -> environment.region().filter(_ -> isShort || login instanceof SnapshotSettings.AwsProvider))
                 .orElse("us-east-1");
         var url = isShort ? expandS3Url(at, environment, region) : URI.create(at.asUrl("https", "http"));
         var path = BUCKET_PATH.matcher(url.getRawPath());
         if (!path.matches() || url.getRawQuery() != null) {
-            throw at.error("not the address of a bucket; write " + URL + ", with letters, digits, dots and dashes");
+            throw at.error(
+                    "not the address of a bucket; write " + EXAMPLE_URL + ", with letters, digits, dots and dashes");
         }
         // The signature covers the Host header, and Java leaves the usual port out of that.
         var isUsualPort = url.getPort() == (url.getScheme().equals("https") ? 443 : 80) || url.getPort() < 0;
@@ -145,14 +149,14 @@ final class SnapshotsSection {
     }
 
     private static URI expandS3Url(YamlField field, AwsEnvironment environment, String region) {
-        var path = field.asText(URL).substring("s3:/".length());
+        var path = field.asText(EXAMPLE_URL).substring("s3:/".length());
         if (!BUCKET_PATH.matcher(path).matches()) {
             throw field.error("not the address of a bucket; write s3://BUCKET/PREFIX");
         }
         try {
             return environment.endpoint("s3", region).resolve(path);
         } catch (IOException e) {
-            throw field.error(e.getMessage() + "; correct it, or write " + URL);
+            throw field.error(e.getMessage() + "; correct it, or write " + EXAMPLE_URL);
         }
     }
 
@@ -168,7 +172,7 @@ final class SnapshotsSection {
                     .error("a key is named too; write either credentials, or access-key-id and secret-key-file");
         }
         return new SnapshotSettings.AccessKey(
-                readWord(section.require("access-key-id", "AKIA..."), "AKIA..."),
+                readHeaderValue(section.require("access-key-id", "AKIA..."), "AKIA..."),
                 section.requireSecretFile("secret-key-file", "s3-secret"),
                 section.find("session-token-file").map(file -> SecretFile.of(file, "s3-token")));
     }
@@ -182,7 +186,7 @@ final class SnapshotsSection {
     }
 
     /// It goes into a header.
-    private static String readWord(YamlField field, String example) {
+    private static String readHeaderValue(YamlField field, String example) {
         var text = field.asText(example);
         if (!text.matches("[!-~]{1,256}")) {
             throw field.error("not one word; write " + example);

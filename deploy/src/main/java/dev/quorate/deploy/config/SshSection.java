@@ -22,27 +22,27 @@ import java.util.stream.Stream;
 final class SshSection {
     private static final List<String> KEYS =
             List.of("user", "key", "passphrase-file", "agent", "known-hosts", "port", "jump", "tunnel");
-    private static final List<String> OF_HOST =
+    private static final List<String> HOST_SETTINGS =
             List.of("user", "port", "address", "key", "passphrase-file", "agent", "jump");
-    private static final List<String> OF_JUMP =
+    private static final List<String> JUMP_SETTINGS =
             List.of("host", "user", "port", "key", "passphrase-file", "agent", "known-hosts");
     private static final Pattern USER = Pattern.compile("[A-Za-z_][A-Za-z0-9._-]{0,31}");
 
     /// A jump host as OpenSSH writes it.
-    private static final Pattern SHORT =
+    private static final Pattern JUMP_SHORTHAND =
             Pattern.compile("(?:(" + USER + ")@)?(?:\\[([^\\]]+)]|([^:@]+))(?::([1-9][0-9]{0,4}))?");
 
-    private static final String JUMP = "bastion.example.com, or USER@HOST:PORT";
-    private static final int STANDARD_PORT = 22;
-    private static final int HIGHEST_PORT = 65535;
-    private static final int MOST_JUMPS = 4;
+    private static final String JUMP_EXAMPLE = "bastion.example.com, or USER@HOST:PORT";
+    private static final int DEFAULT_PORT = 22;
+    private static final int MAX_PORT = 65535;
+    private static final int MAX_JUMPS = 4;
 
     private SshSection() {}
 
     static Ssh read(YamlField field) {
         var section = field.asSection(KEYS);
         var user = field.readOrElse(() -> readUser(section.require("user", "core")), "core");
-        var port = section.read("port", SshSection::readPort, STANDARD_PORT);
+        var port = section.read("port", SshSection::readPort, DEFAULT_PORT);
         var tunnel = section.read("tunnel", SshSection::readTunnel, Optional.<SshTunnel.ExitPoint>empty());
         var configErrors = new ConfigErrors();
         var keys = configErrors.tryRead(() -> readKeys(section));
@@ -58,21 +58,21 @@ final class SshSection {
     }
 
     /// The pinned host keys and the tunnel are always the cluster's. So are the user and the key on its jump hosts.
-    static Ssh applyOverrides(Ssh standard, YamlField field) {
-        var section = field.asSection(OF_HOST);
+    static Ssh applyOverrides(Ssh defaults, YamlField field) {
+        var section = field.asSection(HOST_SETTINGS);
         return new Ssh(
-                section.read("user", SshSection::readUser, standard.user()),
-                readKeysOr(standard.keys(), section),
-                standard.knownHosts(),
-                section.read("port", SshSection::readPort, standard.port()),
+                section.read("user", SshSection::readUser, defaults.user()),
+                readKeysOr(defaults.keys(), section),
+                defaults.knownHosts(),
+                section.read("port", SshSection::readPort, defaults.port()),
                 section.find("address").map(SshSection::readAddress),
-                section.read("jump", at -> readJumps(at, standard), standard.jumps()),
-                standard.tunnel());
+                section.read("jump", at -> readJumps(at, defaults), defaults.jumps()),
+                defaults.tunnel());
     }
 
-    private static SshKeys readKeysOr(SshKeys standard, YamlSection section) {
+    private static SshKeys readKeysOr(SshKeys defaults, YamlSection section) {
         var own = Stream.of("key", "passphrase-file", "agent").flatMap(key -> section.find(key).stream());
-        return own.findAny().isPresent() ? readKeys(section) : standard;
+        return own.findAny().isPresent() ? readKeys(section) : defaults;
     }
 
     private static SshKeys readKeys(YamlSection section) {
@@ -102,45 +102,45 @@ final class SshSection {
         };
     }
 
-    private static List<JumpHost> readJumps(YamlField field, Ssh standard) {
-        if (!field.isList() && !field.isSection() && field.asText(JUMP).equalsIgnoreCase("none")) {
+    private static List<JumpHost> readJumps(YamlField field, Ssh defaults) {
+        if (!field.isList() && !field.isSection() && field.asText(JUMP_EXAMPLE).equalsIgnoreCase("none")) {
             return List.of();
         }
         var jumps = new ArrayList<JumpHost>();
-        for (var item : field.isList() ? field.asList("[" + JUMP + "]") : List.of(field)) {
+        for (var item : field.isList() ? field.asList("[" + JUMP_EXAMPLE + "]") : List.of(field)) {
             if (item.isSection()) {
-                jumps.add(readJump(item.asSection(OF_JUMP), standard));
+                jumps.add(readJump(item.asSection(JUMP_SETTINGS), defaults));
             } else {
-                Stream.of(item.asText(JUMP).split(",", -1))
-                        .forEach(word -> jumps.add(readJump(item, word.strip(), standard)));
+                Stream.of(item.asText(JUMP_EXAMPLE).split(",", -1))
+                        .forEach(word -> jumps.add(readJump(item, word.strip(), defaults)));
             }
         }
-        if (jumps.size() > MOST_JUMPS) {
-            throw field.error("more than " + MOST_JUMPS + " jump hosts; name only those on one way, in its order");
+        if (jumps.size() > MAX_JUMPS) {
+            throw field.error("more than " + MAX_JUMPS + " jump hosts; name only those on one way, in its order");
         }
         return jumps;
     }
 
-    private static JumpHost readJump(YamlSection section, Ssh standard) {
+    private static JumpHost readJump(YamlSection section, Ssh defaults) {
         return new JumpHost(
                 readAddress(section.require("host", "bastion.example.com")),
-                section.read("port", SshSection::readPort, STANDARD_PORT),
-                section.read("user", SshSection::readUser, standard.user()),
-                readKeysOr(standard.keys(), section),
+                section.read("port", SshSection::readPort, DEFAULT_PORT),
+                section.read("user", SshSection::readUser, defaults.user()),
+                readKeysOr(defaults.keys(), section),
                 section.find("known-hosts")
                         .map(at -> SecretFile.readableFile(at, "known_hosts"))
-                        .orElse(standard.knownHosts()));
+                        .orElse(defaults.knownHosts()));
     }
 
-    private static JumpHost readJump(YamlField field, String word, Ssh standard) {
-        var parts = SHORT.matcher(word);
+    private static JumpHost readJump(YamlField field, String word, Ssh defaults) {
+        var parts = JUMP_SHORTHAND.matcher(word);
         var host = parts.matches() ? Objects.requireNonNullElse(parts.group(2), parts.group(3)) : "";
-        var port = host.isEmpty() || parts.group(4) == null ? STANDARD_PORT : Integer.parseInt(parts.group(4));
-        if (!Address.isValid(host) || port > HIGHEST_PORT) {
-            throw field.error("not a jump host; write " + JUMP);
+        var port = host.isEmpty() || parts.group(4) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(4));
+        if (!Address.isValid(host) || port > MAX_PORT) {
+            throw field.error("not a jump host; write " + JUMP_EXAMPLE);
         }
-        var user = Objects.requireNonNullElse(parts.group(1), standard.user());
-        return new JumpHost(new Address(host), port, user, standard.keys(), standard.knownHosts());
+        var user = Objects.requireNonNullElse(parts.group(1), defaults.user());
+        return new JumpHost(new Address(host), port, user, defaults.keys(), defaults.knownHosts());
     }
 
     private static Optional<SshTunnel.ExitPoint> readTunnel(YamlField field) {
@@ -171,6 +171,6 @@ final class SshSection {
     }
 
     private static int readPort(YamlField field) {
-        return field.asInt(1, HIGHEST_PORT);
+        return field.asInt(1, MAX_PORT);
     }
 }

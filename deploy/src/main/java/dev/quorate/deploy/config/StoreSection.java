@@ -12,12 +12,12 @@ import java.util.List;
 final class StoreSection {
     private static final String EXAMPLE = "sqlite:/var/lib/quorate/quorate.db";
 
-    private static final String FOLDER = "/var/lib/quorate";
-    private static final List<String> FOR_POSTGRESQL =
+    private static final String DEFAULT_FOLDER = "/var/lib/quorate";
+    private static final List<String> POSTGRESQL_KEYS =
             List.of("store-password-file", "store-key-file", "store-folder", "store-lease");
-    private static final int SHORTEST_KEY = 32;
-    private static final Duration SHORTEST = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final int MIN_KEY_BYTES = 32;
+    private static final Duration MIN_LEASE = Duration.ofSeconds(10);
+    private static final Duration MAX_LEASE = Duration.ofMinutes(5);
 
     private StoreSection() {}
 
@@ -25,7 +25,7 @@ final class StoreSection {
         var field = top.require("store", EXAMPLE);
         var text = field.asText(EXAMPLE);
         if (text.startsWith("sqlite:")) {
-            FOR_POSTGRESQL.forEach(key -> top.find(key).ifPresent(StoreSection::refuseForSqlite));
+            POSTGRESQL_KEYS.forEach(key -> top.find(key).ifPresent(StoreSection::refuseForSqlite));
             return readSqlite(field, text.substring("sqlite:".length()));
         }
         if (text.startsWith("postgresql:")) {
@@ -33,8 +33,8 @@ final class StoreSection {
                     PostgresqlUrlParser.parse(field, text),
                     SecretFile.of(top.require("store-password-file", "store-password"), "store-password"),
                     top.find("store-key-file").map(StoreSection::readKeyFile),
-                    top.read("store-folder", at -> at.asPath(FOLDER), Path.of(FOLDER)),
-                    top.read("store-lease", StoreSection::readLease, LeaseTiming.LEASE));
+                    top.read("store-folder", at -> at.asPath(DEFAULT_FOLDER), Path.of(DEFAULT_FOLDER)),
+                    top.read("store-lease", StoreSection::readLease, LeaseTiming.DEFAULT_LEASE));
         }
         throw field.error("unknown kind of store; write " + EXAMPLE);
     }
@@ -49,8 +49,8 @@ final class StoreSection {
     /// Refuses a short key, because anybody who can read the database could brute-force it.
     private static SecretFile readKeyFile(YamlField field) {
         var file = SecretFile.of(field, "store-key");
-        if (file.path().toFile().isFile() && file.path().toFile().length() < SHORTEST_KEY) {
-            throw field.error(file.path() + " is shorter than " + SHORTEST_KEY
+        if (file.path().toFile().isFile() && file.path().toFile().length() < MIN_KEY_BYTES) {
+            throw field.error(file.path() + " is shorter than " + MIN_KEY_BYTES
                     + " characters; make one with openssl rand -hex 32, the same for each bot");
         }
         return file;
@@ -58,7 +58,7 @@ final class StoreSection {
 
     /// A slow database answer would end a shorter lease. A longer one would leave a cluster waiting for minutes.
     private static Duration readLease(YamlField field) {
-        return field.asDuration(SHORTEST, LONGEST, "a time from 10s to 5m");
+        return field.asDuration(MIN_LEASE, MAX_LEASE, "a time from 10s to 5m");
     }
 
     private static void refuseForSqlite(YamlField field) {

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 /// destructive plan there.
 final class WatchSection {
 
-    private static final int MOST_CLUSTERS = 1000;
-    private static final int MOST_ENDPOINTS = 5000;
+    private static final int MAX_CLUSTERS = 1000;
+    private static final int MAX_ENDPOINTS = 5000;
 
     private WatchSection() {}
 
@@ -27,7 +27,7 @@ final class WatchSection {
             List<ClusterSettings> clusters,
             ApprovalPolicy policy,
             ConfiguredPeople people,
-            boolean listens) {
+            boolean servesHttp) {
         var onCall = new HashMap<ClusterName, Set<String>>();
         var sections = field.asSection("one key for each cluster").values();
         ConfigErrors.readEach(sections.entrySet(), cluster -> {
@@ -38,14 +38,14 @@ final class WatchSection {
         });
         var watched = clusters.stream()
                 .map(ClusterSettings::inventory)
-                .filter(cluster -> listens || onCall.containsKey(cluster.name()))
+                .filter(cluster -> servesHttp || onCall.containsKey(cluster.name()))
                 .toList();
         var endpoints = watched.stream().mapToInt(one -> one.endpoints().size()).sum();
-        if (watched.size() > MOST_CLUSTERS || endpoints > MOST_ENDPOINTS) {
-            throw field.error("one bot watches at most " + MOST_CLUSTERS + " clusters and " + MOST_ENDPOINTS
-                    + " endpoints" + (listens ? ", and with `http` it watches all" : "") + "; run another bot");
+        if (watched.size() > MAX_CLUSTERS || endpoints > MAX_ENDPOINTS) {
+            throw field.error("one bot watches at most " + MAX_CLUSTERS + " clusters and " + MAX_ENDPOINTS
+                    + " endpoints" + (servesHttp ? ", and with `http` it watches all" : "") + "; run another bot");
         }
-        return new WatchSettings(onCall, listens, WatchSettings.EVERY);
+        return new WatchSettings(onCall, servesHttp, WatchSettings.DEFAULT_INTERVAL);
     }
 
     private static Optional<Set<String>> readOnCallGroups(

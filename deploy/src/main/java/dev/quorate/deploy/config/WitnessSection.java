@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /// Reads `witness`.
 final class WitnessSection {
-    private static final Pattern SYSLOG = Pattern.compile("\\[?([^\\[\\]/@]+?)]?:([0-9]{1,5})");
+    private static final Pattern SYSLOG_ADDRESS = Pattern.compile("\\[?([^\\[\\]/@]+?)]?:([0-9]{1,5})");
     private static final String EXAMPLE = "logs.example.com:514";
 
     private WitnessSection() {}
@@ -29,7 +29,7 @@ final class WitnessSection {
     }
 
     private static InetSocketAddress readSyslog(YamlField field) {
-        var match = SYSLOG.matcher(field.asText(EXAMPLE));
+        var match = SYSLOG_ADDRESS.matcher(field.asText(EXAMPLE));
         if (match.matches() && Address.isValid(match.group(1))) {
             var port = Integer.parseInt(match.group(2));
             if (port > 0 && port <= 65535) {

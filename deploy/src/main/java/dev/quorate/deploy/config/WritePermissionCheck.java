@@ -13,9 +13,9 @@ import java.util.Optional;
 /// folder allows renaming its entries, so every folder on the path is checked, also through symbolic links. In a
 /// sticky folder such as `/tmp`, users can rename only their own files.
 final class WritePermissionCheck {
-    private static final int EVERYBODY_WRITES = 0002;
-    private static final int STICKY = 01000;
-    private static final int MOST_LINKS = 40;
+    private static final int WORLD_WRITABLE = 0002;
+    private static final int STICKY_BIT = 01000;
+    private static final int MAX_SYMLINKS = 40;
 
     private final Path file;
 
@@ -34,7 +34,7 @@ final class WritePermissionCheck {
     }
 
     private void checkFile() throws IOException {
-        if ((readMode(file) & EVERYBODY_WRITES) != 0) {
+        if ((readMode(file) & WORLD_WRITABLE) != 0) {
             throw new ConfigException(
                     file + ": anybody can edit this file, and so make themselves an approver; run chmod o-w " + file);
         }
@@ -42,25 +42,25 @@ final class WritePermissionCheck {
 
     /// Resolves the path as the kernel does, starting at the root.
     private void checkFolders() throws IOException {
-        var ahead = new ArrayDeque<Path>();
-        var folder = pushComponents(file.toAbsolutePath(), ahead);
-        for (var links = 0; !ahead.isEmpty(); ) {
+        var remaining = new ArrayDeque<Path>();
+        var folder = pushComponents(file.toAbsolutePath(), remaining);
+        for (var links = 0; !remaining.isEmpty(); ) {
             checkFolder(folder);
-            var next = resolveName(folder, ahead.pop());
+            var next = resolveName(folder, remaining.pop());
             if (!Files.isSymbolicLink(next)) {
                 folder = next;
-            } else if (++links > MOST_LINKS) {
+            } else if (++links > MAX_SYMLINKS) {
                 throw new IOException("too many symbolic links");
             } else {
-                folder = pushComponents(folder.resolve(Files.readSymbolicLink(next)), ahead);
+                folder = pushComponents(folder.resolve(Files.readSymbolicLink(next)), remaining);
             }
         }
     }
 
-    /// Pushes the path's components onto `ahead` and returns its root.
-    private static Path pushComponents(Path way, Deque<Path> ahead) {
+    /// Pushes the path's components onto `remaining` and returns its root.
+    private static Path pushComponents(Path way, Deque<Path> remaining) {
         for (var i = way.getNameCount() - 1; i >= 0; i--) {
-            ahead.push(way.getName(i));
+            remaining.push(way.getName(i));
         }
         return way.getRoot();
     }
@@ -75,7 +75,7 @@ final class WritePermissionCheck {
 
     private void checkFolder(Path folder) throws IOException {
         var mode = readMode(folder);
-        if ((mode & EVERYBODY_WRITES) != 0 && (mode & STICKY) == 0 && !KubeletVolume.isReadOnly(folder)) {
+        if ((mode & WORLD_WRITABLE) != 0 && (mode & STICKY_BIT) == 0 && !KubeletVolume.isReadOnly(folder)) {
             throw new ConfigException(file + ": anybody can write to the folder " + folder
                     + ", and so replace this file and become an approver; run chmod o-w " + folder);
         }

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 /// Checks how the member would find its cluster: it uses one bootstrap method, sets nothing as both flag and variable,
 /// lists itself, and does not create a new cluster by mistake.
 record BootstrapCheck(SystemdUnit unit, UnitSettings settings, LintReport report) {
-    private static final List<String> METHODS =
+    private static final List<String> BOOTSTRAP_FLAGS =
             List.of("discovery", "discovery-srv", "discovery-endpoints", "initial-cluster");
-    private static final String LIST = "initial-cluster";
-    private static final String STATE = "initial-cluster-state";
-    private static final String ADVERTISED = "initial-advertise-peer-urls";
+    private static final String INITIAL_CLUSTER = "initial-cluster";
+    private static final String CLUSTER_STATE = "initial-cluster-state";
+    private static final String ADVERTISE_PEERS = "initial-advertise-peer-urls";
 
     void run() {
         settings.flags()
@@ -23,14 +23,14 @@ record BootstrapCheck(SystemdUnit unit, UnitSettings settings, LintReport report
                 .forEach((flag, value) -> report.fail(
                         "`--" + flag + ": " + value + "` is YAML syntax, so etcd exits with an unknown flag",
                         "write --" + flag + "=\"" + value + "\""));
-        var methods = METHODS.stream().filter(settings::isSet).toList();
+        var methods = BOOTSTRAP_FLAGS.stream().filter(settings::isSet).toList();
         if (methods.size() > 1) {
             report.fail(
                     methods.stream().map(settings::nameAsWritten).collect(Collectors.joining(" and "))
                             + " together: etcd accepts only one of them and exits, even if it has data",
                     "to join, keep only initial-cluster, with initial-cluster-state=existing");
         }
-        settings.flags().values().keySet().forEach(this::checkNotAlsoVariable);
+        settings.flags().values().keySet().forEach(this::checkFlagNotInEnv);
         if (methods.size() == 1 && methods.getFirst().startsWith("discovery")) {
             report.warn(
                     settings.nameAsWritten(methods.getFirst())
@@ -43,12 +43,12 @@ record BootstrapCheck(SystemdUnit unit, UnitSettings settings, LintReport report
                 .ifPresent(state -> report.fail(
                         "etcd refuses to start with the state `" + state + "`",
                         "write " + (state.equalsIgnoreCase("new") ? "new" : "existing") + ", in lowercase"));
-        if (settings.isSet(LIST)) {
+        if (settings.isSet(INITIAL_CLUSTER)) {
             checkInitialCluster(InitialCluster.of(settings));
         }
     }
 
-    private void checkNotAlsoVariable(String flag) {
+    private void checkFlagNotInEnv(String flag) {
         var variable = SettingNames.toVariable(flag);
         if (!settings.variables().containsKey(variable)) {
             return;
@@ -63,7 +63,7 @@ record BootstrapCheck(SystemdUnit unit, UnitSettings settings, LintReport report
     }
 
     private Optional<String> findInvalidState() {
-        return settings.value(STATE)
+        return settings.value(CLUSTER_STATE)
                 .filter(state -> !state.matches("new|existing") && !UnitSettings.hasPlaceholder(state));
     }
 
@@ -78,7 +78,7 @@ record BootstrapCheck(SystemdUnit unit, UnitSettings settings, LintReport report
     }
 
     private void checkInitialCluster(InitialCluster list) {
-        var written = settings.nameAsWritten(LIST);
+        var written = settings.nameAsWritten(INITIAL_CLUSTER);
         for (var item : list.malformedItems()) {
             report.fail(
                     "`" + item + "` in " + written + " is not NAME=URL",
@@ -95,8 +95,9 @@ record BootstrapCheck(SystemdUnit unit, UnitSettings settings, LintReport report
                     "give each a name; joining compares only the URLs");
         }
         settings.value("name").ifPresentOrElse(name -> checkOwnEntry(list, name), () -> reportMissingName(list));
-        if (findInvalidState().isEmpty() && !settings.hasValue(STATE, "existing")) {
-            var state = settings.hasFlag(LIST) ? "--" + STATE : SettingNames.toVariable(STATE);
+        if (findInvalidState().isEmpty() && !settings.hasValue(CLUSTER_STATE, "existing")) {
+            var state =
+                    settings.hasFlag(INITIAL_CLUSTER) ? "--" + CLUSTER_STATE : SettingNames.toVariable(CLUSTER_STATE);
             report.warn(
                     "without " + state + "=existing etcd starts a second cluster",
                     "write it for a host that joins a running cluster");
@@ -107,10 +108,10 @@ record BootstrapCheck(SystemdUnit unit, UnitSettings settings, LintReport report
         var what = "the member's name is not set here, and the list has " + String.join(", ", list.names());
         var instead = "set ETCD_NAME or --name to the name of this host in the list";
         // The units that read only an environment file have a name of their own, the host's.
-        if (usesDefaults()
-                && settings.hasFlag(LIST)
+        if (usesEtcdDefaults()
+                && settings.hasFlag(INITIAL_CLUSTER)
                 && settings.startsEtcd()
-                && settings.isResolved(LIST)
+                && settings.hasLiteralValue(INITIAL_CLUSTER)
                 && !list.names().contains("default")) {
             report.fail(what, instead);
         } else {
@@ -118,29 +119,29 @@ record BootstrapCheck(SystemdUnit unit, UnitSettings settings, LintReport report
         }
     }
 
-    private boolean usesDefaults() {
+    private boolean usesEtcdDefaults() {
         return unit.complete() && !settings.isSet("config-file");
     }
 
     private void checkOwnEntry(InitialCluster list, String name) {
-        if (!settings.isResolved("name") || !settings.isResolved(LIST)) {
+        if (!settings.hasLiteralValue("name") || !settings.hasLiteralValue(INITIAL_CLUSTER)) {
             return;
         }
         var listed = list.urlsOf(name);
-        var advertised = settings.listUrls(ADVERTISED).stream().collect(Collectors.toSet());
+        var advertised = settings.listUrls(ADVERTISE_PEERS).stream().collect(Collectors.toSet());
         if (!list.names().contains(name)) {
             report.fail(
-                    settings.nameAsWritten(LIST) + " has no " + name + ", only " + String.join(", ", list.names())
-                            + ": etcd stops with `couldn't find local name`",
+                    settings.nameAsWritten(INITIAL_CLUSTER) + " has no " + name + ", only "
+                            + String.join(", ", list.names()) + ": etcd stops with `couldn't find local name`",
                     "add " + name + "=URL, with this host's own peer URL");
-        } else if (!settings.isSet(ADVERTISED) && usesDefaults() && !mayBeDefaultUrls(listed)) {
+        } else if (!settings.isSet(ADVERTISE_PEERS) && usesEtcdDefaults() && !mayBeDefaultUrls(listed)) {
             report.fail(
                     name + " is at " + listed + " in the list, and advertises http://localhost:2380",
                     "set initial-advertise-peer-urls to its URL in the list");
-        } else if (settings.isResolved(ADVERTISED) && !advertised.isEmpty() && !advertised.equals(listed)) {
+        } else if (settings.hasLiteralValue(ADVERTISE_PEERS) && !advertised.isEmpty() && !advertised.equals(listed)) {
             report.fail(
-                    name + " is at " + listed + " in the list, and " + settings.nameAsWritten(ADVERTISED) + " says "
-                            + advertised,
+                    name + " is at " + listed + " in the list, and " + settings.nameAsWritten(ADVERTISE_PEERS)
+                            + " says " + advertised,
                     "write the same URLs in both");
         }
     }

@@ -14,19 +14,19 @@ import java.util.stream.Collectors;
 /// Checks whether a host with these settings could join the running cluster, based on its member list.
 record ClusterJoinCheck(UnitSettings settings, LiveCluster cluster, LintReport report) {
     void run() {
-        if (!(cluster.health() instanceof ClusterHealth.Clear clear)) {
+        if (!(cluster.health() instanceof ClusterHealth.Clear health)) {
             report.warn(
                     "not compared with " + cluster.name() + ", whose member list could not be read",
                     "run `quorate diagnose`, fix the cause, then check again");
             return;
         }
-        var own = clear.members().stream()
+        var own = health.members().stream()
                 .filter(member -> ownUrls().stream().map(Url::address).anyMatch(member::isAt))
                 .findFirst();
         if (!ownUrls().isEmpty()) {
-            checkMembership(clear, own);
+            checkHostIsMember(health, own);
         }
-        for (var member : clear.members()) {
+        for (var member : health.members()) {
             if (!own.equals(Optional.of(member)) && member.started() && settings.hasValue("name", member.name())) {
                 report.fail(
                         member.name() + " is the name of member " + member.id() + " at " + member.where() + " already",
@@ -34,13 +34,13 @@ record ClusterJoinCheck(UnitSettings settings, LiveCluster cluster, LintReport r
             }
         }
         if (own.filter(Member::started).isEmpty()) {
-            checkFirstStart(clear);
+            checkFirstStart(health);
         }
-        settings.imageVersion().ifPresent(version -> checkVersion(version, clear.versions()));
+        settings.imageVersion().ifPresent(version -> checkVersion(version, health.versions()));
     }
 
     /// Checks the first-start settings, which a member with existing data ignores.
-    private void checkFirstStart(ClusterHealth.Clear clear) {
+    private void checkFirstStart(ClusterHealth.Clear health) {
         if (settings.isSet("discovery")) {
             report.fail(
                     settings.nameAsWritten("discovery") + " is set, and " + cluster.name()
@@ -48,10 +48,10 @@ record ClusterJoinCheck(UnitSettings settings, LiveCluster cluster, LintReport r
                     "set initial-cluster and initial-cluster-state=existing instead; `quorate render " + cluster.name()
                             + " NAME ADDRESS` prints both");
         }
-        if (!settings.isResolved("initial-cluster")) {
+        if (!settings.hasLiteralValue("initial-cluster")) {
             return;
         }
-        checkMemberList(clear);
+        checkPeerUrlsMatch(health);
         if (!settings.hasValue("initial-cluster-state", "existing")) {
             report.fail(
                     cluster.name()
@@ -65,7 +65,7 @@ record ClusterJoinCheck(UnitSettings settings, LiveCluster cluster, LintReport r
         return new TreeSet<>(settings.listUrls("initial-advertise-peer-urls"));
     }
 
-    private void checkMembership(ClusterHealth.Clear clear, Optional<Member> listed) {
+    private void checkHostIsMember(ClusterHealth.Clear health, Optional<Member> listed) {
         var at = ownUrls().stream().map(Url::toString).collect(Collectors.joining(", "));
         var name = settings.value("name").orElse("NAME");
         if (listed.isEmpty()) {
@@ -82,20 +82,20 @@ record ClusterJoinCheck(UnitSettings settings, LiveCluster cluster, LintReport r
             report.fail(
                     at + " differs from what was added as " + who + ": " + own.peerUrls(),
                     "write the URLs that were added");
-        } else if (settings.isResolved("name") && !name.equals(own.name())) {
+        } else if (settings.hasLiteralValue("name") && !name.equals(own.name())) {
             report.fail(
                     "the address of " + name + " is that of " + who + ", which is called " + own.name(),
                     "give the new host an address of its own, or say " + BotCommand.replace(own.address()));
         } else {
-            report.ok("is " + who + " in a cluster of " + clear.members().size()
+            report.ok("is " + who + " in a cluster of " + health.members().size()
                     + "; a member with data ignores its initial-cluster settings");
         }
     }
 
     /// Joining compares sets of peer URLs: those of the members and this host's own.
-    private void checkMemberList(ClusterHealth.Clear clear) {
+    private void checkPeerUrlsMatch(ClusterHealth.Clear health) {
         var wanted = new TreeSet<>(ownUrls());
-        clear.members().forEach(member -> wanted.addAll(member.peerUrls()));
+        health.members().forEach(member -> wanted.addAll(member.peerUrls()));
         var listed = InitialCluster.of(settings).urls();
         var missing = wanted.stream().filter(url -> !listed.contains(url)).toList();
         var surplus = listed.stream().filter(url -> !wanted.contains(url)).toList();

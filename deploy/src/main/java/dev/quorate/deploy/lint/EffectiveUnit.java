@@ -21,14 +21,14 @@ record EffectiveUnit(
         boolean startsTakenBack,
         Optional<Container> container) {
     static EffectiveUnit of(SystemdUnit unit) {
-        var effectiveUnit = computeOnHost(unit);
+        var effectiveUnit = mergeUnitFiles(unit);
         var containerRun = effectiveUnit.findContainerRun();
         return containerRun
                 .map(run -> effectiveUnit.asSeenInContainer(run, unit))
                 .orElse(effectiveUnit);
     }
 
-    private static EffectiveUnit computeOnHost(SystemdUnit unit) {
+    private static EffectiveUnit mergeUnitFiles(SystemdUnit unit) {
         var builder = new Builder();
         unit.effectiveFiles().forEach(unitFile -> unitFile.text().entries().forEach(builder::addEntry));
         builder.environment.putAll(unit.variables());
@@ -44,7 +44,7 @@ record EffectiveUnit(
 
     /// The files that `docker run` or `podman run` takes variables from.
     static List<String> containerEnvFiles(SystemdUnit unit) {
-        return computeOnHost(unit).findContainerRun().stream()
+        return mergeUnitFiles(unit).findContainerRun().stream()
                 .flatMap(run -> run.values("--env-file"))
                 .toList();
     }
@@ -82,7 +82,7 @@ record EffectiveUnit(
 
     private static final class Builder {
         private final SortedMap<String, String> environment = new TreeMap<>();
-        private final List<String> unset = new ArrayList<>();
+        private final List<String> unsetVariables = new ArrayList<>();
         private final List<String> starts = new ArrayList<>();
         private boolean startsTakenBack;
 
@@ -90,7 +90,7 @@ record EffectiveUnit(
             if (entry.isServiceKey("Environment")) {
                 addEnvironment(entry.value());
             } else if (entry.isServiceKey("UnsetEnvironment")) {
-                unset.addAll(SystemdWords.ofAssignments(entry.value()).words());
+                unsetVariables.addAll(SystemdWords.ofAssignments(entry.value()).words());
             } else if (entry.isServiceKey("ExecStart")) {
                 addExecStart(entry.value());
             }
@@ -121,8 +121,8 @@ record EffectiveUnit(
         EffectiveUnit build() {
             environment
                     .entrySet()
-                    .removeIf(entry ->
-                            unset.contains(entry.getKey()) || unset.contains(entry.getKey() + "=" + entry.getValue()));
+                    .removeIf(entry -> unsetVariables.contains(entry.getKey())
+                            || unsetVariables.contains(entry.getKey() + "=" + entry.getValue()));
             var commands = starts.stream()
                     .map(this::parseCommand)
                     .flatMap(Optional::stream)

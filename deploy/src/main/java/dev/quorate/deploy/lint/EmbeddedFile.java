@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// A file that Butane, Ignition or a cloud-config writes on the host. `text` is empty if it is remote or packed.
 record EmbeddedFile(String path, Optional<String> text) {
-    private static final Pattern OF_UNIT =
+    private static final Pattern UNIT_PATH =
             Pattern.compile(".*/systemd/system/(etcd[^/]*\\.service)(?:\\.d/[^/]+\\.conf)?");
 
     static List<EmbeddedFile> listIn(JsonNode root) {
@@ -29,7 +29,7 @@ record EmbeddedFile(String path, Optional<String> text) {
 
     /// Returns the etcd unit that this unit file or drop-in belongs to.
     Optional<String> findUnitName() {
-        return Optional.of(OF_UNIT.matcher(path)).filter(Matcher::matches).map(found -> found.group(1));
+        return Optional.of(UNIT_PATH.matcher(path)).filter(Matcher::matches).map(found -> found.group(1));
     }
 
     private static Optional<String> readText(JsonNode file) {

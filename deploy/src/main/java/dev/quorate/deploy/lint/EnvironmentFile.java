@@ -11,20 +11,20 @@ import java.util.regex.Pattern;
 /// - `name`: the file name without its folder
 record EnvironmentFile(String label, String name, String text) {
     private static final Pattern VARIABLE = Pattern.compile("(?m)^[# \\t]*+(?:export )?(?:ETCD_\\w++|DAEMON_ARGS) *+=");
-    private static final Pattern OF_UNIT =
+    private static final Pattern UNIT_SYNTAX =
             Pattern.compile("(?mi)^[ \\t]*+(?:\\[(?:Service|Unit|Container)]|Environment=|ExecStart=)");
     private static final Pattern COMMENT_AFTER_VALUE =
             Pattern.compile("ETCD_\\w++ *+= *+(?:\"[^\"]*+\"|'[^']*+'|[^\\s\"']++)\\s++#");
-    private static final Pattern OF_YAML = Pattern.compile("(?m)^(?:[\\w-]++:|\\{)");
+    private static final Pattern YAML_SYNTAX = Pattern.compile("(?m)^(?:[\\w-]++:|\\{)");
 
     static boolean isEnvironmentFile(String text) {
         return VARIABLE.matcher(text).find()
-                && !OF_UNIT.matcher(text).find()
-                && !OF_YAML.matcher(text).find();
+                && !UNIT_SYNTAX.matcher(text).find()
+                && !YAML_SYNTAX.matcher(text).find();
     }
 
     /// Compares only the file name, because files are not checked on their own host.
-    boolean isNamedBy(String path) {
+    boolean matchesFileName(String path) {
         return path.endsWith("/" + name);
     }
 

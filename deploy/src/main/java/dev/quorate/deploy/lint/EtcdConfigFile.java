@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 /// The file after `--config-file`, as the flags that would do the same. etcd ignores an unknown key, and refuses a
 /// value of the wrong type.
 final class EtcdConfigFile {
-    private static final List<String> TELLING =
+    private static final List<String> TYPICAL_KEYS =
             List.of("data-dir", "listen-client-urls", "listen-peer-urls", "initial-cluster");
-    private static final List<String> LISTS = List.of("log-outputs", "cipher-suites");
+    private static final List<String> LIST_KEYS = List.of("log-outputs", "cipher-suites");
 
     private final LintReport report;
     private final List<String> command = new ArrayList<>(List.of("etcd"));
@@ -31,7 +31,7 @@ final class EtcdConfigFile {
     }
 
     static boolean isEtcdConfig(JsonNode root) {
-        return root.propertyStream().anyMatch(key -> TELLING.contains(normalizeKey(key.getKey())));
+        return root.propertyStream().anyMatch(key -> TYPICAL_KEYS.contains(normalizeKey(key.getKey())));
     }
 
     List<String> command() {
@@ -90,7 +90,7 @@ final class EtcdConfigFile {
         if (value.isTextual() && UnitSettings.hasPlaceholder(value.asText())) {
             return Optional.empty();
         }
-        if (LISTS.contains(key)) {
+        if (LIST_KEYS.contains(key)) {
             return value.isArray() ? Optional.empty() : Optional.of("a list, as in [" + value.asText() + "]");
         }
         var whole = value.isNumber() && value.canConvertToExactIntegral();

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 /// Checks the unit's commands: it starts etcd once, with arguments that etcd uses and data on a volume, and deletes
 /// no files.
 record ExecCommandCheck(SystemdUnit unit, EffectiveUnit computed, UnitSettings settings, LintReport report) {
-    private static final Set<String> DELETING = Set.of("rm", "rmdir", "unlink", "shred", "wipefs", "truncate");
+    private static final Set<String> DELETE_PROGRAMS = Set.of("rm", "rmdir", "unlink", "shred", "wipefs", "truncate");
     private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "env", "sudo");
-    private static final Pattern DELETES =
+    private static final Pattern DELETE_IN_SCRIPT =
             Pattern.compile("(?<!docker |podman |container |-)\\b(rm|rmdir|unlink|shred|wipefs)\\s|\\s-delete\\b");
     /// What an earlier start has left, as in the units of `podman generate systemd`.
-    private static final Pattern OF_RUNTIME = Pattern.compile("\\S+[.-](ctr-id|cid|pid|sock|uuid)");
+    private static final Pattern RUNTIME_FILE = Pattern.compile("\\S+[.-](ctr-id|cid|pid|sock|uuid)");
 
     void run() {
         if (!unit.hasMainFile()) {
@@ -35,7 +35,7 @@ record ExecCommandCheck(SystemdUnit unit, EffectiveUnit computed, UnitSettings s
                         "write --" + flag.replaceFirst(" +", "="));
             }
         }
-        List.of("data-dir", "wal-dir").forEach(this::checkOnVolume);
+        List.of("data-dir", "wal-dir").forEach(this::checkPathIsMounted);
         for (var words : computed.starts()) {
             if (words.stream().limit(2).anyMatch(word -> word.matches("[^-]\\S* .*--\\w.*"))) {
                 report.fail("the whole command is in quotes, so systemd reads it as one word", "remove the quotes");
@@ -44,11 +44,11 @@ record ExecCommandCheck(SystemdUnit unit, EffectiveUnit computed, UnitSettings s
         checkIgnoredSettings();
     }
 
-    private void checkOnVolume(String setting) {
+    private void checkPathIsMounted(String setting) {
         var path = settings.value(setting).orElse("");
         var isUnmounted =
                 computed.container().filter(one -> one.onHost(path).isEmpty()).isPresent();
-        if (isUnmounted && path.startsWith("/") && settings.isResolved(setting)) {
+        if (isUnmounted && path.startsWith("/") && settings.hasLiteralValue(setting)) {
             report.fail(
                     path + " is not on a volume, so the data is lost when the container is removed",
                     "mount a volume there; in a running cluster, say `save snapshot` first and replace one member at a"
@@ -86,14 +86,14 @@ record ExecCommandCheck(SystemdUnit unit, EffectiveUnit computed, UnitSettings s
     private static boolean deletesFiles(String command) {
         var words = SystemdWords.ofCommand(command).words();
         var operands = words.stream().skip(1).filter(word -> !word.startsWith("-"));
-        if (operands.allMatch(OF_RUNTIME.asMatchPredicate())) {
+        if (operands.allMatch(RUNTIME_FILE.asMatchPredicate())) {
             return false;
         }
         var program = EffectiveUnit.stripExecPrefixes(words.getFirst());
         var name = program.substring(program.lastIndexOf('/') + 1);
-        return DELETING.contains(name)
+        return DELETE_PROGRAMS.contains(name)
                 || (SHELLS.contains(name)
-                        && DELETES.matcher(String.join(" ", words)).find())
+                        && DELETE_IN_SCRIPT.matcher(String.join(" ", words)).find())
                 || (name.equals("find") && words.contains("-delete"));
     }
 

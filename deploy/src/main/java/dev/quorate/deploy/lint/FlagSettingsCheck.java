@@ -30,12 +30,12 @@ record FlagSettingsCheck(SystemdUnit unit, UnitSettings settings, LintReport rep
                                 "write " + SettingNames.toVariable(meant)));
             }
         }
-        names.stream().filter(settings::isResolved).forEach(this::checkValue);
-        checkTiming();
+        names.stream().filter(settings::hasLiteralValue).forEach(this::checkValue);
+        checkRaftTimeouts();
     }
 
     /// Finds settings that other versions understand and this one does not.
-    void checkRemovedIn(Version version) {
+    void checkRemovedFlags(Version version) {
         settings.flags()
                 .values()
                 .forEach((flag, value) -> DroppedFlags.of(flag, version).ifPresent(dropped -> {
@@ -101,7 +101,7 @@ record FlagSettingsCheck(SystemdUnit unit, UnitSettings settings, LintReport rep
         }
     }
 
-    private void checkTiming() {
+    private void checkRaftTimeouts() {
         var heartbeat = readMillis("heartbeat-interval", "100");
         var election = readMillis("election-timeout", "1000");
         if (heartbeat.isPresent()

@@ -35,7 +35,7 @@ public record HostFileLinter(List<LiveCluster> clusters) {
         for (var unit : units) {
             var report = new LintReport(unit.label(), lines);
             for (var path : unit.environmentFiles()) {
-                if (environmentFiles.stream().noneMatch(file -> file.isNamedBy(path))) {
+                if (environmentFiles.stream().noneMatch(file -> file.matchesFileName(path))) {
                     report.warn("its settings in " + path + " were not checked", "name that file too");
                 }
             }
@@ -55,7 +55,7 @@ public record HostFileLinter(List<LiveCluster> clusters) {
     /// Files with the same name belong to different hosts, so each is checked alone.
     private static boolean belongsToUnit(EnvironmentFile file, SystemdUnit unit, List<EnvironmentFile> all) {
         var namesakes = all.stream().filter(other -> other.name().equals(file.name()));
-        return unit.environmentFiles().stream().anyMatch(file::isNamedBy) && namesakes.count() == 1;
+        return unit.environmentFiles().stream().anyMatch(file::matchesFileName) && namesakes.count() == 1;
     }
 
     /// A unit from a whole configuration is checked alone. Single files are grouped by their folder's unit.
@@ -89,7 +89,7 @@ public record HostFileLinter(List<LiveCluster> clusters) {
         settings.imageVersion()
                 .or(() -> effectiveUnit.container().flatMap(Container::version))
                 .or(() -> cluster.flatMap(LiveCluster::oldestVersion))
-                .ifPresent(flagCheck::checkRemovedIn);
+                .ifPresent(flagCheck::checkRemovedFlags);
         if (cluster.isPresent()) {
             new ClusterJoinCheck(settings, cluster.get(), report).run();
         } else if (!clusters.isEmpty()) {

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 /// One file of a host, at most 1 MiB. Its content determines its format: JSON starts with a brace, a unit file with a
 /// section or an assignment, and anything else is YAML.
 record HostFileReader(Path path) {
-    private static final int LARGEST = 1 << 20;
+    private static final int MAX_FILE_BYTES = 1 << 20;
     private static final Pattern UNIT_LINE = Pattern.compile("\\[.*|[A-Za-z][A-Za-z0-9]*\\s*=.*");
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION.mappedFeature());
 
     ParsedHostFile read() {
         try {
-            if (Files.isRegularFile(path) && Files.size(path) > LARGEST) {
+            if (Files.isRegularFile(path) && Files.size(path) > MAX_FILE_BYTES) {
                 return reportUnreadable("is larger than 1 MiB", "name a file that sets up etcd");
             }
             return Files.isRegularFile(path)
@@ -153,8 +153,8 @@ record HostFileReader(Path path) {
 
     private String readText() throws IOException {
         try (var in = Files.newInputStream(path)) {
-            var bytes = in.readNBytes(LARGEST + 1);
-            if (bytes.length > LARGEST) {
+            var bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+            if (bytes.length > MAX_FILE_BYTES) {
                 throw new IOException("larger than 1 MiB");
             }
             var decoder = StandardCharsets.UTF_8.newDecoder();

@@ -8,32 +8,33 @@ import java.util.stream.Stream;
 
 /// Finds URLs that etcd refuses or cannot listen on, and those that it advertises without listening there.
 record ListenUrlCheck(SystemdUnit unit, UnitSettings settings, LintReport report) {
-    private static final String PEERS = "listen-peer-urls";
-    private static final String CLIENTS = "listen-client-urls";
-    private static final String METRICS = "listen-metrics-urls";
-    private static final String TO_PEERS = "initial-advertise-peer-urls";
-    private static final String TO_CLIENTS = "advertise-client-urls";
+    private static final String LISTEN_PEER = "listen-peer-urls";
+    private static final String LISTEN_CLIENT = "listen-client-urls";
+    private static final String LISTEN_METRICS = "listen-metrics-urls";
+    private static final String ADVERTISE_PEER = "initial-advertise-peer-urls";
+    private static final String ADVERTISE_CLIENT = "advertise-client-urls";
 
     void run() {
         // etcd 2 and 3.0 took names.
         if (!unit.name().startsWith("etcd2") && !settings.isOlderThan(3, 2)) {
-            List.of(PEERS, CLIENTS, METRICS).forEach(this::checkHostNames);
+            List.of(LISTEN_PEER, LISTEN_CLIENT, LISTEN_METRICS).forEach(this::checkHostNames);
         }
-        checkSharedPort(PEERS, CLIENTS);
-        checkSharedPort(METRICS, PEERS);
-        checkSharedPort(METRICS, CLIENTS);
+        checkSharedPort(LISTEN_PEER, LISTEN_CLIENT);
+        checkSharedPort(LISTEN_METRICS, LISTEN_PEER);
+        checkSharedPort(LISTEN_METRICS, LISTEN_CLIENT);
         checkClientsAdvertised();
-        checkAdvertisedPort(TO_PEERS, PEERS, CLIENTS);
-        checkAdvertisedPort(TO_CLIENTS, CLIENTS, PEERS);
+        checkAdvertisedPort(ADVERTISE_PEER, LISTEN_PEER, LISTEN_CLIENT);
+        checkAdvertisedPort(ADVERTISE_CLIENT, LISTEN_CLIENT, LISTEN_PEER);
         if (settings.value("initial-cluster").orElse("").contains(", ")) {
             report.fail(
                     "a space after a comma in " + settings.nameAsWritten("initial-cluster")
                             + " becomes part of the next name, and that member stops with `couldn't find local name`",
                     "write the list without spaces");
         }
-        List.of(PEERS, CLIENTS, TO_PEERS, TO_CLIENTS, "initial-cluster").forEach(this::checkTrailingSlashes);
-        checkLoopbackOnly(CLIENTS, TO_CLIENTS);
-        checkLoopbackOnly(PEERS, TO_PEERS);
+        List.of(LISTEN_PEER, LISTEN_CLIENT, ADVERTISE_PEER, ADVERTISE_CLIENT, "initial-cluster")
+                .forEach(this::checkTrailingSlashes);
+        checkLoopbackOnly(LISTEN_CLIENT, ADVERTISE_CLIENT);
+        checkLoopbackOnly(LISTEN_PEER, ADVERTISE_PEER);
     }
 
     private void checkHostNames(String setting) {
@@ -66,10 +67,13 @@ record ListenUrlCheck(SystemdUnit unit, UnitSettings settings, LintReport report
 
     private void checkClientsAdvertised() {
         var isProxy = !settings.value("proxy").orElse("off").equals("off");
-        if (settings.isSet(CLIENTS) && !settings.isSet(TO_CLIENTS) && !settings.isSet("config-file") && !isProxy) {
+        if (settings.isSet(LISTEN_CLIENT)
+                && !settings.isSet(ADVERTISE_CLIENT)
+                && !settings.isSet("config-file")
+                && !isProxy) {
             report.failIfCertain(
                     unit.complete(),
-                    "etcd refuses to start with " + settings.nameAsWritten(CLIENTS)
+                    "etcd refuses to start with " + settings.nameAsWritten(LISTEN_CLIENT)
                             + " and without advertise-client-urls",
                     "set advertise-client-urls to the URL at which clients reach this host");
         }
@@ -79,7 +83,7 @@ record ListenUrlCheck(SystemdUnit unit, UnitSettings settings, LintReport report
     private void checkAdvertisedPort(String advertise, String listen, String other) {
         var listening = settings.listUrls(listen);
         var unheard = findUrl(advertise, url -> !hasPort(listen, url.port()));
-        if (!settings.isResolved(listen) || listening.isEmpty() || unheard.isEmpty()) {
+        if (!settings.hasLiteralValue(listen) || listening.isEmpty() || unheard.isEmpty()) {
             return;
         }
         var port = unheard.get().port();
@@ -88,7 +92,7 @@ record ListenUrlCheck(SystemdUnit unit, UnitSettings settings, LintReport report
                         + " has " + listening.getFirst().port();
         if (hasPort(other, port)) {
             report.fail(
-                    what + "; " + port + " is the port for " + (other.equals(PEERS) ? "peers" : "clients"),
+                    what + "; " + port + " is the port for " + (other.equals(LISTEN_PEER) ? "peers" : "clients"),
                     "advertise the port on which it listens");
         } else {
             report.warn(what, "write the same port in both, unless it is forwarded");
@@ -108,7 +112,7 @@ record ListenUrlCheck(SystemdUnit unit, UnitSettings settings, LintReport report
 
     private void checkLoopbackOnly(String listen, String advertise) {
         var listening = settings.listUrls(listen);
-        if (settings.isResolved(listen)
+        if (settings.hasLiteralValue(listen)
                 && !listening.isEmpty()
                 && listening.stream().allMatch(ListenUrlCheck::isLoopback)) {
             findUrl(advertise, url -> !isLoopback(url))

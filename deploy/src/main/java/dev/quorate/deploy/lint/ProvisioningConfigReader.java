@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// `systemd`, the drop-in that `etcd:` compiles to, and the files that the configuration writes.
 record ProvisioningConfigReader(String label, JsonNode root) {
     /// The keys of the transpiler's section for etcd 3.1, without those of etcd 2 (its `config/types/etcd.go`).
-    private static final Set<String> KEYS = Set.of("""
+    private static final Set<String> ETCD_KEYS = Set.of("""
         version name data_dir wal_dir snapshot_count heartbeat_interval election_timeout listen_peer_urls
         listen_client_urls max_snapshots max_wals cors initial_advertise_peer_urls initial_cluster
         initial_cluster_state initial_cluster_token advertise_client_urls discovery discovery_srv discovery_fallback
@@ -49,7 +49,7 @@ record ProvisioningConfigReader(String label, JsonNode root) {
                 }
             });
         }
-        for (var unit : pickKey(root, "systemd", "coreos").path("units")) {
+        for (var unit : readEitherKey(root, "systemd", "coreos").path("units")) {
             var name = unit.path("name").asText();
             if (name.startsWith("etcd")) {
                 addUnit(parts, name, unit);
@@ -71,8 +71,8 @@ record ProvisioningConfigReader(String label, JsonNode root) {
                         .collect(Collectors.joining("\n", "[Service]\n", "\n")));
     }
 
-    private static JsonNode pickKey(JsonNode node, String key, String inCloudConfig) {
-        return node.path(node.has(key) ? key : inCloudConfig);
+    private static JsonNode readEitherKey(JsonNode node, String key, String cloudConfigKey) {
+        return node.path(node.has(key) ? key : cloudConfigKey);
     }
 
     private Optional<EtcdConfigSection> readEtcdSection() {
@@ -97,13 +97,13 @@ record ProvisioningConfigReader(String label, JsonNode root) {
     }
 
     private void addUnit(Map<String, List<UnitFile>> parts, String name, JsonNode unit) {
-        var contents = pickKey(unit, "contents", "content").asText("");
+        var contents = readEitherKey(unit, "contents", "content").asText("");
         if (!contents.isEmpty()) {
             addUnitFile(parts, name, name, contents);
         }
-        for (var dropIn : pickKey(unit, "dropins", unit.has("drop_ins") ? "drop_ins" : "drop-ins")) {
+        for (var dropIn : readEitherKey(unit, "dropins", unit.has("drop_ins") ? "drop_ins" : "drop-ins")) {
             if (!dropIn.has("contents_local")) {
-                var text = pickKey(dropIn, "contents", "content").asText();
+                var text = readEitherKey(dropIn, "contents", "content").asText();
                 addUnitFile(parts, name, dropIn.path("name").asText(), text);
             }
         }
@@ -111,7 +111,7 @@ record ProvisioningConfigReader(String label, JsonNode root) {
 
     private void checkEtcdKeys(LintReport report) {
         root.path("etcd").forEachEntry((key, _) -> {
-            if (!KEYS.contains(key)) {
+            if (!ETCD_KEYS.contains(key)) {
                 report.warn(
                         "etcd." + key + ": the transpiler knows no such key and leaves it out",
                         "correct it, or set the variable in a drop-in under systemd.units");

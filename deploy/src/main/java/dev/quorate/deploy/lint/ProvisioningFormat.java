@@ -12,19 +12,19 @@ enum ProvisioningFormat {
     CONTAINER_LINUX("Container Linux Config", "name enable enabled mask contents dropins", "name contents"),
     CLOUD_CONFIG("cloud-config", "name runtime enable content command mask drop-ins drop_ins", "name content");
 
-    private static final String BUTANE_TOP =
+    private static final String BUTANE_TOP_KEYS =
             "variant version ignition storage systemd passwd kernel_arguments boot_device grub metadata openshift";
-    private static final String BUTANE_FILE = "path overwrite contents append mode user group";
-    private static final String BUTANE_CONTENTS = "compression source inline local http_headers verification";
+    private static final String BUTANE_FILE_KEYS = "path overwrite contents append mode user group";
+    private static final String BUTANE_CONTENT_KEYS = "compression source inline local http_headers verification";
 
     private final String title;
-    private final String ofUnit;
-    private final String ofDropIn;
+    private final String unitKeys;
+    private final String dropInKeys;
 
-    ProvisioningFormat(String title, String ofUnit, String ofDropIn) {
+    ProvisioningFormat(String title, String unitKeys, String dropInKeys) {
         this.title = title;
-        this.ofUnit = ofUnit;
-        this.ofDropIn = ofDropIn;
+        this.unitKeys = unitKeys;
+        this.dropInKeys = dropInKeys;
     }
 
     static ProvisioningFormat of(JsonNode root) {
@@ -60,7 +60,7 @@ enum ProvisioningFormat {
                 continue;
             }
             var atUnit = report.withLabel(report.label() + ", " + name);
-            checkKeys(unit, isIgnition3 ? ofUnit.replace("enable ", "") : ofUnit, atUnit);
+            checkKeys(unit, isIgnition3 ? unitKeys.replace("enable ", "") : unitKeys, atUnit);
             if (!name.contains(".")) {
                 atUnit.fail("a unit's name needs its ending", "write " + name + ".service");
             }
@@ -74,7 +74,7 @@ enum ProvisioningFormat {
     private void checkDropIn(JsonNode dropIn, LintReport atUnit) {
         var name = dropIn.path("name").asText();
         var report = atUnit.withLabel(atUnit.label() + " " + name);
-        checkKeys(dropIn, ofDropIn, report);
+        checkKeys(dropIn, dropInKeys, report);
         if (!name.endsWith(".conf")) {
             report.fail("systemd reads only drop-ins that end in .conf", "add that ending");
         }
@@ -88,7 +88,7 @@ enum ProvisioningFormat {
     }
 
     private void checkButane(JsonNode root, LintReport report) {
-        checkKeys(root, BUTANE_TOP, report);
+        checkKeys(root, BUTANE_TOP_KEYS, report);
         if (!root.path("version").asText().matches("\\d+\\.\\d+\\.\\d+.*")) {
             report.fail("Butane refuses a file without a valid version", "write one, as in version: 1.0.0");
         }
@@ -96,8 +96,8 @@ enum ProvisioningFormat {
             var path = file.path("path").asText();
             if (path.contains("etcd")) {
                 var atFile = report.withLabel(report.label() + ", " + path);
-                checkKeys(file, BUTANE_FILE, atFile);
-                checkKeys(file.path("contents"), BUTANE_CONTENTS, atFile);
+                checkKeys(file, BUTANE_FILE_KEYS, atFile);
+                checkKeys(file.path("contents"), BUTANE_CONTENT_KEYS, atFile);
                 if (file.path("contents").isTextual()) {
                     atFile.fail("Butane refuses a text directly under contents", "put it under contents.inline");
                 }

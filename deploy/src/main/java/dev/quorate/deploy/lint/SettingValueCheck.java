@@ -12,20 +12,20 @@ import java.util.stream.Collectors;
 
 /// Checks the values: no quotes reach etcd, no placeholder is left, and schemes match where they must.
 record SettingValueCheck(SystemdUnit unit, UnitSettings settings, LintReport report) {
-    private static final List<String> URLS =
+    private static final List<String> URL_SETTINGS =
             List.of("listen-peer-urls", "listen-client-urls", "initial-advertise-peer-urls", "advertise-client-urls");
     private static final Pattern PLACEHOLDER = Pattern.compile("<[^<>%]+>");
 
     void run() {
         valuesAsWritten().forEach(this::checkQuotes);
         checkPlaceholders();
-        URLS.forEach(this::checkUrlSyntax);
+        URL_SETTINGS.forEach(this::checkUrlSyntax);
         checkSchemesMatch("listen-peer-urls", "initial-advertise-peer-urls");
         checkSchemesMatch("listen-client-urls", "advertise-client-urls");
         checkMixedSchemes();
         checkTlsFiles("listen-peer-urls", "peer-");
         checkTlsFiles("listen-client-urls", "");
-        checkWrapperName();
+        checkEtcdWrapperName();
     }
 
     /// Returns each value under the name it is written with. The options in `ETCD_OPTS` count as flags.
@@ -117,7 +117,7 @@ record SettingValueCheck(SystemdUnit unit, UnitSettings settings, LintReport rep
         }
     }
 
-    private void checkWrapperName() {
+    private void checkEtcdWrapperName() {
         var isUnset = unit.findServiceEntries("UnsetEnvironment").stream()
                 .anyMatch(entry ->
                         SystemdWords.ofAssignments(entry.value()).words().contains("ETCD_NAME"));

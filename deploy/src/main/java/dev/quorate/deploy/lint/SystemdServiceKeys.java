@@ -12,17 +12,17 @@ import java.util.stream.Collectors;
 
 /// The keys of [Service] that systemd knows. It ignores others, with a line in its journal.
 final class SystemdServiceKeys {
-    private static final Set<String> KNOWN = loadKeys();
+    private static final Set<String> KNOWN_KEYS = loadKeys();
 
     private SystemdServiceKeys() {}
 
     static boolean isKnown(String key) {
-        return KNOWN.contains(key) || key.startsWith("X-");
+        return KNOWN_KEYS.contains(key) || key.startsWith("X-");
     }
 
     /// Returns the key that was probably meant: it differs in case, or by a typo.
     static Optional<String> suggestKey(String key) {
-        return TypoSuggestions.suggest(key, KNOWN);
+        return TypoSuggestions.suggest(key, KNOWN_KEYS);
     }
 
     private static Set<String> loadKeys() {

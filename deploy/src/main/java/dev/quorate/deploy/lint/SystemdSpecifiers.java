@@ -5,7 +5,7 @@ import java.util.Optional;
 /// systemd's `%` in a word (systemd.unit, "Specifiers"). An unknown one makes systemd drop the whole
 /// assignment or command; seen on 252.
 final class SystemdSpecifiers {
-    private static final String KNOWN = "aAbBcCdDEfgGhHiIjJlLmMnNopPqrRsStTuUvVwWyY";
+    private static final String KNOWN_LETTERS = "aAbBcCdDEfgGhHiIjJlLmMnNopPqrRsStTuUvVwWyY";
 
     private SystemdSpecifiers() {}
 
@@ -19,7 +19,7 @@ final class SystemdSpecifiers {
                 continue;
             }
             var letter = word.charAt(++at);
-            if (letter != '%' && KNOWN.indexOf(letter) < 0) {
+            if (letter != '%' && KNOWN_LETTERS.indexOf(letter) < 0) {
                 return Optional.empty();
             }
             text.append(letter == '%' ? "%" : "<%" + letter + ">");

@@ -56,7 +56,8 @@ record SystemdUnit(
         var all = new HashMap<>(variables);
         var allGiven = true;
         for (var path : environmentFiles()) {
-            var given = files.stream().filter(file -> file.isNamedBy(path)).findFirst();
+            var given =
+                    files.stream().filter(file -> file.matchesFileName(path)).findFirst();
             given.ifPresent(file -> all.putAll(file.parseVariables()));
             allGiven &= given.isPresent();
         }

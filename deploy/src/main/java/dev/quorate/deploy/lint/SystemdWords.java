@@ -23,8 +23,8 @@ record SystemdWords(List<String> words, boolean broken) {
     }
 
     private static final class Splitter {
-        private static final String PLAIN = "abfnrtvs\\\"'";
-        private static final String MEANT = "\u0007\b\f\n\r\t\u000b \\\"'";
+        private static final String ESCAPE_LETTERS = "abfnrtvs\\\"'";
+        private static final String ESCAPE_VALUES = "\u0007\b\f\n\r\t\u000b \\\"'";
 
         private final String value;
         private final boolean relaxed;
@@ -33,7 +33,7 @@ record SystemdWords(List<String> words, boolean broken) {
         private boolean inWord;
         private boolean broken;
         private char quote;
-        private int at;
+        private int position;
 
         Splitter(String value, boolean relaxed) {
             this.value = value;
@@ -41,8 +41,8 @@ record SystemdWords(List<String> words, boolean broken) {
         }
 
         SystemdWords split() {
-            while (at < value.length() && !broken) {
-                readCharacter(value.charAt(at++));
+            while (position < value.length() && !broken) {
+                readCharacter(value.charAt(position++));
             }
             broken |= quote != 0;
             if (!broken) {
@@ -88,11 +88,11 @@ record SystemdWords(List<String> words, boolean broken) {
         }
 
         private void readEscape() {
-            var c = at < value.length() ? value.charAt(at) : '\0';
-            var plain = PLAIN.indexOf(c);
+            var c = position < value.length() ? value.charAt(position) : '\0';
+            var plain = ESCAPE_LETTERS.indexOf(c);
             if (plain >= 0) {
-                at++;
-                append(MEANT.charAt(plain));
+                position++;
+                append(ESCAPE_VALUES.charAt(plain));
             } else if (!readNumericEscape(c)) {
                 broken = !relaxed;
                 append('\\');
@@ -109,11 +109,11 @@ record SystemdWords(List<String> words, boolean broken) {
         }
 
         private boolean readDigits(int skip, int count, int radix) {
-            var end = at + skip + count;
+            var end = position + skip + count;
             if (end > value.length()) {
                 return false;
             }
-            var digits = value.substring(at + skip, end);
+            var digits = value.substring(position + skip, end);
             if (!digits.chars().allMatch(c -> Character.digit(c, radix) >= 0)) {
                 return false;
             }
@@ -121,7 +121,7 @@ record SystemdWords(List<String> words, boolean broken) {
             if (code == 0 || !Character.isValidCodePoint((int) Math.min(code, Integer.MAX_VALUE))) {
                 return false;
             }
-            at = end;
+            position = end;
             append((int) code);
             return true;
         }

@@ -41,13 +41,13 @@ record UnitFileContent(List<Entry> entries, List<Flaw> faults) {
 
         private final List<Entry> entries = new ArrayList<>();
         private final List<Flaw> faults = new ArrayList<>();
-        private final StringBuilder joined = new StringBuilder();
+        private final StringBuilder logicalLine = new StringBuilder();
         private String section = "";
-        private boolean continues;
-        private boolean outside;
-        private boolean flagsCutOff;
+        private boolean isContinued;
+        private boolean reportedNoSection;
+        private boolean reportedCutOff;
         private int line;
-        private int begin;
+        private int startLine;
 
         void readLine(String raw, boolean beforeFlag) {
             line++;
@@ -55,17 +55,17 @@ record UnitFileContent(List<Entry> entries, List<Flaw> faults) {
             if (text.startsWith("#") || text.startsWith(";")) {
                 return;
             }
-            if (!continues) {
-                begin = line;
+            if (!isContinued) {
+                startLine = line;
             }
             if (BLANK_AFTER_BACKSLASH.matcher(raw).matches()) {
                 addFault(line, "a space after the backslash, so the line ends there", "remove the space");
-            } else if (beforeFlag && !endsInBackslash(text) && (continues || text.startsWith("Exec"))) {
+            } else if (beforeFlag && !endsInBackslash(text) && (isContinued || text.startsWith("Exec"))) {
                 text = repairContinuation(text);
             }
-            continues = endsInBackslash(text);
-            joined.append(continues ? text.substring(0, text.length() - 1) + " " : text);
-            if (!continues) {
+            isContinued = endsInBackslash(text);
+            logicalLine.append(isContinued ? text.substring(0, text.length() - 1) + " " : text);
+            if (!isContinued) {
                 endLogicalLine();
             }
         }
@@ -73,21 +73,21 @@ record UnitFileContent(List<Entry> entries, List<Flaw> faults) {
         /// Reports the missing continuation once and parses on as if it were there, so follow-up errors do not bury
         /// it.
         private String repairContinuation(String text) {
-            if (!flagsCutOff) {
+            if (!reportedCutOff) {
                 addFault(
                         line,
                         (text.endsWith("\\") ? "two backslashes" : "no backslash")
                                 + " at the end, so the line ends there and etcd gets none of the flags below",
                         "end each line but the last with one backslash");
             }
-            flagsCutOff = true;
+            reportedCutOff = true;
             return (text.endsWith("\\") ? text.substring(0, text.length() - 2) : text) + " \\";
         }
 
         void endLogicalLine() {
-            var text = joined.toString().strip();
-            joined.setLength(0);
-            continues = false;
+            var text = logicalLine.toString().strip();
+            logicalLine.setLength(0);
+            isContinued = false;
             if (text.startsWith("[")) {
                 readSectionHeader(text);
             } else if (!text.isEmpty()) {
@@ -106,7 +106,7 @@ record UnitFileContent(List<Entry> entries, List<Flaw> faults) {
         private void readSectionHeader(String text) {
             if (!text.endsWith("]")) {
                 addFault(
-                        begin,
+                        startLine,
                         text + " is not a section header, so systemd ignores the lines below it",
                         "write [Service]");
             }
@@ -117,22 +117,23 @@ record UnitFileContent(List<Entry> entries, List<Flaw> faults) {
             var equals = text.indexOf('=');
             var key = text.split("[:=]", 2)[0];
             if (text.startsWith(key + ":") && SystemdServiceKeys.isKnown(key)) {
-                addFault(begin, "a colon after " + key + ", so systemd ignores the line", "write " + key + "=");
+                addFault(startLine, "a colon after " + key + ", so systemd ignores the line", "write " + key + "=");
             } else if (equals < 0) {
-                addFault(begin, "no `=` in `" + text + "`, so systemd ignores it", "write KEY=VALUE");
+                addFault(startLine, "no `=` in `" + text + "`, so systemd ignores it", "write KEY=VALUE");
             } else if (section.isEmpty()) {
                 reportNoSection();
             } else {
                 var value = text.substring(equals + 1).strip();
-                entries.add(new Entry(begin, section, text.substring(0, equals).strip(), value));
+                entries.add(
+                        new Entry(startLine, section, text.substring(0, equals).strip(), value));
             }
         }
 
         private void reportNoSection() {
-            if (!outside) {
-                addFault(begin, "no section is above this line, so systemd ignores it", "write [Service] above it");
+            if (!reportedNoSection) {
+                addFault(startLine, "no section is above this line, so systemd ignores it", "write [Service] above it");
             }
-            outside = true;
+            reportedNoSection = true;
         }
 
         private void addFault(int at, String what, String instead) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 ///
 /// - `program`: what ExecStart runs, if the files say
 record UnitSettings(Optional<String> program, ParsedFlags flags, SortedMap<String, String> variables) {
-    private static final Pattern OPEN =
+    private static final Pattern PLACEHOLDER =
             Pattern.compile("<[^<>]+>|\\{(?:(?:PRIVATE|PUBLIC)_IPV[46]|HOSTNAME)}|\\$\\{?[A-Za-z_]");
 
     static UnitSettings of(EffectiveUnit effectiveUnit) {
@@ -59,11 +59,11 @@ record UnitSettings(Optional<String> program, ParsedFlags flags, SortedMap<Strin
 
     /// Returns whether the value holds a placeholder, a variable or a specifier, and so cannot be checked.
     static boolean hasPlaceholder(String value) {
-        return OPEN.matcher(value).find();
+        return PLACEHOLDER.matcher(value).find();
     }
 
     /// Returns whether the setting has a value with nothing left to fill in.
-    boolean isResolved(String setting) {
+    boolean hasLiteralValue(String setting) {
         return value(setting).filter(value -> !hasPlaceholder(value)).isPresent();
     }
 

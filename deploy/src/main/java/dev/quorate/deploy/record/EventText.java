@@ -22,9 +22,9 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
     /// Returns one line per line of a host's journal, and one line for any other event.
     List<String> lines(RunEvent event) {
         return switch (event) {
-            case RunEvent.Heard output -> hostLines(output);
+            case RunEvent.Heard output -> hostOutputLines(output);
             case RunEvent.Spilled(var last, var slice) -> {
-                var lines = new ArrayList<>(hostLines(last));
+                var lines = new ArrayList<>(hostOutputLines(last));
                 lines.add(last.mark() + ", " + last.host() + " | " + slice.describe());
                 yield lines;
             }
@@ -32,7 +32,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         };
     }
 
-    private static List<String> hostLines(RunEvent.Heard event) {
+    private static List<String> hostOutputLines(RunEvent.Heard event) {
         return event.lines().stream()
                 .map(line -> event.mark() + ", " + event.host() + " | " + line)
                 .toList();
@@ -41,7 +41,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
     private String describe(RunEvent event) {
         return switch (event) {
             case RunEvent.Proposed(var request, var place, var mirrors) ->
-                describeProposal(request) + ", in " + place.room() + describeMirrors(mirrors);
+                describeProposal(request) + ", in " + place.room() + describeMirrorRooms(mirrors);
             case RunEvent.Voted(var vote) -> describeVote(vote);
             case RunEvent.VoteRefused(var person, var account, var refusal) ->
                 (person.isEmpty() ? "somebody unknown" : person) + " (" + account + "): " + refusal.text();
@@ -56,7 +56,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Unknown(var mark, var why) ->
                 mark + ": nobody knows whether it happened" + durationSuffix() + detailSuffix(why);
             case RunEvent.NotDone(var mark, var proof) -> mark + ": it did not happen" + detailSuffix(proof);
-            case RunEvent.Verified verified -> describeVerified(verified);
+            case RunEvent.Verified verified -> describeVerifiedStep(verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
                 mark + ": " + (acted ? "it was done, but could not be confirmed" : "failed") + durationSuffix()
                         + detailSuffix(why);
@@ -105,7 +105,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
                 + ", until " + Timestamps.formatToSecond(request.expires());
     }
 
-    private static String describeMirrors(List<Place> mirrors) {
+    private static String describeMirrorRooms(List<Place> mirrors) {
         return mirrors.isEmpty()
                 ? ""
                 : ", shown in " + mirrors.stream().map(Place::room).collect(Collectors.joining(", ")) + " too";
@@ -122,7 +122,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         };
     }
 
-    private String describeVerified(RunEvent.Verified event) {
+    private String describeVerifiedStep(RunEvent.Verified event) {
         return stepTitle(event.mark()) + ": " + (event.already() ? "already so" : "proven" + durationSuffix())
                 + detailSuffix(event.proof()) + describeEvidence(event);
     }

@@ -35,15 +35,15 @@ public final class ExportVerifier {
     private final Optional<AuditCheckpoint> witness;
     private String format = "";
     private String run = "";
-    private AuditCheckpoint claimed = AuditCheckpoint.EMPTY;
-    private long events;
-    private String ofRun = "";
-    private Optional<SealedEvent> last = Optional.empty();
+    private AuditCheckpoint claimedCheckpoint = AuditCheckpoint.EMPTY;
+    private long eventCount;
+    private String runHash = "";
+    private Optional<SealedEvent> lastEvent = Optional.empty();
     private Optional<String> firstMismatch = Optional.empty();
-    private boolean witnessed;
+    private boolean witnessFound;
     private final boolean isPlanOfIncident;
     /// The runs that the incident's own events name, and those that the file has.
-    private final Set<String> namedPlans = new TreeSet<>();
+    private final Set<String> referencedPlans = new TreeSet<>();
 
     private final Set<String> includedPlans = new TreeSet<>();
 
@@ -60,9 +60,9 @@ public final class ExportVerifier {
             read.readDocument(json);
             return read.result();
         } catch (JsonProcessingException e) {
-            return broken("It is not complete JSON.");
+            return failVerification("It is not complete JSON.");
         } catch (IOException e) {
-            return broken("It cannot be read: " + e.getMessage() + ".");
+            return failVerification("It cannot be read: " + e.getMessage() + ".");
         }
     }
 
@@ -92,7 +92,7 @@ public final class ExportVerifier {
             if (plan.result() instanceof RecordVerification.Broken(var why)) {
                 firstMismatch = firstMismatch.or(() -> Optional.of("In the export of a plan: " + why));
             }
-            witnessed |= plan.witnessed;
+            witnessFound |= plan.witnessFound;
             includedPlans.add(plan.run);
         }
         if (json.currentToken() != JsonToken.END_ARRAY) {
@@ -105,7 +105,7 @@ public final class ExportVerifier {
         switch (name) {
             case "format" -> format = json.getValueAsString("");
             case "run" -> run = json.getValueAsString("");
-            case "checkpoint" -> claimed = parseCheckpoint(json.readValueAsTree());
+            case "checkpoint" -> claimedCheckpoint = parseCheckpoint(json.readValueAsTree());
             case "events" -> readEvents(json);
             case "plans" -> readPlans(json);
             default -> json.skipChildren();
@@ -126,22 +126,22 @@ public final class ExportVerifier {
     }
 
     private void readEvent(JsonNode json) {
-        events++;
+        eventCount++;
         if (firstMismatch.isEmpty()) {
             firstMismatch = FIELDS.equals(fieldNames(json))
                     ? checkNextEvent(parseSealedEvent(json))
-                    : Optional.of("Event " + events + " does not have the fields of an event.");
+                    : Optional.of("Event " + eventCount + " does not have the fields of an event.");
         }
     }
 
     private Optional<String> checkNextEvent(SealedEvent event) {
-        var before = last;
-        last = Optional.of(event);
-        ofRun = event.extendRunHash(ofRun);
-        findPlanId(event).ifPresent(namedPlans::add);
-        if (event.sequence() != events
+        var before = lastEvent;
+        lastEvent = Optional.of(event);
+        runHash = event.extendRunHash(runHash);
+        findPlanId(event).ifPresent(referencedPlans::add);
+        if (event.sequence() != eventCount
                 || before.filter(one -> !one.run().equals(event.run())).isPresent()) {
-            return Optional.of("Event " + events + " of run " + event.run() + " is missing.");
+            return Optional.of("Event " + eventCount + " of run " + event.run() + " is missing.");
         }
         return RecordVerification.findMismatch(before, event).or(() -> checkAgainstWitness(event));
     }
@@ -159,36 +159,37 @@ public final class ExportVerifier {
 
     private Optional<String> checkAgainstWitness(SealedEvent event) {
         var kept = witness.filter(one -> one.position() == event.position());
-        witnessed = witnessed || kept.isPresent();
+        witnessFound = witnessFound || kept.isPresent();
         return kept.filter(one -> !event.head().startsWith(one.head()))
                 .map(_ -> "Event " + event.sequence() + " does not match the checkpoint.")
-                .or(() -> kept.filter(one -> !ofRun.startsWith(one.ofRun()))
+                .or(() -> kept.filter(one -> !runHash.startsWith(one.ofRun()))
                         .map(_ -> "An event before event " + event.sequence() + " does not match the checkpoint."));
     }
 
     private RecordVerification result() {
         if (!FORMAT.equals(format) && !INCIDENT_FORMAT.equals(format)) {
-            return broken("It is not an export of a run: `format` is not " + FORMAT
+            return failVerification("It is not an export of a run: `format` is not " + FORMAT
                     + ". Write one with `quorate record export RUN --format json`.");
         }
         return firstMismatch
-                .or(() -> last.isEmpty() ? Optional.of("It holds no events.") : checkLastEvent(last.get()))
+                .or(() -> lastEvent.isEmpty() ? Optional.of("It holds no events.") : checkLastEvent(lastEvent.get()))
                 .<RecordVerification>map(RecordVerification.Broken::new)
-                .orElseGet(() -> new RecordVerification.Intact(claimed));
+                .orElseGet(() -> new RecordVerification.Intact(claimedCheckpoint));
     }
 
     private Optional<String> checkLastEvent(SealedEvent end) {
         if (!end.run().equals(run)) {
             return Optional.of("Its header names run " + run + ", but its events belong to run " + end.run() + ".");
         }
-        if (claimed.position() != end.position() || !claimed.head().equals(end.head())) {
+        if (claimedCheckpoint.position() != end.position()
+                || !claimedCheckpoint.head().equals(end.head())) {
             return Optional.of("It ends before its own checkpoint. Events are missing after " + end.position() + ".");
         }
-        if (INCIDENT_FORMAT.equals(format) && !includedPlans.equals(namedPlans)) {
+        if (INCIDENT_FORMAT.equals(format) && !includedPlans.equals(referencedPlans)) {
             return Optional.of(
-                    "The incident has the plans " + namedPlans + ", but the file has " + includedPlans + ".");
+                    "The incident has the plans " + referencedPlans + ", but the file has " + includedPlans + ".");
         }
-        return witness.filter(_ -> !witnessed && !isPlanOfIncident)
+        return witness.filter(_ -> !witnessFound && !isPlanOfIncident)
                 .map(kept -> "It ends at position " + end.position() + " and holds no event at " + kept.position()
                         + ", where the checkpoint was taken. Its end was cut off, or the checkpoint belongs to"
                         + " another run.");
@@ -212,7 +213,7 @@ public final class ExportVerifier {
                 json.path("head").asText());
     }
 
-    private static RecordVerification broken(String firstMismatch) {
+    private static RecordVerification failVerification(String firstMismatch) {
         return new RecordVerification.Broken(firstMismatch);
     }
 }

@@ -51,7 +51,7 @@ public final class IncidentExport {
         var json = RunExport.toJson(asRun, "", state, audit.listSealedEvents(asRun), history.toLines())
                 .put("format", ExportVerifier.INCIDENT_FORMAT);
         var plans = json.putArray("plans");
-        history.incident().plans().forEach(plan -> plans.add(RunExport.toJson(audit, plan.run())));
+        history.incident().requestedPlans().forEach(plan -> plans.add(RunExport.toJson(audit, plan.run())));
         return List.of(json.toPrettyString());
     }
 
@@ -71,7 +71,7 @@ public final class IncidentExport {
         var lines = new ArrayList<>(List.of(heading + " " + TextEscaper.escapeLabel(history.title()), ""));
         lines.addAll(markup.factsAsMarkdown(history.summary().facts()));
         lines.addAll(List.of("", heading + "# Timeline", ""));
-        for (var entry : history.timeline()) {
+        for (var entry : history.buildTimeline()) {
             lines.add("- " + Timestamps.formatToSecond(entry.at()) + " " + markup.codeSpan(entry.text()));
         }
         lines.addAll(List.of("", "<details><summary>What the rooms read</summary>", ""));
@@ -86,7 +86,7 @@ public final class IncidentExport {
         lines.addAll(markup.factsAsHtml(history.summary().facts()));
         lines.add("</dl>" + ExportMarkup.htmlHeading(level + 1, "Timeline")
                 + "<table><tr><th>UTC</th><th>What</th></tr>");
-        history.timeline()
+        history.buildTimeline()
                 .forEach(timelineEntry -> lines.add("<tr><td>" + Timestamps.formatToSecond(timelineEntry.at())
                         + "</td><td>" + markup.htmlText(timelineEntry.text()) + "</td></tr>"));
         lines.add("</table><details><summary>What the rooms read</summary>");

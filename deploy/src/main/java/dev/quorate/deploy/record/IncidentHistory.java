@@ -32,7 +32,7 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
     /// A plan that cannot be read keeps only its line in the incident.
     public static IncidentHistory read(IncidentId id, IncidentRecord incidents, AuditRecord auditRecord) {
         var incident = new Incident(incidents.entries(id));
-        var runs = incident.plans().stream().map(plan -> readEntries(plan, auditRecord));
+        var runs = incident.requestedPlans().stream().map(plan -> readEntries(plan, auditRecord));
         return new IncidentHistory(
                 incident, runs.filter(entries -> !entries.isEmpty()).toList());
     }
@@ -55,19 +55,19 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
         return "Incident " + incident.id().shortId() + (cluster.isEmpty() ? "" : " on " + cluster);
     }
 
-    List<TimelineEntry> timeline() {
+    List<TimelineEntry> buildTimeline() {
         var read = runs.stream().map(run -> run.getFirst().run()).toList();
         var own = incident.entries().stream()
                 .filter(entry -> !(entry.event() instanceof IncidentEvent.PlanAsked plan && read.contains(plan.run())))
                 .map(entry -> new TimelineEntry(
                         entry.at(), entry.event().getClass().getSimpleName(), IncidentSummary.describeEntry(entry)));
-        return Stream.concat(own, runs.stream().flatMap(IncidentHistory::listDecisions))
+        return Stream.concat(own, runs.stream().flatMap(IncidentHistory::listPlanEvents))
                 .sorted(Comparator.comparing(TimelineEntry::at))
                 .toList();
     }
 
     /// The steps and the hosts' output stay in the run's own part.
-    private static Stream<TimelineEntry> listDecisions(List<RunEntry> run) {
+    private static Stream<TimelineEntry> listPlanEvents(List<RunEntry> run) {
         var plan = RunProgress.of(run.subList(0, 1)).digest().brief();
         return RunHistory.of(run).linesForPage().stream()
                 .filter(eventLine -> !RunHistory.isAboutStep(eventLine.entry().event()))
@@ -83,12 +83,12 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
         var lines = new ArrayList<>(List.of(incident.id() + " - " + summary().describeState()));
         summary().facts().forEach((name, text) -> lines.add(name + ": " + TextEscaper.escapeLine(text)));
         lines.add("");
-        timeline().forEach(entry -> lines.add(Timestamps.formatToMilli(entry.at()) + "  " + entry.text()));
+        buildTimeline().forEach(entry -> lines.add(Timestamps.formatToMilli(entry.at()) + "  " + entry.text()));
         return lines;
     }
 
     public List<ObjectNode> toJson() {
-        return timeline().stream()
+        return buildTimeline().stream()
                 .map(entry -> toJson(incident, entry.at(), entry.text()).put("event", entry.event()))
                 .toList();
     }

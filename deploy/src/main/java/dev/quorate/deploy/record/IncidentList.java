@@ -37,14 +37,14 @@ public final class IncidentList {
 
     private static RunList.Row toRow(Incident incident) {
         var opened = incident.opened();
-        var owner = incident.owner().map(ack -> ack.event().person());
+        var owner = incident.lastAcknowledgement().map(ack -> ack.event().person());
         var cause = incident.cause().orElseGet(incident::title);
         var json = IncidentHistory.toJson(incident, opened.since(), incident.title())
                 .put("cause", incident.cause().orElse(null))
                 .put("person", owner.orElse(null))
                 .put("ended", incident.end().map(end -> end.since().toString()).orElse(null));
         var runs = json.putArray("runs");
-        incident.plans().forEach(plan -> runs.add(plan.run().value()));
+        incident.requestedPlans().forEach(plan -> runs.add(plan.run().value()));
         var state = json.path("state").asText();
         var time = Timestamps.formatToSecond(opened.since());
         return RunList.Row.of(json, time, incident.id().value(), opened.cluster(), state, owner.orElse(""), cause);

@@ -28,7 +28,7 @@ public final class RunExport {
     private static final Logger LOG = LoggerFactory.getLogger(RunExport.class);
 
     private final RunHistory history;
-    private final RunProgress last;
+    private final RunProgress finalProgress;
     private final List<RunEntry> entries;
     private final List<SealedEvent> sealed;
     private final UnaryOperator<String> redactor;
@@ -46,15 +46,15 @@ public final class RunExport {
         markup = new ExportMarkup(redactor);
         this.history = RunHistory.of(entries);
         this.entries = List.copyOf(entries);
-        this.last = RunProgress.of(entries);
+        this.finalProgress = RunProgress.of(entries);
         this.sealed = List.copyOf(sealed);
     }
 
     /// Lets Markdown and HTML tell of the incidents that the run was part of. One that cannot be read is left out.
-    public RunExport withIncidents(IncidentRecord recorded, AuditRecord auditRecord) {
-        for (var id : recorded.openDuring(last.run())) {
+    public RunExport withIncidents(IncidentRecord incidentRecord, AuditRecord auditRecord) {
+        for (var id : incidentRecord.openDuring(finalProgress.run())) {
             try {
-                incidents.add(new IncidentExport(IncidentHistory.read(id, recorded, auditRecord), redactor));
+                incidents.add(new IncidentExport(IncidentHistory.read(id, incidentRecord, auditRecord), redactor));
             } catch (StoreException e) {
                 LOG.warn("{} is left out of the export: {}", id, e.getMessage());
             }
@@ -64,7 +64,12 @@ public final class RunExport {
 
     /// Returns the input for `quorate record verify FILE`: every event as stored, with position, hashes and text.
     ObjectNode toJson() {
-        return toJson(last.run(), last.digest().hex(), last.state().label(), sealed, history.toLines());
+        return toJson(
+                finalProgress.run(),
+                finalProgress.digest().hex(),
+                finalProgress.state().label(),
+                sealed,
+                history.toLines());
     }
 
     /// Like `toJson()`. For a run that this version cannot read, it has the reason instead of the text.
@@ -117,14 +122,14 @@ public final class RunExport {
     /// `heading` is the mark of its first heading.
     List<String> toMarkdown(String heading) {
         var section = heading + "# ";
-        var lines = new ArrayList<>(List.of(heading + " Run " + last.run(), "", markup.codeSpan(title()), ""));
-        lines.addAll(markup.factsAsMarkdown(new RunSummary(last).facts()));
+        var lines = new ArrayList<>(List.of(heading + " Run " + finalProgress.run(), "", markup.codeSpan(title()), ""));
+        lines.addAll(markup.factsAsMarkdown(new RunSummary(finalProgress).facts()));
         for (var incident : incidents) {
             lines.add("");
             lines.addAll(incident.toMarkdown(heading + "#"));
         }
         lines.addAll(List.of("", section + "Phases (UTC)", ""));
-        RunPhase.of(entries, last.request().plan())
+        RunPhase.of(entries, finalProgress.request().plan())
                 .forEach(phase -> lines.add("- " + phase.formatStart() + ", " + phase.formatSeconds() + ": "
                         + markup.codeSpan(phase.what())));
         var picture = QuorumPicture.of(entries);
@@ -135,12 +140,12 @@ public final class RunExport {
                 "", section + "What happened", "", "<details><summary>Every event, and the journal</summary>", ""));
         eventLines().forEach(line -> lines.add("    " + line));
         lines.addAll(List.of("", "</details>", "", section + "Record", ""));
-        recordFacts().forEach(fact -> lines.add("- " + fact));
+        runSummaryLines().forEach(fact -> lines.add("- " + fact));
         return lines;
     }
 
     private String title() {
-        return last.request().plan().title() + ": " + last.stateLabel();
+        return finalProgress.request().plan().title() + ": " + finalProgress.stateLabel();
     }
 
     private static String toDataUrl(PngImage picture) {
@@ -149,7 +154,7 @@ public final class RunExport {
 
     /// Returns one self-contained page that loads nothing and runs no script.
     public List<String> toHtml() {
-        return ExportMarkup.htmlPage("Run " + last.run(), toHtml(1));
+        return ExportMarkup.htmlPage("Run " + finalProgress.run(), toHtml(1));
     }
 
     /// The page's body. `level` is that of its first heading.
@@ -157,12 +162,12 @@ public final class RunExport {
         var lines = new ArrayList<>(List.of(
                 ExportMarkup.htmlHeading(level, redactor.apply(title())),
                 "<p>" + Timestamps.formatToSecond(history.firstEntry().at()) + "</p><dl>"));
-        lines.addAll(markup.factsAsHtml(new RunSummary(last).facts()));
+        lines.addAll(markup.factsAsHtml(new RunSummary(finalProgress).facts()));
         lines.add("</dl>");
         incidents.forEach(incident -> lines.addAll(incident.toHtml(level + 1)));
         lines.add(ExportMarkup.htmlHeading(level + 1, "Phases")
                 + "<table><tr><th>UTC</th><th>Took</th><th>What</th></tr>");
-        RunPhase.of(entries, last.request().plan())
+        RunPhase.of(entries, finalProgress.request().plan())
                 .forEach(phase -> lines.add("<tr><td>" + phase.formatStart() + "</td><td>" + phase.formatSeconds()
                         + "</td><td>" + ExportMarkup.escapeHtml(redactor.apply(phase.what())) + "</td></tr>"));
         var picture = QuorumPicture.of(entries);
@@ -172,20 +177,20 @@ public final class RunExport {
         lines.addAll(ExportMarkup.preformatted(planLines()));
         lines.add("</details><details><summary>What happened: every event, and the journal</summary>");
         lines.addAll(ExportMarkup.preformatted(eventLines()));
-        lines.add("</details>" + ExportMarkup.htmlHeading(level + 1, "Run " + last.run()) + "<ul>");
-        recordFacts().forEach(fact -> lines.add("<li>" + ExportMarkup.escapeHtml(fact) + "</li>"));
+        lines.add("</details>" + ExportMarkup.htmlHeading(level + 1, "Run " + finalProgress.run()) + "<ul>");
+        runSummaryLines().forEach(fact -> lines.add("<li>" + ExportMarkup.escapeHtml(fact) + "</li>"));
         lines.add("</ul>");
         return lines;
     }
 
-    private List<String> recordFacts() {
+    private List<String> runSummaryLines() {
         var asked = (RunEvent.Proposed) history.firstEntry().event();
         var facts = new ArrayList<>(List.of(
-                "State: " + last.stateLabel(),
-                "Plan: " + last.digest().hex(),
-                "Cluster: " + last.request().plan().ask().cluster() + ", id "
-                        + last.request().plan().clusterId(),
-                "Asked by " + TextEscaper.escapeLabel(last.request().asker()) + " in "
+                "State: " + finalProgress.stateLabel(),
+                "Plan: " + finalProgress.digest().hex(),
+                "Cluster: " + finalProgress.request().plan().ask().cluster() + ", id "
+                        + finalProgress.request().plan().clusterId(),
+                "Asked by " + TextEscaper.escapeLabel(finalProgress.request().asker()) + " in "
                         + TextEscaper.escapeLabel(asked.place().room()) + " at "
                         + Timestamps.formatToMilli(history.firstEntry().at())));
         if (!sealed.isEmpty()) {
@@ -197,7 +202,7 @@ public final class RunExport {
     }
 
     private List<String> planLines() {
-        var card = PlanPlainText.of(last.request().plan());
+        var card = PlanPlainText.of(finalProgress.request().plan());
         return card.lines().map(redactor).map(TextEscaper::escapeLine).toList();
     }
 

@@ -35,25 +35,25 @@ public final class RunHistory {
     public static RunHistory of(List<RunEntry> entries) {
         var progress = RunProgress.of(entries.subList(0, 1));
         var plan = progress.request().plan();
-        var begun = new HashMap<Mark, Instant>();
+        var stepStarts = new HashMap<Mark, Instant>();
         var since = entries.getFirst().at();
         var events = new ArrayList<DescribedEvent>();
         for (var entry : entries) {
             progress = events.isEmpty() ? progress : progress.withEntry(entry);
             since = entry.event() instanceof RunEvent.Permitted ? entry.at() : since;
-            var text = new EventText(plan, timeSinceStepStart(entry, begun), Duration.between(since, entry.at()));
+            var text = new EventText(plan, timeSinceStepStart(entry, stepStarts), Duration.between(since, entry.at()));
             events.add(new DescribedEvent(entry, progress, text.lines(entry.event())));
         }
         return new RunHistory(plan, events);
     }
 
     /// Returns the time since the step started. If it was restarted, the last start counts.
-    private static Optional<Duration> timeSinceStepStart(RunEntry entry, Map<Mark, Instant> begun) {
+    private static Optional<Duration> timeSinceStepStart(RunEntry entry, Map<Mark, Instant> stepStarts) {
         if (entry.event() instanceof RunEvent.Intended(var mark)) {
-            begun.put(mark, entry.at());
+            stepStarts.put(mark, entry.at());
         }
         return findStep(entry.event())
-                .flatMap(mark -> Optional.ofNullable(begun.get(mark)))
+                .flatMap(mark -> Optional.ofNullable(stepStarts.get(mark)))
                 .map(from -> Duration.between(from, entry.at()));
     }
 

@@ -34,11 +34,11 @@ public final class RunList {
 
     private final List<Row> rows;
 
-    private final boolean anyOnRecord;
+    private final boolean hasAnyRun;
 
-    private RunList(List<Row> rows, boolean anyOnRecord) {
+    private RunList(List<Row> rows, boolean hasAnyRun) {
         this.rows = rows;
-        this.anyOnRecord = anyOnRecord;
+        this.hasAnyRun = hasAnyRun;
     }
 
     /// Which runs are listed.
@@ -49,13 +49,13 @@ public final class RunList {
         var headings = audit.listHeadings();
         var rows = headings.stream()
                 .filter(one -> filter.cluster().stream().allMatch(one.cluster()::equalsIgnoreCase))
-                .flatMap(one -> rowSince(filter.since(), one, audit).stream())
+                .flatMap(one -> toRowIfSince(filter.since(), one, audit).stream())
                 .limit(filter.limit())
                 .toList();
         return new RunList(rows, !headings.isEmpty());
     }
 
-    private static Optional<Row> rowSince(Instant since, RunHeading one, AuditRecord auditRecord) {
+    private static Optional<Row> toRowIfSince(Instant since, RunHeading one, AuditRecord auditRecord) {
         var time = parseTime(one);
         return time.filter(since::isAfter).isPresent()
                 ? Optional.empty()
@@ -135,7 +135,7 @@ public final class RunList {
 
     public List<String> toLines() {
         if (rows.isEmpty()) {
-            return List.of(anyOnRecord ? "no run matches --since and --cluster" : "no runs on record yet");
+            return List.of(hasAnyRun ? "no run matches --since and --cluster" : "no runs on record yet");
         }
         return formatTable(HEADINGS, rows);
     }

@@ -17,11 +17,11 @@ record AuditRecordTakeover(SqlAuditRecord audit, RecordBookmark bookmark, Reload
     private static final Logger LOG = LoggerFactory.getLogger(AuditRecordTakeover.class);
 
     /// Nobody is at a console while the bot starts, so `status` repeats the news.
-    private static final Duration IN_STATUS = Duration.ofDays(1);
+    private static final Duration WARNING_LIFETIME = Duration.ofDays(1);
 
     /// Clears the evidence of a rollback last, so that it is found again after a crash in between.
     void recover(Engine engine, Clock clock) {
-        var lost = StoreRollbackCheck.findEvidence(audit, bookmark, reloads.lastEvent());
+        var lost = StoreRollbackCheck.detectRollback(audit, bookmark, reloads.lastEvent());
         if (lost.isPresent()) {
             LOG.warn("the record has gone back in time: {}", lost.get());
             engine.announce("My record has gone back in time. " + lost.get()
@@ -30,12 +30,12 @@ record AuditRecordTakeover(SqlAuditRecord audit, RecordBookmark bookmark, Reload
             engine.recover(RecordContinuity.WENT_BACK);
             audit.acceptOlderCopy(clock.now());
         } else {
-            var isHandedOver = reloads.isHandedOver(audit.lastCheckpoint());
+            var isHandedOver = reloads.isReloadHandover(audit.lastCheckpoint());
             engine.recover(isHandedOver ? RecordContinuity.UNBROKEN : RecordContinuity.UNKNOWN);
         }
         audit.attachBookmark(bookmark);
-        var noticed = audit.acceptedAt();
-        engine.warnInStatus(() -> noticed.filter(at -> clock.now().isBefore(at.plus(IN_STATUS)))
+        var noticed = audit.olderCopyAcceptedAt();
+        engine.addStatusWarning(() -> noticed.filter(at -> clock.now().isBefore(at.plus(WARNING_LIFETIME)))
                 .map(at -> "My record has gone back in time; I noticed that at " + Utc.day(at)
                         + ". It may lack runs and denials from before then."));
     }

@@ -48,19 +48,19 @@ import org.slf4j.LoggerFactory;
 final class Bot {
     private static final Logger LOG = LoggerFactory.getLogger(Bot.class);
 
-    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     /// The interval for polling messages that other bots stored. A user who clicked waits this long.
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
-    private static final int TENTHS_TO_CONNECT = 100;
-    private static final int FEW_CLUSTERS = 3;
-    private static final Duration COUNT = Duration.ofSeconds(5);
-    private static final Duration TRIM = Duration.ofMinutes(1);
+    private static final int MAX_CONNECT_POLLS = 100;
+    private static final int MAX_OBSERVED_AT_START = 3;
+    private static final Duration BACKLOG_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofMinutes(1);
 
     /// The limit of open resources. A bot has two for each cluster, plus a few.
-    private static final int MOST_OPENED = 100_000;
+    private static final int MAX_RESOURCES = 100_000;
 
     /// The resources to close at the end, in reverse order. A signal may close them while we are still opening more.
-    private final Deque<AutoCloseable> opened = new LinkedBlockingDeque<>(MOST_OPENED);
+    private final Deque<AutoCloseable> openResources = new LinkedBlockingDeque<>(MAX_RESOURCES);
 
     private final Configuration configuration;
     private final OpenStore store;
@@ -97,11 +97,17 @@ final class Bot {
         var clusters =
                 configuration.clusters().stream().map(this::connectCluster).toList();
         var parts = new EngineParts(
-                clusters, Runbooks.all(), configuration.policy(), configuration.people(), kept, openWitness(), clock);
+                clusters,
+                Runbooks.all(),
+                configuration.policy(),
+                configuration.people(),
+                kept,
+                connectWitnesses(),
+                clock);
         engine = closeOnStop(new Engine(parts, configuration.watch(), openPaging()));
         site = configuration.page().map(this::createSite);
         site.map(WebSite::signInLinks).ifPresent(engine::connect);
-        snapshots = new SnapshotThread(configuration, clusters, engine, this::mayAct, clock);
+        snapshots = new SnapshotThread(configuration, clusters, engine, this::mayChangeClusters, clock);
         consoles = configuration.chats().console().stream()
                 .map(console ->
                         closeOnStop(new ConsoleWiring(configuration, clock).createChat(console, engine::complete)))
@@ -131,27 +137,27 @@ final class Bot {
         services.forEach(service -> chats.add(service.chat()));
         engine.connect(chats);
         // Open runs do not wait until a hundred other clusters have been observed.
-        if (configuration.clusters().size() <= FEW_CLUSTERS) {
+        if (configuration.clusters().size() <= MAX_OBSERVED_AT_START) {
             observeAtStart();
         } else if (!configuration.clusters().stream()
                 .allMatch(cluster ->
                         configuration.watch().observes(cluster.inventory().name()))) {
-            opened.push(Thread.ofVirtual().name("first observation").start(this::observeAtStart)::interrupt);
+            openResources.push(Thread.ofVirtual().name("first observation").start(this::observeAtStart)::interrupt);
         }
         takeover.recover(engine, clock);
-        engine.warnInStatus(reloads::statusWarning);
-        runPeriodically(TRIM, "idle connections", clusterConnector::closeIdle);
+        engine.addStatusWarning(reloads::statusWarning);
+        runPeriodically(HOUSEKEEPING_INTERVAL, "idle connections", clusterConnector::closeIdle);
         var heartbeat = new LoopHeartbeat(clock);
-        runPeriodically(TICK, "expiry", () -> heartbeat.runRound(engine::tick));
+        runPeriodically(TICK_INTERVAL, "expiry", () -> heartbeat.runRound(engine::runPeriodicTasks));
         var forgeries = new ForgeryMonitor(store.auditRecord(), engine::announce, clock);
-        runWhileLeading(TICK, "forged deliveries", forgeries::checkDeliveries);
-        runWhileLeading(TRIM, "forged events", forgeries::checkAuditRecord);
+        runWhileLeading(TICK_INTERVAL, "forged deliveries", forgeries::checkForgedMessages);
+        runWhileLeading(HOUSEKEEPING_INTERVAL, "forged events", forgeries::checkForgedEvents);
         if (store.lease().isPresent()) {
             runWhileLeading(POLL_INTERVAL, "what others kept", engine::handleStoredMessages);
             consoles.forEach(console -> runWhileLeading(
-                    TRIM,
+                    HOUSEKEEPING_INTERVAL,
                     "old lines for other consoles",
-                    () -> StandbyRelay.trim(store.auditRecord().outbox(), console.chat())));
+                    () -> StandbyRelay.dropOldEntries(store.auditRecord().outbox(), console.chat())));
         }
         closeOnStop(web.addLeaderRoutes(site.map(WebSite::routes).orElse(Routes.NONE)));
         beforeListening.run();
@@ -160,7 +166,8 @@ final class Bot {
         }
         services.forEach(this::openChat);
         awaitConnected();
-        runWhileLeading(TICK, "reloads", () -> reloads.takeAnnouncement().ifPresent(engine::announce));
+        runWhileLeading(
+                TICK_INTERVAL, "reloads", () -> reloads.takeAnnouncement().ifPresent(engine::announce));
         if (configuration.chats().console().map(ChatSettings.Console::allowAs).orElse(false)) {
             engine.announce(
                     "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");
@@ -173,15 +180,15 @@ final class Bot {
                             + " my bots the same one.");
         }
         engine.watch().start();
-        closeOnStop(web.processHealth().markLeading(leaderStatus(heartbeat)));
+        closeOnStop(web.processHealth().markLeading(createLeaderResources(heartbeat)));
         closeOnStop(snapshots).start();
     }
 
-    private LeaderResources leaderStatus(LoopHeartbeat heartbeat) {
+    private LeaderResources createLeaderResources(LoopHeartbeat heartbeat) {
         var backlogs =
                 new ChatBacklogCounter(services.stream().map(Connection::chat).toList(), store.auditRecord());
         if (configuration.http().isPresent()) {
-            runWhileLeading(COUNT, "backlogs", backlogs::refresh);
+            runWhileLeading(BACKLOG_INTERVAL, "backlogs", backlogs::refresh);
         }
         return new LeaderResources(engine.watch(), engine.watch(), engine::activity, backlogs::latestCounts, heartbeat);
     }
@@ -206,7 +213,7 @@ final class Bot {
     /// Waits for the chats to connect, because "ready" means listening. A chat that is down delays this only briefly.
     private void awaitConnected() {
         try {
-            for (var tenths = 0; tenths < TENTHS_TO_CONNECT && !closed && !isConnected(); tenths++) {
+            for (var tenths = 0; tenths < MAX_CONNECT_POLLS && !closed && !isConnected(); tenths++) {
                 Thread.sleep(100);
             }
         } catch (InterruptedException _) {
@@ -250,12 +257,12 @@ final class Bot {
                 Thread.currentThread().interrupt();
             }
         });
-        opened.push(thread::interrupt);
+        openResources.push(thread::interrupt);
     }
 
     private void runWhileLeading(Duration pause, String name, Runnable work) {
         runPeriodically(pause, name, () -> {
-            if (store.mayAct()) {
+            if (store.mayChangeClusters()) {
                 try {
                     work.run();
                 } catch (StoreException e) {
@@ -267,7 +274,7 @@ final class Bot {
 
     /// Records the incidents that this process has seen while the store was away.
     void adoptIncidents(List<Incident> incidents) {
-        engine.watch().incidents().adopt(incidents);
+        engine.watch().incidents().importIncidents(incidents);
     }
 
     Map<ClusterName, Instant> quietPeriods() {
@@ -276,18 +283,18 @@ final class Bot {
 
     /// Lets each run finish its action, notifies the rooms and closes everything. Returns true if nothing was cut off.
     boolean stop(Duration within) {
-        var parked = engine.parkRuns(within);
+        var parked = engine.parkRunsForShutdown(within);
         close();
         return parked;
     }
 
     private ClusterPorts connectCluster(ClusterSettings cluster) {
         var ports = clusterConnector.connect(cluster);
-        ports.open().forEach(opened::push);
+        ports.open().forEach(openResources::push);
         return ClusterPorts.of(
                 cluster.inventory(),
-                new LeaderOnlyEtcd(ports.etcd(), this::mayAct),
-                new LeaderOnlyHosts(ports.hosts(), this::mayAct),
+                new LeaderOnlyEtcd(ports.etcd(), this::mayChangeClusters),
+                new LeaderOnlyHosts(ports.hosts(), this::mayChangeClusters),
                 new SystemResolver());
     }
 
@@ -300,7 +307,7 @@ final class Bot {
     }
 
     /// Also writes the line to our own log. If systemd's journal is forwarded, that is another witness.
-    private CheckpointRecipients openWitness() {
+    private CheckpointRecipients connectWitnesses() {
         var witnesses = configuration.witnesses();
         var syslog = witnesses.syslog().map(at -> closeOnStop(new SyslogSender(at)));
         return new CheckpointRecipients(witnesses.rooms(), line -> {
@@ -310,19 +317,19 @@ final class Bot {
     }
 
     private <T extends AutoCloseable> T closeOnStop(T part) {
-        opened.push(part);
+        openResources.push(part);
         return part;
     }
 
     /// Also checks `closed`, because after a reload the thread of a run that was cut off may still be alive.
-    private boolean mayAct() {
-        return !closed && store.mayAct();
+    private boolean mayChangeClusters() {
+        return !closed && store.mayChangeClusters();
     }
 
     private void close() {
         closed = true;
-        while (!opened.isEmpty()) {
-            var part = opened.pop();
+        while (!openResources.isEmpty()) {
+            var part = openResources.pop();
             try {
                 part.close();
             } catch (Exception e) {

@@ -14,7 +14,7 @@ final class ChatBacklogCounter {
 
     private final List<ChatPort> chats;
     private final SqlAuditRecord audit;
-    private final Map<String, OutboxBacklog> counted = new ConcurrentHashMap<>();
+    private final Map<String, OutboxBacklog> backlogByChat = new ConcurrentHashMap<>();
 
     ChatBacklogCounter(List<ChatPort> chats, SqlAuditRecord audit) {
         this.chats = List.copyOf(chats);
@@ -22,7 +22,7 @@ final class ChatBacklogCounter {
     }
 
     void refresh() {
-        chats.forEach(chat -> counted.put(chat.chat(), audit.countUndelivered(chat.chat())));
+        chats.forEach(chat -> backlogByChat.put(chat.chat(), audit.countUndelivered(chat.chat())));
     }
 
     List<LeaderResources.ChatStatus> latestCounts() {
@@ -30,7 +30,7 @@ final class ChatBacklogCounter {
     }
 
     private LeaderResources.ChatStatus latestCount(ChatPort chat) {
-        var backlog = counted.getOrDefault(chat.chat(), new OutboxBacklog(0, Optional.empty()));
+        var backlog = backlogByChat.getOrDefault(chat.chat(), new OutboxBacklog(0, Optional.empty()));
         var isConnected = chat.receiveFailure().isEmpty();
         return new LeaderResources.ChatStatus(chat.chat(), isConnected, backlog.entries(), backlog.oldest());
     }

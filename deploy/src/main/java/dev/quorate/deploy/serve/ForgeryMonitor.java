@@ -12,21 +12,21 @@ import org.slf4j.LoggerFactory;
 /// forger cannot flood them.
 final class ForgeryMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(ForgeryMonitor.class);
-    private static final Duration QUIET = Duration.ofHours(1);
+    private static final Duration REPORT_INTERVAL = Duration.ofHours(1);
 
     private final SqlAuditRecord audit;
-    private final Consumer<String> rooms;
+    private final Consumer<String> postToRooms;
     private final Clock clock;
     private Optional<Duration> lastReported = Optional.empty();
 
-    /// - `rooms`: posts to all rooms
-    ForgeryMonitor(SqlAuditRecord audit, Consumer<String> rooms, Clock clock) {
+    /// - `postToRooms`: posts to all rooms
+    ForgeryMonitor(SqlAuditRecord audit, Consumer<String> postToRooms, Clock clock) {
         this.audit = audit;
-        this.rooms = rooms;
+        this.postToRooms = postToRooms;
         this.clock = clock;
     }
 
-    void checkDeliveries() {
+    void checkForgedMessages() {
         audit.reportForgedMessages()
                 .forEach(found -> reportForgery(
                         found,
@@ -34,7 +34,7 @@ final class ForgeryMonitor {
                                 + " them the same store-key-file."));
     }
 
-    void checkAuditRecord() {
+    void checkForgedEvents() {
         audit.findForgedEvent()
                 .ifPresent(found -> reportForgery(
                         found,
@@ -45,9 +45,11 @@ final class ForgeryMonitor {
     private synchronized void reportForgery(String found, String advice) {
         LOG.error("somebody wrote into the database past the bots: {}", found);
         var now = clock.elapsed();
-        if (lastReported.filter(last -> now.minus(last).compareTo(QUIET) < 0).isEmpty()) {
+        if (lastReported
+                .filter(last -> now.minus(last).compareTo(REPORT_INTERVAL) < 0)
+                .isEmpty()) {
             lastReported = Optional.of(now);
-            rooms.accept("Somebody wrote into my database past the bots. " + found + " " + advice);
+            postToRooms.accept("Somebody wrote into my database past the bots. " + found + " " + advice);
         }
     }
 }

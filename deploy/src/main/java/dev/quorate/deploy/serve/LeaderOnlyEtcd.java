@@ -11,18 +11,18 @@ import java.util.function.BooleanSupplier;
 /// Refuses changes to etcd once this bot has lost leadership. The database cannot keep a stalled bot away from etcd,
 /// so the bot checks its own clock right before each change.
 record LeaderOnlyEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort, ForwardingEtcdReader {
-    static final CallOutcome LEADS_NO_MORE =
+    static final CallOutcome NOT_LEADING_BOT =
             new CallOutcome.Refused("this bot does not lead any more, so it did nothing; the one that leads looks");
 
     @Override
     public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
-        return mayAct.getAsBoolean() ? etcd.call(call, via, deadline) : LEADS_NO_MORE;
+        return mayAct.getAsBoolean() ? etcd.call(call, via, deadline) : NOT_LEADING_BOT;
     }
 
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return mayAct.getAsBoolean()
                 ? etcd.save(call, via, still, bytes -> mayAct.getAsBoolean() && transfer.shouldContinue(bytes))
-                : LEADS_NO_MORE;
+                : NOT_LEADING_BOT;
     }
 }

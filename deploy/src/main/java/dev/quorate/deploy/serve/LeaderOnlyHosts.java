@@ -12,13 +12,13 @@ import java.util.function.BooleanSupplier;
 record LeaderOnlyHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort, ForwardingHostReader {
     @Override
     public CallOutcome execute(Action.OnHost action, Duration deadline) {
-        return mayAct.getAsBoolean() ? hosts.execute(action, deadline) : LeaderOnlyEtcd.LEADS_NO_MORE;
+        return mayAct.getAsBoolean() ? hosts.execute(action, deadline) : LeaderOnlyEtcd.NOT_LEADING_BOT;
     }
 
     @Override
     public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
         return mayAct.getAsBoolean()
                 ? hosts.executeAndObserve(action, focus, deadline)
-                : ActionResult.withoutView(LeaderOnlyEtcd.LEADS_NO_MORE);
+                : ActionResult.withoutView(LeaderOnlyEtcd.NOT_LEADING_BOT);
     }
 }

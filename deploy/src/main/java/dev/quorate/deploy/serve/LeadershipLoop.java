@@ -25,39 +25,39 @@ public final class LeadershipLoop {
 
     /// People and systemd are promised a stop within 20 s. The remainder is for delivering the last messages and for
     /// the JVM to exit, which may include writing its class archive.
-    public static final Duration PARKING = Duration.ofSeconds(12);
+    public static final Duration STOP_TIMEOUT = Duration.ofSeconds(12);
 
-    private static final Duration BEFORE_ANOTHER_TURN = Duration.ofSeconds(2);
+    private static final Duration PAUSE_BETWEEN_TURNS = Duration.ofSeconds(2);
 
     private final Configuration configuration;
     private final ClusterConnector clusterConnector;
     private final Clock clock;
-    private final Runnable ready;
+    private final Runnable onReady;
     private final WebServer web;
     private final ReloadTracker reloads;
     private final StorelessWatch storeless;
-    private final Object starting = new Object();
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final Object startLock = new Object();
+    private final AtomicBoolean stopped = new AtomicBoolean();
     private final AtomicReference<@Nullable LeaderTurn> turn = new AtomicReference<>();
     private final AtomicReference<@Nullable StandbyListener> standbyListener = new AtomicReference<>();
 
     /// - `whenQuiet`: runs once the bot has stopped with nothing in progress
     private record LeaderTurn(Bot bot, Runnable whenQuiet) {}
 
-    /// - `ready`: called at the start of each turn as leader, once the bot is listening
+    /// - `onReady`: called at the start of each turn as leader, once the bot is listening
     public LeadershipLoop(
             Configuration configuration,
             ClusterConnector clusterConnector,
             Clock clock,
             WebServer web,
             ReloadTracker reloads,
-            Runnable ready) {
+            Runnable onReady) {
         this.web = web;
         this.reloads = reloads;
         this.configuration = configuration;
         this.clusterConnector = clusterConnector;
         this.clock = clock;
-        this.ready = ready;
+        this.onReady = onReady;
         storeless = new StorelessWatch(configuration, clusterConnector, clock);
     }
 
@@ -68,47 +68,47 @@ public final class LeadershipLoop {
                 configuration.http(),
                 configuration.page().map(_ -> WebSite.standbyRoutes()).orElse(Routes.NONE));
         switch (configuration.store()) {
-            case StoreSettings.Sqlite sqlite -> serveAlone(sqlite);
+            case StoreSettings.Sqlite sqlite -> serveAsSingleBot(sqlite);
             case StoreSettings.Postgresql postgresql -> serveWhenElected(postgresql);
         }
     }
 
     /// Finishes or parks the work in progress and gives up leadership. Any thread may call it.
     public void stop() {
-        over.set(true);
+        stopped.set(true);
         endStandby();
-        endTurn();
+        stopLeading();
     }
 
     /// Like `stop`, for a process that keeps running. Waits for a turn that is just starting, so nothing stays
     /// open.
     public void stopForReload() {
-        synchronized (starting) {
+        synchronized (startLock) {
             stop();
         }
     }
 
     public boolean isStopped() {
-        return over.get();
+        return stopped.get();
     }
 
     /// The bot exits after the disk fails a write. Only a restart shows what the disk really holds.
-    private void serveAlone(StoreSettings.Sqlite store) throws ListenException, InterruptedException {
+    private void serveAsSingleBot(StoreSettings.Sqlite store) throws ListenException, InterruptedException {
         SqliteAuditRecord audit;
         // A reload waits for this, for its interrupt would leave the store half open.
-        synchronized (starting) {
-            if (over.get()) {
+        synchronized (startLock) {
+            if (stopped.get()) {
                 return;
             }
             audit = SqliteAuditRecord.open(store.file());
-            startTurn(OpenStore.forSingleBot(store, audit), () -> {});
+            startLeading(OpenStore.forSingleBot(store, audit), () -> {});
         }
         LOG.error("the bot ends: {}", audit.awaitFailure());
     }
 
-    private void startTurn(OpenStore store, Runnable whenQuiet) throws ListenException {
-        synchronized (starting) {
-            if (over.get()) {
+    private void startLeading(OpenStore store, Runnable whenQuiet) throws ListenException {
+        synchronized (startLock) {
+            if (stopped.get()) {
                 store.auditRecord().close();
                 whenQuiet.run();
                 return;
@@ -120,8 +120,8 @@ public final class LeadershipLoop {
                 endStandby();
                 made.bot().adoptIncidents(storeless.takeIncidents());
             });
-            ready.run();
-            reloads.recordListening(configuration);
+            onReady.run();
+            reloads.recordWorkingConfig(configuration);
         }
     }
 
@@ -144,20 +144,20 @@ public final class LeadershipLoop {
     /// The next leader resumes the work that was in progress when a turn ended.
     private void serveWhenElected(StoreSettings.Postgresql store) throws ListenException, InterruptedException {
         try (var election = new LeaderElection(store, clock)) {
-            while (!over.get()) {
+            while (!stopped.get()) {
                 var term = awaitLeadership(election);
                 try {
-                    startTurn(term.open(), () -> election.releaseLease(term));
+                    startLeading(term.open(), () -> election.releaseLease(term));
                     LOG.warn("this bot leads no more: {}", term.awaitEnd());
                 } catch (StoreException e) {
                     LOG.warn("the turn did not begin, for the store did not do what was asked; another is tried", e);
                     endStandby();
                     // Releases the lease before the pause. If it did so afterward, this bot would be the first to
                     // retake it.
-                    endTurn();
-                    clock.pause(BEFORE_ANOTHER_TURN);
+                    stopLeading();
+                    clock.pause(PAUSE_BETWEEN_TURNS);
                 } finally {
-                    endTurn();
+                    stopLeading();
                 }
             }
         } finally {
@@ -171,10 +171,10 @@ public final class LeadershipLoop {
             return atOnce.get();
         }
         if (standbyListener.get() == null) {
-            var made = new StandbyListener(configuration, election.standbyStore(), election::leader, clock);
+            var made = new StandbyListener(configuration, election.standbyStore(), election::leadingBot, clock);
             standbyListener.set(made);
             made.listen();
-            reloads.recordListening(configuration);
+            reloads.recordWorkingConfig(configuration);
         }
         var term = election.awaitLeadership(() -> standBy(election));
         Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::relayLastMessages);
@@ -196,13 +196,13 @@ public final class LeadershipLoop {
 
     /// Ends the turn once, on a signal or on losing the lease. A second caller waits, because it goes on to end the
     /// process or to close the store that is needed to release the lease.
-    private synchronized void endTurn() {
+    private synchronized void stopLeading() {
         Optional.ofNullable(turn.getAndSet(null)).ifPresent(this::stopBot);
     }
 
     private void stopBot(LeaderTurn turn) {
         storeless.keepQuietPeriods(turn.bot().quietPeriods());
-        var parked = turn.bot().stop(PARKING);
+        var parked = turn.bot().stop(STOP_TIMEOUT);
         if (parked) {
             turn.whenQuiet().run();
         }

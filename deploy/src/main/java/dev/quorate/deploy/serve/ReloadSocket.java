@@ -29,13 +29,13 @@ import org.slf4j.LoggerFactory;
 /// root can connect.
 public final class ReloadSocket {
     /// How long the bot tries. With the client's margin, that is within the 90 s that systemd gives a reload.
-    public static final Duration LONGEST = Duration.ofSeconds(65);
+    public static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(65);
 
-    public static final String RELOADED = "reloaded";
+    public static final String SUCCESS_REPLY = "reloaded";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReloadSocket.class);
-    private static final Path PACKAGED = Path.of("/run/quorate");
-    private static final Path OPEN_SOCKETS = Path.of("/proc/net/unix");
+    private static final Path PACKAGE_RUN_FOLDER = Path.of("/run/quorate");
+    private static final Path UNIX_SOCKET_TABLE = Path.of("/proc/net/unix");
 
     private final Path socket;
     private volatile boolean listening;
@@ -55,7 +55,7 @@ public final class ReloadSocket {
         var name = socketName(config);
         return runtimeFolder()
                 .map(folder -> folder.resolve(name))
-                .or(() -> Optional.of(PACKAGED.resolve(name)).filter(Files::exists))
+                .or(() -> Optional.of(PACKAGE_RUN_FOLDER.resolve(name)).filter(Files::exists))
                 .or(() -> findOpenSocket(name))
                 .orElseGet(() -> ConfigurationFile.readStore(config).folder().resolve(name));
     }
@@ -63,7 +63,7 @@ public final class ReloadSocket {
     /// Anybody can open a socket of this name, but only beside the bot's. So a second one makes both unusable.
     private static Optional<Path> findOpenSocket(String name) {
         try {
-            var found = new String(Files.readAllBytes(OPEN_SOCKETS), StandardCharsets.UTF_8)
+            var found = new String(Files.readAllBytes(UNIX_SOCKET_TABLE), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.endsWith("/" + name) && line.contains(" /"))
                     .map(line -> Path.of(line.substring(line.indexOf(" /") + 1)))
@@ -141,7 +141,7 @@ public final class ReloadSocket {
         try (client) {
             if (client.read(ByteBuffer.allocate(1)) == 1) {
                 var causes = reload.get();
-                var answer = causes.isEmpty() ? RELOADED : String.join("\n", causes);
+                var answer = causes.isEmpty() ? SUCCESS_REPLY : String.join("\n", causes);
                 Channels.newOutputStream(client).write(answer.getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {

@@ -16,20 +16,20 @@ import java.util.regex.Pattern;
 /// The state that survives a reload: the outcome of the last reload, and the audit record's last event.
 /// It calls nothing under its lock, so any thread may use it at any time.
 public final class ReloadTracker {
-    private static final Duration REMINDER = Duration.ofHours(1);
-    private static final int LONGEST_CAUSE = 400;
+    private static final Duration REMINDER_INTERVAL = Duration.ofHours(1);
+    private static final int MAX_CAUSE_LENGTH = 400;
 
     /// `FILE:LINE`, and the key if there is one.
-    private static final Pattern PLACE_IN_FILE = Pattern.compile("[^:]+(:\\d+)++(?=: )(: [\\w.-]+(?=: ))?");
+    private static final Pattern ERROR_LOCATION = Pattern.compile("[^:]+(:\\d+)++(?=: )(: [\\w.-]+(?=: ))?");
 
     /// Within this time no other bot can have led, taken a denial and been rolled back.
-    private static final Duration AT_ONCE = Duration.ofSeconds(30);
+    private static final Duration HANDOVER_WINDOW = Duration.ofSeconds(30);
 
     private final Clock clock;
     private Optional<Configuration> lastWorking = Optional.empty();
     private Optional<Attempt> attempt = Optional.empty();
     private Optional<Failure> failure = Optional.empty();
-    private Optional<LastEvent> left = Optional.empty();
+    private Optional<LastEvent> eventAtStop = Optional.empty();
 
     /// When the rooms last heard of a failure, and of which; empty if they know of none.
     private Optional<AnnouncedFailure> announced = Optional.empty();
@@ -70,7 +70,7 @@ public final class ReloadTracker {
     }
 
     /// Notes that a bot listens with this configuration, as the leader or as a standby.
-    synchronized void recordListening(Configuration now) {
+    synchronized void recordWorkingConfig(Configuration now) {
         lastWorking = Optional.of(now);
         attempt.filter(one -> one.givenUp() || one.wanted().equals(now)).ifPresent(one -> {
             failure = failure.filter(_ -> one.givenUp());
@@ -81,19 +81,20 @@ public final class ReloadTracker {
 
     /// Notes the last event of a bot that has stopped.
     synchronized void recordLastEvent(AuditCheckpoint end) {
-        left = Optional.of(new LastEvent(end, clock.elapsed()));
+        eventAtStop = Optional.of(new LastEvent(end, clock.elapsed()));
     }
 
     /// Returns that event to the next bot.
     synchronized Optional<AuditCheckpoint> lastEvent() {
-        return left.map(LastEvent::end);
+        return eventAtStop.map(LastEvent::end);
     }
 
     /// Whether this is the last event of a bot that was stopped for a reload just now.
-    synchronized boolean isHandedOver(AuditCheckpoint end) {
+    synchronized boolean isReloadHandover(AuditCheckpoint end) {
         return attempt.isPresent()
-                && left.filter(last -> last.end().equals(end))
-                        .filter(last -> clock.elapsed().minus(last.at()).compareTo(AT_ONCE) < 0)
+                && eventAtStop
+                        .filter(last -> last.end().equals(end))
+                        .filter(last -> clock.elapsed().minus(last.at()).compareTo(HANDOVER_WINDOW) < 0)
                         .isPresent();
     }
 
@@ -102,13 +103,13 @@ public final class ReloadTracker {
         return failure.map(last -> "My configuration was not reloaded at " + Utc.day(last.at())
                 + ". The people and rules from before still apply.\n"
                 + TextEscaper.truncate(
-                        TextEscaper.escapeLine(hideConfigValues(last.causes().getFirst())), LONGEST_CAUSE)
+                        TextEscaper.escapeLine(hideConfigValues(last.causes().getFirst())), MAX_CAUSE_LENGTH)
                 + "\nWhen that is fixed, run `systemctl reload quorate` on my host.");
     }
 
     /// A mistake in the file can quote its value, and that may be a token which was pasted in the place of a path.
     private static String hideConfigValues(String cause) {
-        var mistake = PLACE_IN_FILE.matcher(cause);
+        var mistake = ERROR_LOCATION.matcher(cause);
         return mistake.lookingAt()
                 ? "The file has a mistake at " + mistake.group() + ". My log says what it is."
                 : cause;
@@ -123,7 +124,7 @@ public final class ReloadTracker {
             return before.map(_ -> "My configuration is reloaded now.");
         }
         if (before.filter(last -> failure.get().equals(last.failure()))
-                .filter(last -> now.minus(last.at()).compareTo(REMINDER) < 0)
+                .filter(last -> now.minus(last.at()).compareTo(REMINDER_INTERVAL) < 0)
                 .isPresent()) {
             return Optional.empty();
         }

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /// thread would occupy a carrier that the runs need.
 final class SnapshotThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
-    private static final Duration TICK = Duration.ofSeconds(1);
-    private static final Duration TO_END = Duration.ofSeconds(5);
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final List<SnapshotWiring> wirings;
     private final SnapshotScheduler snapshotScheduler;
@@ -60,11 +60,11 @@ final class SnapshotThread implements AutoCloseable {
     }
 
     private void run() {
-        wirings.forEach(SnapshotThread::removeLeftovers);
+        wirings.forEach(SnapshotThread::cleanRestoreTestFolder);
         try {
             while (!threads.isShutdown()) {
                 snapshotScheduler.tick();
-                clock.pause(TICK);
+                clock.pause(TICK_INTERVAL);
             }
         } catch (RejectedExecutionException e) {
             LOG.debug("the schedule was closed in the middle of a tick", e);
@@ -73,7 +73,7 @@ final class SnapshotThread implements AutoCloseable {
         }
     }
 
-    private static void removeLeftovers(SnapshotWiring wiring) {
+    private static void cleanRestoreTestFolder(SnapshotWiring wiring) {
         try {
             LocalRestoreTester.deleteLeftovers(wiring.restoreTestFolder());
         } catch (IOException e) {
@@ -86,7 +86,7 @@ final class SnapshotThread implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(TO_END.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("a snapshot is still being worked on while I close");
             }
         } catch (InterruptedException e) {

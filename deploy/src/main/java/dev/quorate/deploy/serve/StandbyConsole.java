@@ -30,28 +30,29 @@ final class StandbyConsole implements AutoCloseable {
 
     private final ConsoleChat console;
     private final List<String> rooms;
-    private final StandbyConsoleHandler engine;
+    private final StandbyConsoleHandler handler;
     private final StandbyRelay relay;
-    private final Supplier<Optional<String>> leader;
+    private final Supplier<Optional<String>> leadingBot;
     private final Thread poller =
             Thread.ofVirtual().name("what the leader tells").unstarted(this::pollUntilClosed);
-    private boolean isAway;
-    private boolean isLed = true;
-    private boolean isOver;
+    private boolean isStoreDown;
+    private boolean hasLeadingBot = true;
+    private boolean isClosed;
 
     StandbyConsole(
             Configuration configuration,
             ChatSettings.Console settings,
             Store store,
-            Supplier<Optional<String>> leader,
+            Supplier<Optional<String>> leadingBot,
             Clock clock) {
         var wiring = new ConsoleWiring(configuration, clock);
         var grammar = new Grammar(Runbooks.all());
         this.console = wiring.createChat(settings, grammar::complete);
         this.rooms = wiring.consoleRooms();
-        this.engine = new StandbyConsoleHandler(console, grammar, store.inbox(), leader, configuration.people(), clock);
+        this.handler =
+                new StandbyConsoleHandler(console, grammar, store.inbox(), leadingBot, configuration.people(), clock);
         this.relay = new StandbyRelay(store.outbox(), console.chat(), console::show);
-        this.leader = leader;
+        this.leadingBot = leadingBot;
     }
 
     ChatPort.Live chat() {
@@ -60,7 +61,7 @@ final class StandbyConsole implements AutoCloseable {
 
     void listen() throws ListenException {
         relayNewMessages();
-        console.listen(engine);
+        console.listen(handler);
         poller.start();
     }
 
@@ -76,44 +77,44 @@ final class StandbyConsole implements AutoCloseable {
     }
 
     private synchronized void relayNewMessages() {
-        if (isOver) {
+        if (isClosed) {
             return;
         }
         try {
             if (relay.showNewEntries()) {
                 announce("This console has missed some messages. What is missing here is on record: ask `status`.");
             }
-            if (isAway) {
+            if (isStoreDown) {
                 announce("This bot reads the store again.");
             }
-            isAway = false;
+            isStoreDown = false;
         } catch (StoreException e) {
             reportOutage(e);
         } catch (RuntimeException e) {
             LOG.error("what the leader tells was left out once", e);
         }
-        reportLeaderChange();
+        reportLeadingBotChange();
     }
 
     /// Reports an outage once, not three times a second. An error caused by `close` interrupting a query is ignored.
     private void reportOutage(StoreException why) {
-        if (!isAway && !poller.isInterrupted()) {
+        if (!isStoreDown && !poller.isInterrupted()) {
             LOG.warn("what the leader tells cannot be read", why);
             announce("This bot cannot read the store: " + why.getMessage()
                     + ". What the bot that leads tells is shown here when it can.");
         }
-        isAway = true;
+        isStoreDown = true;
     }
 
-    private void reportLeaderChange() {
-        var now = leader.get();
-        if (isLed && now.isEmpty()) {
+    private void reportLeadingBotChange() {
+        var now = leadingBot.get();
+        if (hasLeadingBot && now.isEmpty()) {
             announce("No bot leads at the moment. One takes over within half a minute, unless the store is away, and"
                     + " says here what became of the runs. Of what is typed until then only `stop` is kept.");
-        } else if (!isLed && now.isPresent()) {
+        } else if (!hasLeadingBot && now.isPresent()) {
             announce(now.get() + ", leads from now on.");
         }
-        isLed = now.isPresent();
+        hasLeadingBot = now.isPresent();
     }
 
     private void announce(String text) {
@@ -124,7 +125,7 @@ final class StandbyConsole implements AutoCloseable {
     /// are for its own console.
     synchronized void relayLastMessages() {
         relayNewMessages();
-        isOver = true;
+        isClosed = true;
     }
 
     @Override

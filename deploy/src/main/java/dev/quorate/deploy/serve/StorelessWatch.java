@@ -43,21 +43,21 @@ import org.slf4j.LoggerFactory;
 /// when etcd loses its quorum. This watch takes no commands, can change nothing, and posts only critical incidents.
 final class StorelessWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StorelessWatch.class);
-    private static final String NO_COMMANDS =
+    private static final String NO_COMMANDS_NOTE =
             "My own database is away too. Until it is back I take no commands, but `quorate diagnose` works on my"
                     + " machine. I will not update this message afterwards.";
 
     /// Longer than any lease. After this time another bot has led, and has its own incidents.
-    private static final Duration UNTIL_LEADING = Duration.ofMinutes(6);
+    private static final Duration HANDOVER_WINDOW = Duration.ofMinutes(6);
 
     private final Configuration configuration;
     private final ClusterConnector clusterConnector;
     private final Clock clock;
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    private Map<ClusterName, Instant> quiets = Map.of();
+    private final Deque<AutoCloseable> openResources = new ArrayDeque<>();
+    private Map<ClusterName, Instant> quietUntil = Map.of();
     private IncidentRecord incidents = IncidentRecord.NONE;
     private Duration closedAt = Duration.ZERO;
-    private boolean isOn;
+    private boolean isRunning;
 
     StorelessWatch(Configuration configuration, ClusterConnector clusterConnector, Clock clock) {
         this.configuration = configuration;
@@ -67,12 +67,12 @@ final class StorelessWatch implements AutoCloseable {
 
     /// Keeps the periods that people set with `quiet` while this bot was the leader.
     synchronized void keepQuietPeriods(Map<ClusterName, Instant> ends) {
-        quiets = Map.copyOf(ends);
+        quietUntil = Map.copyOf(ends);
     }
 
     /// Returns the critical incidents since the last `start`, and forgets them. Call it after `close`.
     synchronized List<Incident> takeIncidents() {
-        var seen = clock.elapsed().minus(closedAt).compareTo(UNTIL_LEADING) < 0 ? incidents : IncidentRecord.NONE;
+        var seen = clock.elapsed().minus(closedAt).compareTo(HANDOVER_WINDOW) < 0 ? incidents : IncidentRecord.NONE;
         incidents = IncidentRecord.NONE;
         return seen.all().reversed().stream()
                 .map(id -> new Incident(seen.entries(id)))
@@ -83,10 +83,10 @@ final class StorelessWatch implements AutoCloseable {
 
     /// Does nothing if it is on already. A failure is only logged, so that the bot still leads when it can.
     synchronized void start(List<ChatPort.Live> consoles) {
-        if (isOn || configuration.watch().onCall().isEmpty()) {
+        if (isRunning || configuration.watch().onCall().isEmpty()) {
             return;
         }
-        isOn = true;
+        isRunning = true;
         try {
             startWatching(consoles);
             LOG.warn("the store is away, so I watch the clusters without it");
@@ -99,22 +99,22 @@ final class StorelessWatch implements AutoCloseable {
         var store = new MemoryAuditRecord().toStore();
         incidents = store.incidents();
         var paging = new PagingWiring(configuration.paging());
-        opened.push(paging);
-        quiets.forEach(new QuietPeriods(new WatchStore(store.outbox()), clock)::set);
+        openResources.push(paging);
+        quietUntil.forEach(new QuietPeriods(new WatchStore(store.outbox()), clock)::set);
         var clusters =
                 configuration.clusters().stream().map(this::connectReadOnly).toList();
         var engine = new Engine(
                 new EngineParts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),
                 configuration.watch().withoutStore(),
                 paging.toPaging(configuration.page()).withoutHeartbeat());
-        opened.push(engine);
+        openResources.push(engine);
         var chats = new ArrayList<ChatPort>();
         consoles.forEach(console -> chats.add(new CriticalOnlyChat(console.chat(), console::showNotice)));
         var dependencies = new Dependencies(
                 store, configuration.people()::approvers, engine::chooseEndpoint, clock, Optional.empty());
         for (var service :
                 new ChatConnectionFactory(configuration.chats().services(), dependencies).createForLeader(engine)) {
-            opened.addLast(service);
+            openResources.addLast(service);
             if (service.chat() instanceof ChatPort.Queued chat) {
                 chats.add(new CriticalOnlyChat(chat.chat(), chat::tellUnstored));
             }
@@ -125,7 +125,7 @@ final class StorelessWatch implements AutoCloseable {
 
     private ClusterPorts connectReadOnly(ClusterSettings cluster) {
         var ports = clusterConnector.connect(cluster);
-        ports.open().forEach(opened::push);
+        ports.open().forEach(openResources::push);
         return ClusterPorts.of(
                 cluster.inventory(),
                 new LeaderOnlyEtcd(ports.etcd(), () -> false),
@@ -136,11 +136,11 @@ final class StorelessWatch implements AutoCloseable {
     /// It can be started again.
     @Override
     public synchronized void close() {
-        closedAt = isOn ? clock.elapsed() : closedAt;
-        isOn = false;
-        while (!opened.isEmpty()) {
+        closedAt = isRunning ? clock.elapsed() : closedAt;
+        isRunning = false;
+        while (!openResources.isEmpty()) {
             try {
-                opened.pop().close();
+                openResources.pop().close();
             } catch (Exception e) {
                 LOG.warn("a part of the watch did not close", e);
             }
@@ -163,7 +163,7 @@ final class StorelessWatch implements AutoCloseable {
                                     .anyMatch(finding -> finding.severity() == Severity.CRITICAL))) {
                 passed.add(id);
                 var rows = new ArrayList<>(report.rows());
-                rows.add(1, Report.Row.text(NO_COMMANDS));
+                rows.add(1, Report.Row.text(NO_COMMANDS_NOTE));
                 room.accept(
                         place,
                         new Notice.Incident(id, cluster, stage, Report.of(rows).about(report.findings()), calls));

@@ -19,18 +19,18 @@ import org.slf4j.LoggerFactory;
 final class SyslogSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SyslogSender.class);
     private static final String TAG = "quorate: %msg";
-    private static final Duration LAST_LINES = Duration.ofSeconds(2);
-    private static final int MOST_WAITING = 100;
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
+    private static final int MAX_QUEUED_LINES = 100;
 
     private final String server;
     private final LoggerContext context = new LoggerContext();
     private final SyslogAppender appender;
-    private final ThreadPoolExecutor lines = new ThreadPoolExecutor(
+    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1,
             1,
             0,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MOST_WAITING),
+            new ArrayBlockingQueue<>(MAX_QUEUED_LINES),
             Thread.ofPlatform().daemon().name("syslog").factory());
 
     SyslogSender(InetSocketAddress at) {
@@ -50,7 +50,7 @@ final class SyslogSender implements AutoCloseable {
 
     void send(String line) {
         try {
-            lines.execute(() -> sendNow(line));
+            executor.execute(() -> sendNow(line));
         } catch (RejectedExecutionException e) {
             LOG.warn("syslog at {} does not get this line: {}", server, line, e);
         }
@@ -72,9 +72,9 @@ final class SyslogSender implements AutoCloseable {
 
     @Override
     public void close() {
-        lines.shutdown();
+        executor.shutdown();
         try {
-            if (!lines.awaitTermination(LAST_LINES.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!executor.awaitTermination(FLUSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("syslog at {} does not have the last lines", server);
             }
         } catch (InterruptedException e) {

@@ -16,15 +16,15 @@ public final class SystemdWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(SystemdWatchdog.class);
 
     /// A few feedings may be lost or late.
-    private static final int FEEDINGS = 4;
+    private static final int PINGS_PER_TIMEOUT = 4;
 
     private final SystemdNotifySocket systemd;
-    private final Duration limit;
+    private final Duration timeout;
     private final ProcessHealth processHealth;
 
-    private SystemdWatchdog(SystemdNotifySocket systemd, Duration limit, ProcessHealth processHealth) {
+    private SystemdWatchdog(SystemdNotifySocket systemd, Duration timeout, ProcessHealth processHealth) {
         this.systemd = systemd;
-        this.limit = limit;
+        this.timeout = timeout;
         this.processHealth = processHealth;
     }
 
@@ -35,8 +35,8 @@ public final class SystemdWatchdog {
         if (socket.isEmpty() || !micros.matches("[1-9][0-9]{0,17}")) {
             return Optional.empty();
         }
-        var limit = Duration.of(Long.parseLong(micros), ChronoUnit.MICROS);
-        return Optional.of(new SystemdWatchdog(new SystemdNotifySocket(socket), limit, processHealth));
+        var timeout = Duration.of(Long.parseLong(micros), ChronoUnit.MICROS);
+        return Optional.of(new SystemdWatchdog(new SystemdNotifySocket(socket), timeout, processHealth));
     }
 
     /// Uses a platform thread, because virtual ones wait while a start keeps all processors busy.
@@ -44,8 +44,8 @@ public final class SystemdWatchdog {
         Thread.ofPlatform().daemon().name("watchdog").start(() -> {
             try {
                 while (true) {
-                    feed();
-                    clock.pause(limit.dividedBy(FEEDINGS));
+                    pingIfAlive();
+                    clock.pause(timeout.dividedBy(PINGS_PER_TIMEOUT));
                 }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
@@ -53,7 +53,7 @@ public final class SystemdWatchdog {
         });
     }
 
-    void feed() {
+    void pingIfAlive() {
         var hang = processHealth.livenessProblem();
         if (hang.isPresent()) {
             LOG.error("{} systemd will restart me.", hang.get());

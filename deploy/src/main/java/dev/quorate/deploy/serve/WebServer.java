@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicReference;
 /// The HTTP listener of the process. It outlives reloads and turns as leader; only its routes change.
 public final class WebServer implements AutoCloseable {
 
-    private final AtomicReference<Routes> leading = new AtomicReference<>(Routes.NONE);
+    private final AtomicReference<Routes> leaderRoutes = new AtomicReference<>(Routes.NONE);
     private Optional<PageSessions> sessions = Optional.empty();
-    private volatile Routes always = Routes.NONE;
+    private volatile Routes commonRoutes = Routes.NONE;
     private volatile AllowedHostNames names = new AllowedHostNames(List.of());
 
     private Optional<HttpSettings> settings = Optional.empty();
@@ -42,26 +42,27 @@ public final class WebServer implements AutoCloseable {
     /// Opens, moves or closes the listener. One that keeps its address stays open.
     ///
     /// - `routes`: answered also while the bot starts, reloads or stands by
-    synchronized void configure(Optional<HttpSettings> now, Routes routes) {
-        var all = now.map(http -> monitoring.routes(accessRules(http)).and(routes))
+    synchronized void configure(Optional<HttpSettings> newSettings, Routes routes) {
+        var all = newSettings
+                .map(http -> monitoring.routes(accessRules(http)).and(routes))
                 .orElse(routes);
-        var moves = !now.map(HttpSettings::listen).equals(settings.map(HttpSettings::listen));
+        var moves = !newSettings.map(HttpSettings::listen).equals(settings.map(HttpSettings::listen));
         // The old address must not answer by the rules for the new one.
         if (moves) {
             close();
         }
-        always = all;
-        now.ifPresent(http -> names = http.ownHostNames());
+        commonRoutes = all;
+        newSettings.ifPresent(http -> names = http.ownHostNames());
         if (moves) {
-            listener = now.map(this::openListener);
+            listener = newSettings.map(this::openListener);
         }
-        settings = now;
+        settings = newSettings;
     }
 
     /// Answers these routes before the others, until the result is closed.
     AutoCloseable addLeaderRoutes(Routes routes) {
-        leading.set(routes);
-        return () -> leading.compareAndSet(routes, Routes.NONE);
+        leaderRoutes.set(routes);
+        return () -> leaderRoutes.compareAndSet(routes, Routes.NONE);
     }
 
     /// Who is signed in to the page. A reload signs nobody out.
@@ -88,7 +89,7 @@ public final class WebServer implements AutoCloseable {
     private HttpListener openListener(HttpSettings http) {
         try {
             return HttpListener.open(
-                    http.listen(), () -> names, () -> leading.get().and(always));
+                    http.listen(), () -> names, () -> leaderRoutes.get().and(commonRoutes));
         } catch (IOException e) {
             throw new StartupException(
                     "cannot listen at " + http.formatAddress() + ": " + e.getMessage()

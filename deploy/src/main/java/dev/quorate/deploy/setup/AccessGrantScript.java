@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 record AccessGrantScript(
         String publicKey, Optional<String> user, List<Url> endpoints, Optional<SshTunnel.ExitPoint> tunnel) {
     /// Not `quorate`, because the package's service has that name and must not get sudo.
-    static final String ON_HOSTS = "quorate-bot";
+    static final String HOST_USER = "quorate-bot";
 
     /// A jump host may also be a member's host, so this user without sudo has its own name.
-    static final String ON_JUMP_HOSTS = "quorate-jump";
+    static final String JUMP_USER = "quorate-jump";
 
-    private static final String APPEND = "umask 077; mkdir -p .ssh; cat >>.ssh/authorized_keys";
+    private static final String APPEND_KEY = "umask 077; mkdir -p .ssh; cat >>.ssh/authorized_keys";
 
     private record SshCall(String options, String script) {}
 
@@ -35,20 +35,20 @@ record AccessGrantScript(
         for (var host : hosts) {
             for (var hop : Stream.concat(host.jumps().stream(), Stream.of(host)).toList()) {
                 var forwarded = hop.jump().map(jump -> targets.computeIfAbsent(jump, _ -> new TreeSet<>()));
-                forwarded.ifPresent(places -> places.add(hop.hostAndPort()));
+                forwarded.ifPresent(destinations -> destinations.add(hop.hostAndPort()));
             }
             host.jump()
                     .filter(_ -> tunnel.equals(Optional.of(SshTunnel.ExitPoint.JUMP)))
                     .map(targets::get)
-                    .ifPresent(places -> places.addAll(dialedAddresses(SshTunnel.ExitPoint.JUMP)));
+                    .ifPresent(destinations -> destinations.addAll(dialedAddresses(SshTunnel.ExitPoint.JUMP)));
         }
         // One line for each jump host, however the members name it: sshd heeds only the first line of a key.
         var byPlace = new LinkedHashMap<String, Set<String>>();
-        targets.forEach((jump, places) -> byPlace.computeIfAbsent(jump.hostAndPort(), _ -> new TreeSet<>())
-                .addAll(places));
+        targets.forEach((jump, destinations) -> byPlace.computeIfAbsent(jump.hostAndPort(), _ -> new TreeSet<>())
+                .addAll(destinations));
         targets.keySet()
                 .forEach(jump -> Optional.ofNullable(byPlace.remove(jump.hostAndPort()))
-                        .ifPresent(places -> addCall(calls, jump, jumpHostScript(places))));
+                        .ifPresent(destinations -> addCall(calls, jump, jumpHostScript(destinations))));
         return calls.entrySet().stream()
                 .map(call -> "for host in " + String.join(" ", call.getValue()) + "; do ssh"
                         + call.getKey().options() + " -t ssh://$host "
@@ -76,31 +76,32 @@ record AccessGrantScript(
                 .map(exitPoint -> forwardingOptions(dialedAddresses(exitPoint)))
                 .orElse(""));
         return user.isPresent()
-                ? keyLine + " | (" + APPEND + "); [ $USER = root ] || sudo -kn true || "
+                ? keyLine + " | (" + APPEND_KEY + "); [ $USER = root ] || sudo -kn true || "
                         + sudoersScript("$USER", "-a /etc/sudoers.d/quorate")
-                : newUserScript(ON_HOSTS, keyLine) + " && " + sudoersScript(ON_HOSTS, "/etc/sudoers.d/" + ON_HOSTS);
+                : newUserScript(HOST_USER, keyLine) + " && " + sudoersScript(HOST_USER, "/etc/sudoers.d/" + HOST_USER);
     }
 
-    private String jumpHostScript(Set<String> places) {
-        return newUserScript(ON_JUMP_HOSTS, authorizedKeyLine(",command=\\\"false\\\"" + forwardingOptions(places)));
+    private String jumpHostScript(Set<String> destinations) {
+        return newUserScript(JUMP_USER, authorizedKeyLine(",command=\\\"false\\\"" + forwardingOptions(destinations)));
     }
 
     /// A password of `*` matches nothing. useradd's own `!` would lock the account for keys too.
     private static String newUserScript(String name, String keyLine) {
         return "id " + name + " >/dev/null 2>&1 || sudo useradd -m -s /bin/sh -p \"*\" " + name + " && " + keyLine
-                + " | sudo -Hu " + name + " sh -c \"cd && { " + APPEND + "; }\"";
+                + " | sudo -Hu " + name + " sh -c \"cd && { " + APPEND_KEY + "; }\"";
     }
 
     private static String sudoersScript(String name, String file) {
         return "echo \"" + name + " ALL=(root) NOPASSWD: ALL\" | sudo sh -c \"umask 0337; tee " + file + "\"";
     }
 
-    private String authorizedKeyLine(String more) {
-        return "printf \"\\nrestrict,from=\\\"%s\\\"" + more + " " + publicKey + "\\n\" \"${SSH_CONNECTION%% *}\"";
+    private String authorizedKeyLine(String extraOptions) {
+        return "printf \"\\nrestrict,from=\\\"%s\\\"" + extraOptions + " " + publicKey
+                + "\\n\" \"${SSH_CONNECTION%% *}\"";
     }
 
-    private static String forwardingOptions(Set<String> places) {
-        return places.stream()
+    private static String forwardingOptions(Set<String> destinations) {
+        return destinations.stream()
                 .map(place -> ",permitopen=\\\"" + place + "\\\"")
                 .collect(Collectors.joining("", ",port-forwarding", ""));
     }

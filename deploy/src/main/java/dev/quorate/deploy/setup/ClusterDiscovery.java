@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 /// settings.
 public final class ClusterDiscovery {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    private static final Duration THROUGH_SSH = Duration.ofSeconds(12);
-    static final int MOST_ENDPOINTS = 20;
-    private static final Map<String, String> OF_ETCDCTL_2 = Map.of(
+    private static final Duration TUNNEL_DEADLINE = Duration.ofSeconds(12);
+    static final int MAX_ENDPOINTS = 20;
+    private static final Map<String, String> V2_VARIABLE_NAMES = Map.of(
             "ETCDCTL_ENDPOINT",
             "ETCDCTL_ENDPOINTS",
             "ETCDCTL_CA_FILE",
@@ -65,8 +65,8 @@ public final class ClusterDiscovery {
             variables.putAll(LocalEtcdReader.readVariables());
         }
         environment.forEach((name, value) -> {
-            if (OF_ETCDCTL_2.containsKey(name)) {
-                variables.put(OF_ETCDCTL_2.get(name), value);
+            if (V2_VARIABLE_NAMES.containsKey(name)) {
+                variables.put(V2_VARIABLE_NAMES.get(name), value);
             }
         });
         variables.putAll(environment);
@@ -86,25 +86,25 @@ public final class ClusterDiscovery {
         return candidateUrls(findTlsFiles().isPresent(), inventory);
     }
 
-    FoundCluster find(List<Url> urls, List<Optional<SshTunnelPort>> ways) throws SetupException {
-        return find(urls, findTlsFiles(), ways);
+    FoundCluster find(List<Url> urls, List<Optional<SshTunnelPort>> tunnels) throws SetupException {
+        return find(urls, findTlsFiles(), tunnels);
     }
 
-    private FoundCluster find(List<Url> urls, Optional<EtcdAccess.Tls> tls, List<Optional<SshTunnelPort>> ways)
+    private FoundCluster find(List<Url> urls, Optional<EtcdAccess.Tls> tls, List<Optional<SshTunnelPort>> tunnels)
             throws SetupException {
         var login = findLogin();
         var failures = new ArrayList<EndpointView.Silent>();
-        for (var way : ways) {
+        for (var tunnel : tunnels) {
             var late = new HashSet<String>();
             for (var url : urls) {
                 if (late.contains(url.host() + ":" + url.port())) {
                     continue;
                 }
-                var access = newAccess(tls.filter(_ -> url.scheme().equals("https")), login, way);
+                var access = newAccess(tls.filter(_ -> url.scheme().equals("https")), login, tunnel);
                 var view = queryEndpoint(url, access);
                 if (login.isEmpty() && isDenied(view)) {
                     login = Optional.of(askForPassword("root"));
-                    access = newAccess(access.tls(), login, way);
+                    access = newAccess(access.tls(), login, tunnel);
                     view = queryEndpoint(url, access);
                 }
                 switch (view) {
@@ -116,7 +116,7 @@ public final class ClusterDiscovery {
                     case EndpointView.Silent silent -> {
                         failures.add(silent);
                         // Through SSH, the other scheme would only wait as long again.
-                        if (way.isPresent() && silent.kind() == EndpointView.Silence.TIMEOUT) {
+                        if (tunnel.isPresent() && silent.kind() == EndpointView.Silence.TIMEOUT) {
                             late.add(url.host() + ":" + url.port());
                         }
                     }
@@ -139,15 +139,15 @@ public final class ClusterDiscovery {
 
     /// The folder is a dummy, because discovery saves no snapshot.
     private static EtcdAccess newAccess(
-            Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> way) {
-        return new EtcdAccess(tls, login, Path.of("/nonexistent"), new SharedEventLoops(), way);
+            Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<SshTunnelPort> tunnel) {
+        return new EtcdAccess(tls, login, Path.of("/nonexistent"), new SharedEventLoops(), tunnel);
     }
 
     private EndpointView queryEndpoint(Url url, EtcdAccess access) {
         try (var _ = dialog.showProgress("asking " + url);
                 var etcd = new EtcdApiRouter(access, clock)) {
             return new StallAwareEtcdPort(etcd, clock)
-                    .observe(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
+                    .observe(url, access.tunnel().isPresent() ? TUNNEL_DEADLINE : DEADLINE);
         }
     }
 
@@ -180,9 +180,10 @@ public final class ClusterDiscovery {
     /// addresses do not work from here, as behind a tunnel or the ports of containers.
     private List<Url> chooseEndpoints(EndpointView.Answered first, List<Url> tried, EtcdAccess access)
             throws SetupException {
-        var like = first.endpoint();
-        var typed =
-                tried.stream().filter(url -> url.scheme().equals(like.scheme())).toList();
+        var sampleUrl = first.endpoint();
+        var typed = tried.stream()
+                .filter(url -> url.scheme().equals(sampleUrl.scheme()))
+                .toList();
         var members = switch (first.reading()) {
             case EndpointView.Current(_, var listed, _) -> listed;
             case EndpointView.NotCurrent(_, var listed) -> listed;
@@ -192,20 +193,21 @@ public final class ClusterDiscovery {
         }
         var unreached = members.stream()
                 .filter(member -> member.id().equals(first.status().memberId()))
-                .map(member -> chooseUrl(member, like, typed))
-                .filter(url -> !url.equals(like) && !mayBeSameMember(first, url, access))
+                .map(member -> chooseUrl(member, sampleUrl, typed))
+                .filter(url -> !url.equals(sampleUrl) && !mayBeSameMember(first, url, access))
                 .findFirst();
         if (unreached.isEmpty()) {
             return members.stream()
-                    .limit(MOST_ENDPOINTS)
-                    .map(member -> chooseUrl(member, like, typed))
+                    .limit(MAX_ENDPOINTS)
+                    .map(member -> chooseUrl(member, sampleUrl, typed))
                     .distinct()
                     .sorted()
                     .toList();
         }
         if (typed.size() < members.size()) {
             throw new SetupException(
-                    like + " answers, but not at its own address " + unreached.get() + "; name all " + members.size()
+                    sampleUrl + " answers, but not at its own address " + unreached.get() + "; name all "
+                            + members.size()
                             + " members by addresses that work from this machine, with --endpoints A,B,C",
                     false);
         }
@@ -220,18 +222,18 @@ public final class ClusterDiscovery {
     }
 
     /// One that was typed if possible. `localhost` is etcd's default, and says nothing about a member on another host.
-    private static Url chooseUrl(Member member, Url like, List<Url> typed) {
+    private static Url chooseUrl(Member member, Url sampleUrl, List<Url> typed) {
         var peer = member.peerUrls().getFirst();
         var usable = member.clientUrls().stream()
-                .filter(url -> url.scheme().equals(like.scheme()))
+                .filter(url -> url.scheme().equals(sampleUrl.scheme()))
                 .toList();
         return usable.stream()
                 .filter(url -> !url.host().matches("0\\.0\\.0\\.0|::") && (!isLoopback(url) || isLoopback(peer)))
                 .min(Comparator.comparing(url -> !typed.contains(url)))
                 .orElseGet(() -> new Url(
-                        like.scheme(),
+                        sampleUrl.scheme(),
                         peer.host(),
-                        usable.isEmpty() ? like.port() : usable.getFirst().port()));
+                        usable.isEmpty() ? sampleUrl.port() : usable.getFirst().port()));
     }
 
     private static boolean isLoopback(Url url) {
@@ -245,8 +247,8 @@ public final class ClusterDiscovery {
                         && connectionOptions.inventory().isPresent()
                 ? new InventoryImporter(inventory, dialog).listEndpoints()
                 : List.of(typed.orElse("127.0.0.1").strip().split("[,\\s]+", 0));
-        if (words.isEmpty() || words.size() > MOST_ENDPOINTS) {
-            throw new SetupException("name 1 to " + MOST_ENDPOINTS + " endpoints; one is enough");
+        if (words.isEmpty() || words.size() > MAX_ENDPOINTS) {
+            throw new SetupException("name 1 to " + MAX_ENDPOINTS + " endpoints; one is enough");
         }
         var urls = new LinkedHashSet<Url>();
         for (var word : words) {
@@ -272,9 +274,11 @@ public final class ClusterDiscovery {
                 authority, cert.map(own -> new EtcdAccess.ClientCertificate(own, key.orElseThrow()))));
     }
 
-    /// A control plane whose etcd runs elsewhere has only the API server's certificate, the last of `ofKubeadm`.
-    private Optional<Path> findFile(Optional<Path> typed, String variable, String... ofKubeadm) throws SetupException {
-        var file = typed.or(() -> connectionOptions.certificates().map(folder -> chooseKubeadmFile(folder, ofKubeadm)))
+    /// A control plane whose etcd runs elsewhere has only the API server's certificate, the last of `kubeadmNames`.
+    private Optional<Path> findFile(Optional<Path> typed, String variable, String... kubeadmNames)
+            throws SetupException {
+        var file = typed.or(
+                        () -> connectionOptions.certificates().map(folder -> chooseKubeadmFile(folder, kubeadmNames)))
                 .or(() -> readVariable(variable).map(Path::of));
         if (file.isPresent() && !(Files.isRegularFile(file.get()) && Files.isReadable(file.get()))) {
             throw new SetupException(

@@ -25,7 +25,7 @@ final class ConfigurationWriter {
     }
 
     /// A file with only comments, like the package's, counts as free and is appended to.
-    static boolean isConfigUnused(Path config) {
+    static boolean isConfigBlank(Path config) {
         try {
             return Files.notExists(config, LinkOption.NOFOLLOW_LINKS)
                     || (Files.isRegularFile(config)

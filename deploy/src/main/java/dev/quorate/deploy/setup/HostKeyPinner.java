@@ -11,21 +11,21 @@ import java.util.stream.Collectors;
 final class HostKeyPinner {
     private final OpenSsh ssh;
     private final SetupDialog dialog;
-    private final Optional<String> trusted;
-    private final Map<String, Optional<String>> lines = new LinkedHashMap<>();
+    private final Optional<String> trustedFingerprints;
+    private final Map<String, Optional<String>> knownHostsLines = new LinkedHashMap<>();
 
-    /// `trusted`: fingerprints that replace the question.
-    HostKeyPinner(OpenSsh ssh, SetupDialog dialog, Optional<String> trusted) {
+    /// `trustedFingerprints`: fingerprints that replace the question.
+    HostKeyPinner(OpenSsh ssh, SetupDialog dialog, Optional<String> trustedFingerprints) {
         this.ssh = ssh;
         this.dialog = dialog;
-        this.trusted = trusted;
+        this.trustedFingerprints = trustedFingerprints;
     }
 
     /// Pins the keys on the whole way. If the name that the person's `ssh` uses shows no key, the member's own address
     /// is tried, and the route that is returned has it.
     SshRoute pin(SshRoute route) throws IOException, InterruptedException {
         for (var jump : route.jumps()) {
-            if (!lines.containsKey(jump.knownHostsName())) {
+            if (!knownHostsLines.containsKey(jump.knownHostsName())) {
                 confirm("jump host ", jump, fetchKey(jump));
             }
         }
@@ -38,12 +38,14 @@ final class HostKeyPinner {
     }
 
     boolean isPinned(SshRoute route) {
-        return lines.getOrDefault(route.knownHostsName(), Optional.empty()).isPresent()
+        return knownHostsLines
+                        .getOrDefault(route.knownHostsName(), Optional.empty())
+                        .isPresent()
                 && route.jump().map(this::isPinned).orElse(true);
     }
 
     String knownHosts() {
-        return lines.values().stream()
+        return knownHostsLines.values().stream()
                 .flatMap(Optional::stream)
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
@@ -63,11 +65,13 @@ final class HostKeyPinner {
         dialog.say("  " + role + route.login().user() + "@" + route.address() + ", port "
                 + route.login().port() + through + ": "
                 + key.map(OpenSsh.HostKey::fingerprint).orElse(whyNoKey));
-        lines.put(route.knownHostsName(), key.filter(this::isConfirmed).map(OpenSsh.HostKey::line));
+        knownHostsLines.put(
+                route.knownHostsName(), key.filter(this::isConfirmed).map(OpenSsh.HostKey::line));
     }
 
     private boolean isConfirmed(OpenSsh.HostKey key) {
-        return trusted.map(list -> List.of(list.split("[,\\s]+", -1)).contains(key.fingerprint()))
+        return trustedFingerprints
+                .map(list -> List.of(list.split("[,\\s]+", -1)).contains(key.fingerprint()))
                 .orElseGet(() -> dialog.confirm("  Does this fingerprint match the one on the host?"));
     }
 }

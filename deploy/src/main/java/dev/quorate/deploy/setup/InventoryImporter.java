@@ -15,7 +15,7 @@ import java.util.Set;
 final class InventoryImporter {
     private final AnsibleInventory inventory;
     private final SetupDialog dialog;
-    private final Set<String> said = new HashSet<>();
+    private final Set<String> printedLines = new HashSet<>();
 
     InventoryImporter(AnsibleInventory inventory, SetupDialog dialog) {
         this.inventory = inventory;
@@ -28,7 +28,7 @@ final class InventoryImporter {
             return AnsibleInventory.NONE;
         }
         try {
-            var inventory = AnsibleInventory.read(connectionOptions.inventory().get(), ClusterDiscovery.MOST_ENDPOINTS);
+            var inventory = AnsibleInventory.read(connectionOptions.inventory().get(), ClusterDiscovery.MAX_ENDPOINTS);
             inventory.unread().stream().limit(5).forEach(why -> dialog.say("Left out of the inventory: " + why));
             return inventory;
         } catch (InventoryException e) {
@@ -84,7 +84,7 @@ final class InventoryImporter {
     }
 
     private void sayOnce(String line) {
-        if (said.add(line)) {
+        if (printedLines.add(line)) {
             dialog.say(TextEscaper.escapeLine(line));
         }
     }

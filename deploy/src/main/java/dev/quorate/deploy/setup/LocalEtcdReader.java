@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /// Reads the settings of the etcd on this machine from its process.
 final class LocalEtcdReader {
-    private static final Map<String, String> SETTINGS = Map.of(
+    private static final Map<String, String> SETTING_BY_VARIABLE = Map.of(
             "ENDPOINTS",
             "advertise.client.urls",
             "CACERT",
@@ -36,7 +36,7 @@ final class LocalEtcdReader {
     static Map<String, String> readVariables(ProcessHandle etcd) {
         var words = readSettings(etcd);
         var variables = new HashMap<String, String>();
-        SETTINGS.forEach((name, setting) ->
+        SETTING_BY_VARIABLE.forEach((name, setting) ->
                 findValue(words, setting).ifPresent(found -> variables.put("ETCDCTL_" + name, found)));
         return variables;
     }

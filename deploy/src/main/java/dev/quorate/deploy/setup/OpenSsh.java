@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /// Runs OpenSSH's own programs, because only they read `~/.ssh/config` as the user's `ssh` does.
 record OpenSsh(Map<String, String> environment) {
-    private static final int SECONDS = 15;
-    private static final String READING = "debug1: Reading configuration data ";
+    private static final int TIMEOUT_SECONDS = 15;
+    private static final String CONFIG_FILE_PREFIX = "debug1: Reading configuration data ";
 
     /// `name` is what the person's own `ssh` calls the host, and `options` what an inventory adds to that call.
     record Login(Address host, String name, String user, int port, List<String> options) {}
@@ -29,20 +29,20 @@ record OpenSsh(Map<String, String> environment) {
     /// `line` is for known_hosts.
     record HostKey(String line, String fingerprint) {}
 
-    Login resolveLogin(Address host, Optional<String> user, Address called, List<String> options)
+    Login resolveLogin(Address host, Optional<String> user, Address sshName, List<String> options)
             throws InterruptedException {
-        var alias = findAlias(called, readConfig(called.value(), options));
-        return resolveLoginAs(host, alias.orElse(called.value()), user, options);
+        var alias = findAlias(sshName, readConfig(sshName.value(), options));
+        return resolveLoginAs(host, alias.orElse(sshName.value()), user, options);
     }
 
     Login resolveLoginAs(Address host, String name, Optional<String> user, List<String> options)
             throws InterruptedException {
-        var said = readConfig(name, options);
+        var output = readConfig(name, options);
         return new Login(
                 host,
                 name,
-                user.or(() -> findValue(said, "user \\w[\\w.@-]{0,63}")).orElse("root"),
-                Integer.parseInt(findValue(said, "port \\d{1,5}").orElse("22")),
+                user.or(() -> findValue(output, "user \\w[\\w.@-]{0,63}")).orElse("root"),
+                Integer.parseInt(findValue(output, "port \\d{1,5}").orElse("22")),
                 options);
     }
 
@@ -61,13 +61,13 @@ record OpenSsh(Map<String, String> environment) {
                 : Files.exists(own) ? List.of("ssh", "-F", own.toString()) : List.of("ssh");
     }
 
-    /// The command that logs in there as the person, and joins its stdin and stdout to `place`. It asks nothing. The
-    /// first value of an option wins, so a ProxyCommand of an inventory never runs.
-    List<String> forwardCommand(SshRoute from, String place) {
-        return forwardCommand(sshCommand(), from, place);
+    /// The command that logs in there as the person, and joins its stdin and stdout to `destination`. It asks
+    /// nothing. The first value of an option wins, so a ProxyCommand of an inventory never runs.
+    List<String> forwardCommand(SshRoute from, String destination) {
+        return forwardCommand(sshCommand(), from, destination);
     }
 
-    private List<String> forwardCommand(List<String> ssh, SshRoute from, String place) {
+    private List<String> forwardCommand(List<String> ssh, SshRoute from, String destination) {
         // Only root can use runuser, and an inner command already runs as the person.
         var inner = ssh.getFirst().equals("ssh") ? ssh : List.of("ssh");
         var login = from.login();
@@ -76,7 +76,7 @@ record OpenSsh(Map<String, String> environment) {
         command.addAll(
                 List.of("-oBatchMode=yes", "-oConnectTimeout=5", "-oControlMaster=no", "-oUser=" + login.user()));
         login.options().stream().filter(option -> !isProxy(option)).forEach(command::add);
-        command.addAll(List.of("-W", place, login.name()));
+        command.addAll(List.of("-W", destination, login.name()));
         return command;
     }
 
@@ -98,11 +98,13 @@ record OpenSsh(Map<String, String> environment) {
     }
 
     /// Most people write `Host etcd1` with a `HostName`, which `ssh` does not find by the address. It names its files.
-    private static Optional<String> findAlias(Address host, List<String> said) {
+    private static Optional<String> findAlias(Address host, List<String> output) {
         var aliases = new ArrayList<String>();
-        for (var file : said.stream().filter(line -> line.startsWith(READING)).toList()) {
+        for (var file : output.stream()
+                .filter(line -> line.startsWith(CONFIG_FILE_PREFIX))
+                .toList()) {
             var names = List.<String>of();
-            for (var line : readLines(Path.of(file.substring(READING.length())))) {
+            for (var line : readLines(Path.of(file.substring(CONFIG_FILE_PREFIX.length())))) {
                 var words = List.of(line.replace("\"", "").strip().split("[\\s=]+", -1));
                 switch (words.getFirst().toLowerCase(Locale.ROOT)) {
                     case "host" ->
@@ -220,8 +222,10 @@ record OpenSsh(Map<String, String> environment) {
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
                     .start();
-            try (var said = process.inputReader()) {
-                return process.waitFor(SECONDS, TimeUnit.SECONDS) ? said.lines().toList() : List.of();
+            try (var output = process.inputReader()) {
+                return process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        ? output.lines().toList()
+                        : List.of();
             } finally {
                 process.destroy();
             }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reaches etcd with the person's own `ssh`, because the bot has no login yet. Each connection is one `ssh -W`.
 final class OpenSshTunnel implements SshTunnelPort {
-    private static final int LONGEST_COMPLAINT = 8 << 10;
+    private static final int MAX_STDERR_BYTES = 8 << 10;
 
     private final OpenSsh ssh;
     private final SshRouteFinder routes;
@@ -84,7 +84,7 @@ final class OpenSshTunnel implements SshTunnelPort {
     private static final class ProcessSocket extends Socket {
         private final Process process;
         private final String host;
-        private @Nullable String complaint;
+        private @Nullable String stderrText;
 
         ProcessSocket(Process process, String host) {
             super(Proxy.NO_PROXY);
@@ -137,22 +137,22 @@ final class OpenSshTunnel implements SshTunnelPort {
                 Thread.currentThread().interrupt();
                 return;
             }
-            if (complaint == null) {
+            if (stderrText == null) {
                 var errors = process.getErrorStream();
-                complaint = new String(
-                        errors.readNBytes(Math.min(errors.available(), LONGEST_COMPLAINT)), StandardCharsets.UTF_8);
+                stderrText = new String(
+                        errors.readNBytes(Math.min(errors.available(), MAX_STDERR_BYTES)), StandardCharsets.UTF_8);
             }
-            if (complaint.contains("open failed: connect failed: Connection refused")) {
+            if (stderrText.contains("open failed: connect failed: Connection refused")) {
                 throw new ConnectException();
             }
-            if (complaint.contains("open failed: connect failed: No route")) {
+            if (stderrText.contains("open failed: connect failed: No route")) {
                 throw new NoRouteToHostException();
             }
-            if (complaint.contains("administratively prohibited")) {
+            if (stderrText.contains("administratively prohibited")) {
                 throw new SshTunnelPort.TunnelClosed(
                         "sshd on the way through " + host + " forbids forwarding (AllowTcpForwarding, PermitOpen)");
             }
-            var reason = complaint
+            var reason = stderrText
                     .lines()
                     .filter(line -> !line.matches("(?i)\\s*|.*(kex_exchange|closed by UNKNOWN|stdio forwarding).*"))
                     .reduce((_, last) -> last)

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /// Writes the configuration for a cluster that was found, with a comment at every key.
 public final class SetupWizard {
-    static final String LOGIN = "[A-Za-z_][A-Za-z0-9._-]{0,31}";
+    static final String USER_NAME_REGEX = "[A-Za-z_][A-Za-z0-9._-]{0,31}";
 
     /// The values given as flags. Missing ones are asked for on the terminal.
     public record Choices(
@@ -36,7 +36,7 @@ public final class SetupWizard {
     /// that.
     public record Result(List<String> people, Optional<String> grant, boolean forService, boolean tunneled) {
         public boolean hasJumpHosts() {
-            return grant.filter(line -> line.contains(AccessGrantScript.ON_JUMP_HOSTS))
+            return grant.filter(line -> line.contains(AccessGrantScript.JUMP_USER))
                     .isPresent();
         }
     }
@@ -46,15 +46,15 @@ public final class SetupWizard {
     private final Map<String, String> environment;
     private final SetupDialog dialog;
     private final OpenSsh ssh;
-    private final Optional<UserPrincipal> service;
-    private final ConfigurationWriter files;
-    private final StringBuilder text = new StringBuilder();
+    private final Optional<UserPrincipal> serviceUser;
+    private final ConfigurationWriter writer;
+    private final StringBuilder yaml = new StringBuilder();
 
     /// Validates the input before any question is asked. `packaged`: the package's service would read this file.
     public SetupWizard(
             Path config, boolean packaged, Choices choices, Map<String, String> environment, SetupDialog dialog)
             throws SetupException {
-        if (!isConfigUnused(config)) {
+        if (!isConfigBlank(config)) {
             throw new SetupException(
                     config + " already exists, so I wrote nothing. Name a new file with --config FILE.");
         }
@@ -63,7 +63,7 @@ public final class SetupWizard {
                     config + " is not writable for you. Use sudo, or name another file with --config FILE.");
         }
         if (!choices.name().orElse("main").matches("\\w[\\w.-]{0,62}")
-                || !choices.sshUser().orElse("root").matches(LOGIN)) {
+                || !choices.sshUser().orElse("root").matches(USER_NAME_REGEX)) {
             throw new SetupException(
                     "--name and --ssh-user may only contain letters, digits, dots, dashes and underscores.");
         }
@@ -77,16 +77,16 @@ public final class SetupWizard {
         this.environment = environment;
         this.dialog = dialog;
         this.ssh = new OpenSsh(environment);
-        this.service = packaged && isRoot() ? findUser(SecretFile.SERVICE_USER) : Optional.empty();
-        this.files = new ConfigurationWriter(config, service);
+        this.serviceUser = packaged && isRoot() ? findUser(SecretFile.SERVICE_USER) : Optional.empty();
+        this.writer = new ConfigurationWriter(config, serviceUser);
     }
 
     public static boolean isRoot() {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    public static boolean isConfigUnused(Path config) {
-        return ConfigurationWriter.isConfigUnused(config);
+    public static boolean isConfigBlank(Path config) {
+        return ConfigurationWriter.isConfigBlank(config);
     }
 
     private static Optional<UserPrincipal> findUser(String login) {
@@ -118,7 +118,7 @@ public final class SetupWizard {
         var people = askForPeople();
         try {
             appendYamlKey(
-                    "store: sqlite:" + (service.isPresent() ? "/var/lib/quorate" : "state") + "/quorate.db",
+                    "store: sqlite:" + (serviceUser.isPresent() ? "/var/lib/quorate" : "state") + "/quorate.db",
                     "The record of all plans and runs. Snapshots are saved beside it.");
             writeCluster(found);
             var grant = setUpSsh(found, routes);
@@ -130,12 +130,12 @@ public final class SetupWizard {
                     "A login on this machine; the group etcd-oncall may approve."));
             appendYamlKey("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
             appendYamlKey(
-                    "  console: {socket: " + (service.isPresent() ? "/run/quorate" : "run") + "/chat.sock}",
+                    "  console: {socket: " + (serviceUser.isPresent() ? "/run/quorate" : "run") + "/chat.sock}",
                     "For `quorate chat`; open to the group of the socket's folder.");
-            files.write(text.toString());
+            writer.write(yaml.toString());
             dialog.say("Wrote " + config + ".");
             return new Result(
-                    people, grant, service.isPresent(), tunnelOf(found).isPresent());
+                    people, grant, serviceUser.isPresent(), tunnelOf(found).isPresent());
         } catch (IOException e) {
             throw new SetupException(config + " was not written (" + e.getMessage() + "); use sudo, or --config FILE");
         }
@@ -187,7 +187,8 @@ public final class SetupWizard {
             }
         }
         found.access().login().ifPresent(login -> {
-            var passwordFile = files.addSecret("etcd-password", login.password().get());
+            var passwordFile =
+                    writer.addSecret("etcd-password", login.password().get());
             appendYamlKey(
                     "    auth: {username: " + new TextNode(login.user()) + ", password-file: " + passwordFile + "}",
                     "A user of etcd with the role root.");
@@ -195,7 +196,7 @@ public final class SetupWizard {
     }
 
     private void copyTlsFile(String key, Path from) throws IOException {
-        var copy = files.addSecret("etcd-" + key + ".pem", Files.readString(from));
+        var copy = writer.addSecret("etcd-" + key + ".pem", Files.readString(from));
         appendYamlKey("      " + key + ": " + copy, "A copy of " + from + ".");
     }
 
@@ -225,11 +226,11 @@ public final class SetupWizard {
             }
         }
         var pair = ssh.generateKeyPair();
-        writeLogins(
+        writeSshSection(
                 hosts,
                 tunnelOf(found),
-                files.addSecret("id_ed25519", pair.getFirst()),
-                files.addSecret("known_hosts", pinning.knownHosts()));
+                writer.addSecret("id_ed25519", pair.getFirst()),
+                writer.addSecret("known_hosts", pinning.knownHosts()));
         return Optional.of(new AccessGrantScript(pair.getLast(), choices.sshUser(), found.endpoints(), tunnelOf(found))
                 .build(pinned));
     }
@@ -261,14 +262,14 @@ public final class SetupWizard {
                 "With a login that may use sudo I repair the hosts myself.");
     }
 
-    private void writeLogins(
+    private void writeSshSection(
             List<SshRoute> hosts, Optional<SshTunnel.ExitPoint> tunnel, String key, String knownHosts) {
         var usual = hosts.stream()
                 .filter(host -> host.jump().isPresent())
                 .findFirst()
                 .orElse(hosts.getFirst());
         appendYamlKey("    ssh:", "The login on the hosts. It is root there, through sudo.");
-        appendYamlKey("      user: \"" + choices.sshUser().orElse(AccessGrantScript.ON_HOSTS) + "\"", "Who logs in.");
+        appendYamlKey("      user: \"" + choices.sshUser().orElse(AccessGrantScript.HOST_USER) + "\"", "Who logs in.");
         appendYamlKey("      port: " + usual.login().port(), "Where sshd listens.");
         appendYamlKey("      key: " + key, "The bot's own key.");
         appendYamlKey("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
@@ -299,13 +300,13 @@ public final class SetupWizard {
     }
 
     private static String formatJumps(SshRoute host) {
-        var jumps = host.jumps().stream()
-                .map(jump -> "\"" + AccessGrantScript.ON_JUMP_HOSTS + "@" + jump.hostAndPort() + "\"");
+        var jumps =
+                host.jumps().stream().map(jump -> "\"" + AccessGrantScript.JUMP_USER + "@" + jump.hostAndPort() + "\"");
         return host.jump().isEmpty() ? "none" : jumps.toList().toString();
     }
 
     private void appendYamlKey(String line, String comment) {
-        text.repeat(" ", line.length() - line.stripLeading().length())
+        yaml.repeat(" ", line.length() - line.stripLeading().length())
                 .append("# ")
                 .append(TextEscaper.escapeLine(comment))
                 .append('\n')

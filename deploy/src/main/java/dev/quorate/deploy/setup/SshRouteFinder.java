@@ -15,16 +15,16 @@ import java.util.regex.Pattern;
 
 /// Finds the way to each member's host in the inventory and in ~/.ssh/config, and says what the bot cannot use.
 final class SshRouteFinder {
-    private static final int MOST_JUMPS = 4;
-    private static final Pattern JUMP =
+    private static final int MAX_JUMPS = 4;
+    private static final Pattern JUMP_SPEC =
             Pattern.compile("(?:ssh://)?(?:(\\w[\\w.@-]*)@)?(?:\\[([\\w.:]+)]|(\\w[\\w.-]*))(?::([0-9]{1,5}))?");
 
     private final OpenSsh ssh;
     private final InventoryImporter inventory;
     private final Optional<String> user;
     private final SetupDialog dialog;
-    private final Map<Address, SshRoute> known = new HashMap<>();
-    private final Set<String> said = new HashSet<>();
+    private final Map<Address, SshRoute> routeByHost = new HashMap<>();
+    private final Set<String> printedLines = new HashSet<>();
 
     /// `user` replaces the person's own login on the members' hosts.
     SshRouteFinder(OpenSsh ssh, InventoryImporter inventory, Optional<String> user, SetupDialog dialog) {
@@ -35,10 +35,10 @@ final class SshRouteFinder {
     }
 
     synchronized SshRoute findRoute(Address member) throws SetupException, InterruptedException {
-        var route = known.get(member);
+        var route = routeByHost.get(member);
         if (route == null) {
             route = resolveRoute(inventory.findLogin(ssh, member, user), 0);
-            known.put(member, route);
+            routeByHost.put(member, route);
         }
         return route;
     }
@@ -63,8 +63,8 @@ final class SshRouteFinder {
                         + " usual address, so check from= in its authorized_keys there.");
             }
         }
-        if (jump.isPresent() && depth == MOST_JUMPS) {
-            throw new SetupException("The way to " + login.name() + " has more than " + MOST_JUMPS
+        if (jump.isPresent() && depth == MAX_JUMPS) {
+            throw new SetupException("The way to " + login.name() + " has more than " + MAX_JUMPS
                     + " jump hosts, or a loop. Check ProxyJump in ~/.ssh/config.");
         }
         var address = OpenSsh.findValue(settings, "hostname .+")
@@ -92,7 +92,7 @@ final class SshRouteFinder {
     }
 
     private static Optional<JumpSpec> parseJump(String word, List<String> first) {
-        var parts = JUMP.matcher(word);
+        var parts = JUMP_SPEC.matcher(word);
         var name = parts.matches() ? Objects.requireNonNullElse(parts.group(2), parts.group(3)) : "";
         if (!Address.isValid(name)) {
             return Optional.empty();
@@ -134,7 +134,7 @@ final class SshRouteFinder {
     }
 
     private void sayOnce(String line) {
-        if (said.add(line)) {
+        if (printedLines.add(line)) {
             dialog.say(line);
         }
     }

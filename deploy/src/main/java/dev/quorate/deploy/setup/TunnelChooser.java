@@ -13,7 +13,7 @@ import java.util.Optional;
 /// The ways to etcd's API that `init` tries, the simplest first. An empty one is the direct way. It logs in somewhere
 /// only if `--tunnel` says so, or if the person's `ssh` has a jump host and the direct way is closed.
 final class TunnelChooser {
-    private static final int KNOCK_MILLIS = 1000;
+    private static final int CONNECT_MILLIS = 1000;
 
     private TunnelChooser() {}
 
@@ -42,7 +42,7 @@ final class TunnelChooser {
                 .distinct()
                 .anyMatch(address -> {
                     try (var socket = new Socket(Proxy.NO_PROXY)) {
-                        socket.connect(address, KNOCK_MILLIS);
+                        socket.connect(address, CONNECT_MILLIS);
                         return true;
                     } catch (IOException _) {
                         return false;

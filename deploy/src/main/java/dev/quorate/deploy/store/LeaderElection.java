@@ -27,14 +27,14 @@ public final class LeaderElection implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     /// The number of heartbeats per lease duration. The lease is lost if this many fail in a row.
-    private static final int BEATS = 5;
+    private static final int RENEWALS_PER_LEASE = 5;
 
     private final StoreSettings.Postgresql store;
     private final Clock clock;
     private final LeaseCandidate leaseCandidate;
     private String lastLogged = "";
-    private boolean isStoreAway;
-    private volatile Optional<Term> unreleased = Optional.empty();
+    private boolean isStoreDown;
+    private volatile Optional<Term> unreleasedTerm = Optional.empty();
 
     /// Throws StoreException if the database does not exist or this bot cannot use it.
     public LeaderElection(StoreSettings.Postgresql store, Clock clock) {
@@ -105,13 +105,13 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// Who leads, as of the last poll; empty if nobody did.
-    public Optional<String> leader() {
-        return leaseCandidate.leader();
+    public Optional<String> leadingBot() {
+        return leaseCandidate.leadingBot();
     }
 
     /// Whether the last try to lead failed at the database.
     public boolean isStoreUnreachable() {
-        return isStoreAway;
+        return isStoreDown;
     }
 
     /// One period of leadership, from acquiring the lease to losing it.
@@ -128,25 +128,26 @@ public final class LeaderElection implements AutoCloseable {
     public void releaseLease(Term term) {
         try {
             term.auditRecord().releaseLease();
-            unreleased = Optional.empty();
+            unreleasedTerm = Optional.empty();
         } catch (StoreException e) {
             LOG.warn("the lease was not given back yet: {}", e.getMessage());
-            unreleased = Optional.of(term);
+            unreleasedTerm = Optional.of(term);
         }
     }
 
     private Optional<PostgresqlAuditRecord> tryAcquireLease() {
         try {
-            if (unreleased.isPresent()) {
-                unreleased.get().auditRecord().releaseLease();
-                unreleased = Optional.empty();
+            if (unreleasedTerm.isPresent()) {
+                unreleasedTerm.get().auditRecord().releaseLease();
+                unreleasedTerm = Optional.empty();
             }
-            var audit = leaseCandidate.tryLead();
-            isStoreAway = false;
-            logIfChanged(leader().map(name -> "standing by: " + name + " leads").orElse("nobody leads"));
+            var audit = leaseCandidate.tryAcquireLease();
+            isStoreDown = false;
+            logIfChanged(
+                    leadingBot().map(name -> "standing by: " + name + " leads").orElse("nobody leads"));
             return audit;
         } catch (StoreException e) {
-            isStoreAway = true;
+            isStoreDown = true;
             logIfChanged("standing by: " + e.getMessage());
             return Optional.empty();
         }
@@ -178,7 +179,7 @@ public final class LeaderElection implements AutoCloseable {
 
     /// Sleeps until the next heartbeat. Checks the lease every second, so a term ends within a second of losing it.
     private void awaitNextRenewal(LeaderLease lease) throws InterruptedException {
-        var left = store.lease().dividedBy(BEATS);
+        var left = store.lease().dividedBy(RENEWALS_PER_LEASE);
         while (left.isPositive() && lease.isHeld()) {
             clock.pause(left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL);
             left = left.minus(POLL_INTERVAL);

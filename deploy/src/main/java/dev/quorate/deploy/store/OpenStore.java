@@ -84,7 +84,7 @@ public record OpenStore(SqlAuditRecord auditRecord, Path folder, Optional<Leader
     }
 
     /// Whether the bot may still act on clusters and hosts.
-    public boolean mayAct() {
+    public boolean mayChangeClusters() {
         return lease.map(LeaderLease::isHeld).orElse(true);
     }
 

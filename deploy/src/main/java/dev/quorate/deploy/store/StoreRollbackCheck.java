@@ -23,15 +23,17 @@ public final class StoreRollbackCheck {
 
     /// Returns the evidence as whole sentences.
     ///
-    /// - `remembered`: the last event that this process wrote
-    public static Optional<String> findEvidence(
-            SqlAuditRecord audit, RecordBookmark bookmark, Optional<AuditCheckpoint> remembered) {
+    /// - `lastWritten`: the last event that this process wrote
+    public static Optional<String> detectRollback(
+            SqlAuditRecord audit, RecordBookmark bookmark, Optional<AuditCheckpoint> lastWritten) {
         var restored = audit.backedUpAt().map(at -> "It is a backup from " + Utc.day(at) + ".");
-        var missing = Stream.concat(remembered.stream(), bookmark.read().stream())
+        var missing = Stream.concat(lastWritten.stream(), bookmark.read().stream())
                 .filter(last -> !audit.contains(last))
                 .findFirst()
                 // Another bot may have dealt with the loss since this one last led.
-                .filter(_ -> audit.acceptedAt().filter(bookmark::isOlderThan).isEmpty())
+                .filter(_ -> audit.olderCopyAcceptedAt()
+                        .filter(bookmark::isOlderThan)
+                        .isEmpty())
                 .map(last -> "It lacks event " + last.position() + ", which was written from this machine.");
         return Stream.concat(restored.stream(), missing.stream()).reduce((one, other) -> one + " " + other);
     }

@@ -10,30 +10,30 @@ import java.time.Instant;
 /// forward cannot make it lead too early. A leader adds up the longer of the two for each interval.
 final class SystemMonotonicClock implements MonotonicClock {
     private final Clock clock;
-    private final long start = System.nanoTime();
-    private long counted = start;
-    private Instant wall;
-    private Duration longest = Duration.ZERO;
+    private final long startNanos = System.nanoTime();
+    private long lastNanos = startNanos;
+    private Instant lastWallTime;
+    private Duration maxElapsed = Duration.ZERO;
 
     SystemMonotonicClock(Clock clock) {
         this.clock = clock;
-        this.wall = clock.now();
+        this.lastWallTime = clock.now();
     }
 
     @Override
-    public Duration lowerBound() {
-        return Duration.ofNanos(System.nanoTime() - start);
+    public Duration elapsedAtLeast() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     @Override
-    public synchronized Duration upperBound() {
+    public synchronized Duration elapsedAtMost() {
         var count = System.nanoTime();
         var now = clock.now();
-        var byCount = Duration.ofNanos(count - counted);
-        var byWall = Duration.between(wall, now);
-        counted = count;
-        wall = now;
-        longest = longest.plus(byWall.compareTo(byCount) > 0 ? byWall : byCount);
-        return longest;
+        var byCount = Duration.ofNanos(count - lastNanos);
+        var byWall = Duration.between(lastWallTime, now);
+        lastNanos = count;
+        lastWallTime = now;
+        maxElapsed = maxElapsed.plus(byWall.compareTo(byCount) > 0 ? byWall : byCount);
+        return maxElapsed;
     }
 }

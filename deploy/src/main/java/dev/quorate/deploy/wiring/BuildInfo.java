@@ -13,7 +13,7 @@ import java.util.Objects;
 /// Identifies this build. Builds are reproducible, so the ID is the hash of our own jars. Two machines with the same
 /// ID run the same program.
 public record BuildInfo(String version, String id) {
-    private static final int SHORT = 12;
+    private static final int HASH_DIGITS = 12;
 
     public static BuildInfo current() {
         var version = BuildInfo.class.getPackage().getImplementationVersion();
@@ -45,7 +45,7 @@ public record BuildInfo(String version, String id) {
             for (var jar : jars) {
                 hash.update(Files.readAllBytes(jar));
             }
-            return HexFormat.of().formatHex(hash.digest()).substring(0, SHORT);
+            return HexFormat.of().formatHex(hash.digest()).substring(0, HASH_DIGITS);
         } catch (IOException e) {
             return "unreadable";
         } catch (NoSuchAlgorithmException e) {

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 /// Ticks for [CpuStarvationTracker] while anybody waits for an answer. An idle bot measures nothing.
 final class CpuStarvationMeter {
     private final Supplier<Duration> elapsed;
-    private final CpuStarvationTracker lost =
+    private final CpuStarvationTracker tracker =
             new CpuStarvationTracker(new ThreadSchedulerStats(Path.of("/proc/self/task"))::readExcessWait);
 
-    private int waits;
+    private int activeWaits;
     private boolean isTicking;
 
     CpuStarvationMeter(Supplier<Duration> elapsed) {
@@ -24,14 +24,14 @@ final class CpuStarvationMeter {
         var before = beginWait();
         try {
             var result = wait.get();
-            return new Clock.Measured<>(result, totalLost().minus(before));
+            return new Clock.Measured<>(result, totalTimeLost().minus(before));
         } finally {
             endWait();
         }
     }
 
-    synchronized Duration recentlyLost() {
-        return lost.recentlyLost(elapsed.get());
+    synchronized Duration recentTimeLost() {
+        return tracker.recentTimeLost(elapsed.get());
     }
 
     private synchronized Duration beginWait() {
@@ -40,18 +40,18 @@ final class CpuStarvationMeter {
             Thread.ofPlatform().name("lost-time").daemon().start(this::keepTicking);
             isTicking = true;
         }
-        if (waits++ == 0) {
-            lost.start(elapsed.get());
+        if (activeWaits++ == 0) {
+            tracker.start(elapsed.get());
         }
-        return totalLost();
+        return totalTimeLost();
     }
 
-    private synchronized Duration totalLost() {
-        return lost.totalLost(elapsed.get());
+    private synchronized Duration totalTimeLost() {
+        return tracker.totalTimeLost(elapsed.get());
     }
 
     private synchronized void endWait() {
-        waits--;
+        activeWaits--;
     }
 
     private void keepTicking() {
@@ -62,7 +62,7 @@ final class CpuStarvationMeter {
 
     /// Returns when the next tick is due; empty if nobody waits any more.
     private synchronized Optional<Duration> tick() {
-        isTicking = waits > 0;
-        return isTicking ? Optional.of(lost.tick(elapsed.get())) : Optional.empty();
+        isTicking = activeWaits > 0;
+        return isTicking ? Optional.of(tracker.tick(elapsed.get())) : Optional.empty();
     }
 }

@@ -22,66 +22,67 @@ final class CpuStarvationTracker {
     /// How often the kernel is asked.
     private static final Duration WINDOW = Duration.ofMillis(400);
 
-    private static final Duration LATELY = Duration.ofMinutes(1);
+    private static final Duration RECENT_PERIOD = Duration.ofMinutes(1);
 
-    private final Supplier<Duration> queued;
+    private final Supplier<Duration> runQueueWait;
     /// The loss of each recent window that was mostly lost, by its end.
-    private final NavigableMap<Duration, Duration> starved = new TreeMap<>();
+    private final NavigableMap<Duration, Duration> lossByWindowEnd = new TreeMap<>();
 
-    private Duration total = Duration.ZERO;
-    private Duration windowBegun = Duration.ZERO;
-    private Duration overslept = Duration.ZERO;
-    private Duration due = Duration.ZERO;
+    private Duration totalLoss = Duration.ZERO;
+    private Duration windowStart = Duration.ZERO;
+    private Duration lateTickTime = Duration.ZERO;
+    private Duration nextTickAt = Duration.ZERO;
     private boolean hasTicked;
 
-    /// `queued` returns how long threads have waited for a CPU since it was last called.
-    CpuStarvationTracker(Supplier<Duration> queued) {
-        this.queued = queued;
+    /// `runQueueWait` returns how long threads have waited for a CPU since it was last called.
+    CpuStarvationTracker(Supplier<Duration> runQueueWait) {
+        this.runQueueWait = runQueueWait;
     }
 
     /// Begins to expect ticks. The time since the last one does not count.
     void start(Duration now) {
-        windowBegun = now;
-        overslept = Duration.ZERO;
-        due = now.plus(FIRST_TICK);
+        windowStart = now;
+        lateTickTime = Duration.ZERO;
+        nextTickAt = now.plus(FIRST_TICK);
         hasTicked = false;
     }
 
     /// Returns when the next tick is due. One that comes early does not count.
     Duration tick(Duration now) {
-        if (now.compareTo(due) < 0) {
-            return due;
+        if (now.compareTo(nextTickAt) < 0) {
+            return nextTickAt;
         }
-        overslept = overslept.plus(tickDelay(now));
-        due = now.plus(TICK);
-        var window = now.minus(windowBegun);
+        lateTickTime = lateTickTime.plus(tickLateness(now));
+        nextTickAt = now.plus(TICK);
+        var window = now.minus(windowStart);
         if (!hasTicked) {
             hasTicked = true;
-            var _ = queued.get();
+            var _ = runQueueWait.get();
         } else if (window.compareTo(WINDOW) >= 0) {
-            var lost = Collections.min(List.of(window, Collections.max(List.of(overslept, queued.get()))));
-            total = total.plus(lost);
-            starved.headMap(now.minus(LATELY)).clear();
+            var lost = Collections.min(List.of(window, Collections.max(List.of(lateTickTime, runQueueWait.get()))));
+            totalLoss = totalLoss.plus(lost);
+            lossByWindowEnd.headMap(now.minus(RECENT_PERIOD)).clear();
             if (lost.multipliedBy(2).compareTo(window) > 0) {
-                starved.put(now, lost);
+                lossByWindowEnd.put(now, lost);
             }
-            windowBegun = now;
-            overslept = Duration.ZERO;
+            windowStart = now;
+            lateTickTime = Duration.ZERO;
         }
-        return due;
+        return nextTickAt;
     }
 
     /// Only the difference between two values since the same `start` has a meaning.
-    Duration totalLost(Duration now) {
-        return total.plus(overslept).plus(tickDelay(now));
+    Duration totalTimeLost(Duration now) {
+        return totalLoss.plus(lateTickTime).plus(tickLateness(now));
     }
 
     /// Leaves out the small delays that every machine has.
-    Duration recentlyLost(Duration now) {
-        return starved.tailMap(now.minus(LATELY)).values().stream().reduce(Duration.ZERO, Duration::plus);
+    Duration recentTimeLost(Duration now) {
+        return lossByWindowEnd.tailMap(now.minus(RECENT_PERIOD)).values().stream()
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
-    private Duration tickDelay(Duration now) {
-        return now.compareTo(due) > 0 ? now.minus(due) : Duration.ZERO;
+    private Duration tickLateness(Duration now) {
+        return now.compareTo(nextTickAt) > 0 ? now.minus(nextTickAt) : Duration.ZERO;
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 
 /// The hosts of a cluster whose configuration has no `ssh`. Never opens a connection.
 public record HostsWithoutSsh(Clock clock) implements HostPort {
-    private static final String WHY = "this cluster has no `ssh` in my configuration";
+    private static final String REFUSAL_REASON = "this cluster has no `ssh` in my configuration";
 
     @Override
     public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
@@ -30,18 +30,18 @@ public record HostsWithoutSsh(Clock clock) implements HostPort {
                 host,
                 new Evidence(clock.now(), "configuration", Duration.ZERO),
                 HostView.Obstacle.NOT_CONFIGURED,
-                WHY,
+                REFUSAL_REASON,
                 "Give me a login on its hosts, add `ssh` and reload me (`systemctl reload quorate`).");
     }
 
     @Override
     public CallOutcome execute(Action.OnHost action, Duration deadline) {
-        return new CallOutcome.Refused(WHY);
+        return new CallOutcome.Refused(REFUSAL_REASON);
     }
 
     @Override
     public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
-        return new WalResult.NotRead(WHY);
+        return new WalResult.NotRead(REFUSAL_REASON);
     }
 
     @Override
@@ -51,7 +51,7 @@ public record HostsWithoutSsh(Clock clock) implements HostPort {
 
     @Override
     public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
-        return new WalResult.NotRead(WHY);
+        return new WalResult.NotRead(REFUSAL_REASON);
     }
 
     @Override

@@ -9,20 +9,20 @@ import org.slf4j.LoggerFactory;
 /// Implements `%hidden(...)` in our log pattern, which redacts secrets in our messages, those of libraries and
 /// exceptions. Hashes are kept, because a checkpoint in the log serves as a witness.
 public final class LogRedactor extends CompositeConverter<ILoggingEvent> {
-    private static final String KEY = Redactor.class.getName();
+    private static final String CONTEXT_KEY = Redactor.class.getName();
 
-    private final Redactor stranger = new Redactor();
+    private final Redactor defaultRedactor = new Redactor();
 
     /// Makes the log of this process hide what this redaction hides, our own secrets included.
     static void install(Redactor redaction) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            context.putObject(KEY, redaction);
+            context.putObject(CONTEXT_KEY, redaction);
         }
     }
 
     @Override
     protected String transform(ILoggingEvent event, String text) {
-        var redaction = getContext().getObject(KEY) instanceof Redactor known ? known : stranger;
+        var redaction = getContext().getObject(CONTEXT_KEY) instanceof Redactor known ? known : defaultRedactor;
         return redaction.redactExceptHashes(text);
     }
 }

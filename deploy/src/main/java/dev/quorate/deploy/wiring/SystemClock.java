@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /// This machine's clock. It is the only class of the product that reads the wall-clock time.
 public final class SystemClock implements Clock {
-    private static final String BOOT = readBootId();
+    private static final String BOOT_ID = readBootId();
 
     private final CpuStarvationMeter meter = new CpuStarvationMeter(this::elapsed);
 
@@ -27,7 +27,7 @@ public final class SystemClock implements Clock {
     /// On Linux the `elapsed` counter runs from the machine's boot and is the same for every process.
     @Override
     public String bootId() {
-        return BOOT;
+        return BOOT_ID;
     }
 
     private static String readBootId() {
@@ -45,7 +45,7 @@ public final class SystemClock implements Clock {
 
     @Override
     public Duration recentStall() {
-        return meter.recentlyLost();
+        return meter.recentTimeLost();
     }
 
     @Override

@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
 /// The resolver of the operating system.
 public final class SystemResolver implements DnsResolver {
     private static final Logger LOG = LoggerFactory.getLogger(SystemResolver.class);
-    private static final Duration STALE = Duration.ofDays(90);
+    private static final Duration STALE_ADDRESS_TTL = Duration.ofDays(90);
 
     /// Lets every connection of this process use a name's last addresses while DNS fails, as it may when the etcd
     /// behind it is down. Pinned keys, certificates and the cluster id still decide who is trusted there.
     /// Java reads this setting once, before it resolves its first name.
     public static void keepStaleAddresses() {
-        Security.setProperty("networkaddress.cache.stale.ttl", Long.toString(STALE.toSeconds()));
+        Security.setProperty("networkaddress.cache.stale.ttl", Long.toString(STALE_ADDRESS_TTL.toSeconds()));
     }
 
     /// A lookup cannot be interrupted and would occupy the carrier of a virtual thread, so each has a real one.

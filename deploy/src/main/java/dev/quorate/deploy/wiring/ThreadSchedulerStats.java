@@ -12,27 +12,27 @@ import java.util.Optional;
 /// Reads from Linux how long the threads of a process were ready to run and had no CPU, whether for other work or for
 /// a cgroup's quota.
 final class ThreadSchedulerStats {
-    private final Path tasks;
-    private Map<Path, Long> last = Map.of();
+    private final Path procTaskFolder;
+    private Map<Path, Long> lastNanosByThread = Map.of();
 
-    /// `tasks` is a folder like /proc/self/task.
-    ThreadSchedulerStats(Path tasks) {
-        this.tasks = tasks;
+    /// `procTaskFolder` is a folder like /proc/self/task.
+    ThreadSchedulerStats(Path procTaskFolder) {
+        this.procTaskFolder = procTaskFolder;
     }
 
     /// Returns by how much their waiting has exceeded their running since the last call. Busy threads keep each other
     /// waiting for about as long as they run, which is no shortage. Zero if the kernel does not tell.
     Duration readExcessWait() {
         var now = new HashMap<Path, Long>();
-        try (var threads = Files.newDirectoryStream(tasks)) {
+        try (var threads = Files.newDirectoryStream(procTaskFolder)) {
             threads.forEach(thread -> readExcessNanos(thread).ifPresent(nanos -> now.put(thread, nanos)));
         } catch (IOException | DirectoryIteratorException _) {
             return Duration.ZERO;
         }
         var gained = now.entrySet().stream()
-                .mapToLong(thread -> thread.getValue() - last.getOrDefault(thread.getKey(), 0L))
+                .mapToLong(thread -> thread.getValue() - lastNanosByThread.getOrDefault(thread.getKey(), 0L))
                 .sum();
-        last = now;
+        lastNanosByThread = now;
         return Duration.ofNanos(Math.max(0, gained));
     }
 

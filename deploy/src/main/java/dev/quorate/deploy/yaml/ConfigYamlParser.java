@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 /// Parses a YAML text into nodes with line numbers. Allows one document, at most 20 levels, and no anchors, aliases or
 /// tags: they are hard to read at a glance, and a few bytes of them can expand to gigabytes.
 final class ConfigYamlParser {
-    private static final int DEEPEST = 20;
+    private static final int MAX_DEPTH = 20;
 
     private final String name;
     private final YAMLParser parser;
@@ -49,9 +49,9 @@ final class ConfigYamlParser {
     }
 
     private YamlNode readNode(int depth) throws IOException {
-        refuseReferences();
-        if (depth > DEEPEST) {
-            throw error("more than " + DEEPEST + " levels deep; check the indentation and the brackets");
+        refuseAnchors();
+        if (depth > MAX_DEPTH) {
+            throw error("more than " + MAX_DEPTH + " levels deep; check the indentation and the brackets");
         }
         return switch (parser.currentToken()) {
             case START_OBJECT -> readMapping(depth);
@@ -65,7 +65,7 @@ final class ConfigYamlParser {
         var line = currentLine();
         var keys = new LinkedHashMap<String, YamlNode.MappingEntry>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
-            refuseReferences();
+            refuseAnchors();
             var key = parser.currentName();
             var keyLine = currentLine();
             var first = keys.get(key);
@@ -87,7 +87,7 @@ final class ConfigYamlParser {
         return new YamlNode.Sequence(line, nodes);
     }
 
-    private void refuseReferences() throws IOException {
+    private void refuseAnchors() throws IOException {
         if (parser.isCurrentAlias() || parser.getObjectId() != null) {
             throw error("anchors (&) and aliases (*) are not supported; write the value out, in quotes if it begins"
                     + " with & or *");

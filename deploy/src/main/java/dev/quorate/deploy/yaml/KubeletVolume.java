@@ -10,7 +10,7 @@ import java.util.Objects;
 /// the files to a folder such as `..2026_11_22_03_00_00.123`, and points the link `..data` at it. Each name links
 /// through `..data`, so that an update replaces all files at once.
 public final class KubeletVolume {
-    private static final String LINK = "..data";
+    private static final String DATA_LINK = "..data";
 
     private KubeletVolume() {}
 
@@ -18,7 +18,7 @@ public final class KubeletVolume {
     static boolean containsFile(Path file) {
         try {
             for (var folder = file.toRealPath().getParent(); folder != null; folder = folder.getParent()) {
-                var link = folder.resolveSibling(LINK);
+                var link = folder.resolveSibling(DATA_LINK);
                 if (isKubeletLink(link) && Files.isSameFile(link, folder)) {
                     return true;
                 }
@@ -31,7 +31,7 @@ public final class KubeletVolume {
 
     /// Whether this is such a volume and cannot be written. A ConfigMap has mode 0777, but is mounted read-only.
     public static boolean isReadOnly(Path folder) throws IOException {
-        return isKubeletLink(folder.resolve(LINK)) && !Files.isWritable(folder);
+        return isKubeletLink(folder.resolve(DATA_LINK)) && !Files.isWritable(folder);
     }
 
     /// Another user's link proves nothing. A kubelet without root has the bot's own user.

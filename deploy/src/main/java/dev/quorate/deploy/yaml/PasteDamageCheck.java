@@ -6,9 +6,9 @@ import java.util.stream.IntStream;
 
 /// Detects the damage that editors, wikis and chats do to a copied file.
 public final class PasteDamageCheck {
-    private static final Pattern FENCE = Pattern.compile("(?m)^```[\\w-]*+[ \\t]*+$");
+    private static final Pattern CODE_FENCE = Pattern.compile("(?m)^```[\\w-]*+[ \\t]*+$");
     private static final Pattern TAB = Pattern.compile("^ *+\\t\\s*+[^#]");
-    private static final Pattern NO_BREAK = Pattern.compile("^[ -]*+(?:[\\w.\"-]++: *+)?[\\u00a0\\u202f]");
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("^[ -]*+(?:[\\w.\"-]++: *+)?[\\u00a0\\u202f]");
 
     private PasteDamageCheck() {}
 
@@ -21,9 +21,9 @@ public final class PasteDamageCheck {
 
     /// Finds a Markdown fence, or a no-break space where YAML needs a space. Either may parse with a wrong meaning.
     public static Optional<Flaw> findPasteFlaw(String text) {
-        return findFirstMatch(text, FENCE, "a Markdown code fence", "remove the lines that begin with ```")
+        return findFirstMatch(text, CODE_FENCE, "a Markdown code fence", "remove the lines that begin with ```")
                 .or(() -> findFirstMatch(
-                        text, NO_BREAK, "a no-break space, as copied from a web page", "write a normal space"));
+                        text, NO_BREAK_SPACE, "a no-break space, as copied from a web page", "write a normal space"));
     }
 
     /// Finds a tab in the indentation of a text that did not parse as YAML.

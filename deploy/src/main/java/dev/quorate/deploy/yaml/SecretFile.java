@@ -18,8 +18,8 @@ public record SecretFile(Path path) {
     public static final String SERVICE_USER = "quorate";
 
     private static final int GROUP_AND_OTHERS_READ = 0044;
-    private static final int OTHERS = 0007;
-    private static final int LONGEST = 64 * 1024;
+    private static final int OTHERS_MODE_BITS = 0007;
+    private static final int MAX_BYTES = 64 * 1024;
     private static final String POD_ADVICE = "; give the volume `defaultMode: 0440`, and the pod an `fsGroup`";
 
     /// Stands for a file with a mistake, until the configuration is refused.
@@ -39,10 +39,10 @@ public record SecretFile(Path path) {
         return Files.readString(path, StandardCharsets.UTF_8).strip();
     }
 
-    /// Converts the secret with `form`. If that fails, the message names the file.
-    public <T> T readAs(Function<String, T> form) throws IOException {
+    /// Converts the secret with `parser`. If that fails, the message names the file.
+    public <T> T readAs(Function<String, T> parser) throws IOException {
         try {
-            return form.apply(read());
+            return parser.apply(read());
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException("the secret " + path + " cannot be read, or is empty", e);
         }
@@ -63,7 +63,7 @@ public record SecretFile(Path path) {
         if (path.toFile().length() == 0) {
             throw field.error(path + " is empty; put the key or secret into it");
         }
-        if (path.toFile().length() > LONGEST) {
+        if (path.toFile().length() > MAX_BYTES) {
             throw field.error(path + " is larger than 64 KiB; name the right file");
         }
         return path;
@@ -76,7 +76,7 @@ public record SecretFile(Path path) {
         try {
             var mode = (int) Files.getAttribute(path, "unix:mode");
             if (KubeletVolume.containsFile(path)) {
-                if ((mode & OTHERS) != 0) {
+                if ((mode & OTHERS_MODE_BITS) != 0) {
                     throw field.error("every user of the pod can read " + path + POD_ADVICE);
                 }
                 return path;

@@ -24,10 +24,10 @@ import org.yaml.snakeyaml.nodes.Tag;
 /// anchor's node, so the tree is never larger than the text. No tag creates an object.
 public final class ThirdPartyYamlReader {
     /// A value that Ansible's vault has encrypted becomes an object with this key, as in Ansible's own JSON.
-    public static final String VAULT = "__ansible_vault";
+    public static final String ANSIBLE_VAULT_KEY = "__ansible_vault";
 
-    private static final int DEEPEST = 50;
-    private static final int MOST_MERGED = 1_000_000;
+    private static final int MAX_DEPTH = 50;
+    private static final int MAX_MERGED_KEYS = 1_000_000;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /// What a key that appears twice in one mapping means.
@@ -51,8 +51,8 @@ public final class ThirdPartyYamlReader {
     }
 
     private final DuplicateKeys duplicateKeys;
-    private final IdentityHashMap<Node, JsonNode> converted = new IdentityHashMap<>();
-    private int merged;
+    private final IdentityHashMap<Node, JsonNode> convertedNodes = new IdentityHashMap<>();
+    private int mergedKeyCount;
 
     private ThirdPartyYamlReader(DuplicateKeys duplicateKeys) {
         this.duplicateKeys = duplicateKeys;
@@ -63,7 +63,7 @@ public final class ThirdPartyYamlReader {
         var options = new LoaderOptions();
         options.setCodePointLimit(text.length() + 1);
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);
-        options.setNestingDepthLimit(DEEPEST);
+        options.setNestingDepthLimit(MAX_DEPTH);
         try {
             var documents = new Yaml(options).composeAll(new StringReader(text)).iterator();
             return documents.hasNext()
@@ -79,11 +79,11 @@ public final class ThirdPartyYamlReader {
 
     /// The depth also ends an anchor that contains itself.
     private JsonNode convertNode(Node node, int depth) throws MalformedException {
-        var known = converted.get(node);
+        var known = convertedNodes.get(node);
         if (known != null) {
             return known;
         }
-        if (depth > DEEPEST) {
+        if (depth > MAX_DEPTH) {
             throw malformedAt(node);
         }
         JsonNode made;
@@ -98,7 +98,7 @@ public final class ThirdPartyYamlReader {
         } else {
             made = convertScalar((ScalarNode) node);
         }
-        converted.put(node, made);
+        convertedNodes.put(node, made);
         return made;
     }
 
@@ -114,8 +114,8 @@ public final class ThirdPartyYamlReader {
             var value = convertNode(entry.getValueNode(), depth + 1);
             if (key.getTag().equals(Tag.MERGE)) {
                 for (var source : value.isArray() ? value.valueStream().toList().reversed() : List.of(value)) {
-                    merged += source.size();
-                    if (!(source instanceof ObjectNode more) || merged > MOST_MERGED) {
+                    mergedKeyCount += source.size();
+                    if (!(source instanceof ObjectNode more) || mergedKeyCount > MAX_MERGED_KEYS) {
                         throw malformedAt(key);
                     }
                     object.setAll(more);
@@ -149,7 +149,9 @@ public final class ThirdPartyYamlReader {
         if (tag.equals(Tag.FLOAT) && text.matches("[-+]?\\d{1,30}(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?")) {
             return new DecimalNode(new BigDecimal(text));
         }
-        return tag.getValue().startsWith("!vault") ? NODES.objectNode().put(VAULT, "") : NODES.textNode(text);
+        return tag.getValue().startsWith("!vault")
+                ? NODES.objectNode().put(ANSIBLE_VAULT_KEY, "")
+                : NODES.textNode(text);
     }
 
     private static MalformedException malformedAt(Node node) {

@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 /// a list replaces the default as a whole, and `none` removes it. Every value keeps its own line.
 public final class YamlDefaults {
     /// An error message has this after the key path, if the value was inherited from `defaults`.
-    static final String MARK = " (from defaults)";
+    static final String INHERITED_SUFFIX = " (from defaults)";
 
-    private static final Pattern INHERITED_PATH = Pattern.compile(": \\S+" + Pattern.quote(MARK));
+    private static final Pattern INHERITED_PATH = Pattern.compile(": \\S+" + Pattern.quote(INHERITED_SUFFIX));
 
     private YamlDefaults() {}
 
@@ -29,12 +29,12 @@ public final class YamlDefaults {
         return INHERITED_PATH.matcher(complaint).replaceFirst("");
     }
 
-    private static YamlNode.MappingEntry merge(YamlNode.MappingEntry own, YamlNode standard) {
-        return new YamlNode.MappingEntry(own.line(), merge(own.value(), standard));
+    private static YamlNode.MappingEntry merge(YamlNode.MappingEntry own, YamlNode defaultValue) {
+        return new YamlNode.MappingEntry(own.line(), merge(own.value(), defaultValue));
     }
 
-    private static YamlNode merge(YamlNode own, YamlNode standard) {
-        if (!(standard instanceof YamlNode.Mapping defaults)) {
+    private static YamlNode merge(YamlNode own, YamlNode defaultValue) {
+        if (!(defaultValue instanceof YamlNode.Mapping defaults)) {
             return own;
         }
         return switch (own) {
@@ -47,14 +47,14 @@ public final class YamlDefaults {
 
     private static YamlNode merge(YamlNode.Mapping own, YamlNode.Mapping defaults) {
         var keys = new LinkedHashMap<>(own.keys());
-        defaults.keys().forEach((key, standard) -> {
+        defaults.keys().forEach((key, defaultValue) -> {
             var written =
                     own.keys().keySet().stream().filter(key::equalsIgnoreCase).findFirst();
             if (written.isPresent()) {
                 keys.computeIfPresent(
-                        written.get(), (_, at) -> isNone(at.value()) ? null : merge(at, standard.value()));
+                        written.get(), (_, at) -> isNone(at.value()) ? null : merge(at, defaultValue.value()));
             } else {
-                keys.put(key, new YamlNode.MappingEntry(standard.line(), standard.value(), true));
+                keys.put(key, new YamlNode.MappingEntry(defaultValue.line(), defaultValue.value(), true));
             }
         });
         return new YamlNode.Mapping(own.line(), keys);

@@ -37,16 +37,16 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
     /// `what` ends in what to write instead.
     public ConfigException error(String what) {
         return new ConfigException(file + ":" + line + ": "
-                + (keyPath.isEmpty() ? "" : keyPath + (inherited ? YamlDefaults.MARK : "") + ": ") + what);
+                + (keyPath.isEmpty() ? "" : keyPath + (inherited ? YamlDefaults.INHERITED_SUFFIX : "") + ": ") + what);
     }
 
-    /// Keeps the mistakes of `part` for the end, and goes on with `instead`, so that they hide no other.
-    public <T> T readOrElse(Supplier<T> part, T instead) {
+    /// Keeps the mistakes of `part` for the end, and goes on with `fallback`, so that they hide no other.
+    public <T> T readOrElse(Supplier<T> part, T fallback) {
         try {
             return part.get();
         } catch (ConfigException complaint) {
             mistakes.add(complaint);
-            return instead;
+            return fallback;
         }
     }
 
@@ -151,25 +151,25 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
         };
     }
 
-    public int asInt(int least, int most) {
-        var wanted = "a number from " + least + " to " + most;
+    public int asInt(int min, int max) {
+        var wanted = "a number from " + min + " to " + max;
         var text = asText(wanted);
-        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
+        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < min || Integer.parseInt(text) > max) {
             throw error("not " + wanted + "; write one");
         }
         return Integer.parseInt(text);
     }
 
     /// `wanted` describes the bounds for the error message.
-    public Duration asDuration(Duration least, Duration most, String wanted) {
+    public Duration asDuration(Duration min, Duration max, String wanted) {
         var text = asText(wanted);
         // Nobody means months for a setting that ends at a day.
-        var ambiguity = DurationParser.findAmbiguity(text).filter(_ -> most.toDays() > 1);
+        var ambiguity = DurationParser.findAmbiguity(text).filter(_ -> max.toDays() > 1);
         if (ambiguity.isPresent()) {
             throw error(ambiguity.get());
         }
         var time = DurationParser.parse(text).orElseThrow(() -> error("not a duration; write " + wanted));
-        if (time.compareTo(least) < 0 || time.compareTo(most) > 0) {
+        if (time.compareTo(min) < 0 || time.compareTo(max) > 0) {
             throw error("too short or too long; write " + wanted);
         }
         return time;
@@ -203,17 +203,18 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
     }
 
     /// Allows the unencrypted scheme only on this machine, for tests and proxies. Elsewhere it would expose a token.
-    public String asUrl(String scheme, String plain) {
+    public String asUrl(String scheme, String plainScheme) {
         var example = scheme + "://HOST/PATH";
         var text = asText(example);
         var uri = parseUri(text).orElseThrow(() -> error("not a URL; write " + example));
         if (uri.getHost() == null || uri.getScheme() == null || uri.getRawUserInfo() != null) {
             throw error("not a URL; write " + example);
         }
-        if (uri.getScheme().equals(scheme) || (uri.getScheme().equals(plain) && LOOPBACK.contains(uri.getHost()))) {
+        if (uri.getScheme().equals(scheme)
+                || (uri.getScheme().equals(plainScheme) && LOOPBACK.contains(uri.getHost()))) {
             return text;
         }
-        throw error(plain + " is for loopback only; write " + example);
+        throw error(plainScheme + " is for loopback only; write " + example);
     }
 
     private static Optional<URI> parseUri(String text) {

@@ -12,11 +12,11 @@ public record YamlSection(YamlField self, SequencedMap<String, YamlField> values
     }
 
     /// What `reader` makes of the key's value. A mistake in it is kept for the end, and reading goes on with
-    /// `standard`.
-    public <T> T read(String key, Function<YamlField, T> reader, T standard) {
+    /// `fallback`.
+    public <T> T read(String key, Function<YamlField, T> reader, T fallback) {
         return find(key)
-                .map(field -> field.readOrElse(() -> reader.apply(field), standard))
-                .orElse(standard);
+                .map(field -> field.readOrElse(() -> reader.apply(field), fallback))
+                .orElse(fallback);
     }
 
     /// Like `read`, for a key without a default.

@@ -133,7 +133,7 @@ final class ClusterDiagnosisCheckTest {
 
     @Test
     void while_a_voter_is_down_only_it_is_replaced() throws InterruptedException {
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
 
         assertThat(lines())
                 .contains("ok    preflight of lab: `replace member` would work for 10.0.1.2")

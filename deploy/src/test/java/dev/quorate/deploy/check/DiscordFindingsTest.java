@@ -101,7 +101,7 @@ final class DiscordFindingsTest {
 
     @Test
     void the_link_of_the_manual_asks_for_what_is_needed_and_no_more() throws IOException {
-        var mask = Stream.of(DiscordPermissions.needed(), DiscordPermissions.neededForThreads())
+        var mask = Stream.of(DiscordPermissions.requiredPermissions(), DiscordPermissions.threadPermissions())
                 .flatMap(permissions -> permissions.keySet().stream())
                 .mapToLong(permission -> permission.getRawValue())
                 .sum();

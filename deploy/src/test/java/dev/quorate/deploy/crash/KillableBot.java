@@ -79,7 +79,7 @@ final class KillableBot {
 
     private void live() {
         engine.recover();
-        engine.tick();
+        engine.runPeriodicTasks();
         if (journal.runs().isEmpty()) {
             says("alice", incident.ask() + WHY);
             await("a plan", _ -> true);
@@ -87,7 +87,7 @@ final class KillableBot {
         vote();
         await("a run at rest", run -> rests(run.state()));
         var state = journal.newest().orElseThrow().state();
-        engine.parkRuns(Await.DEADLINE);
+        engine.parkRunsForShutdown(Await.DEADLINE);
         halts.say("told "
                 + chat.told().stream()
                         .map(told -> told.notice().text())
@@ -125,7 +125,7 @@ final class KillableBot {
 
     /// Parks the engine on another thread, as SIGTERM does. Returns once the engine waits for its runs.
     private void park() {
-        var parking = Thread.ofPlatform().daemon().start(() -> engine.parkRuns(Await.DEADLINE));
+        var parking = Thread.ofPlatform().daemon().start(() -> engine.parkRunsForShutdown(Await.DEADLINE));
         Await.until(
                 "an engine that parks", () -> parking.getState() == Thread.State.TIMED_WAITING || !parking.isAlive());
     }

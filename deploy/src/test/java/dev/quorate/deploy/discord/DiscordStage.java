@@ -54,7 +54,7 @@ final class DiscordStage implements AutoCloseable {
         this.discord = discord;
         discord.channel(OPS);
         List.of(ALICE, BOB, NOBODY).forEach(discord::person);
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         engine = TestBot.builder(clock, store)
                 .cluster(cluster.inventory(List.of("discord:" + OPS)), held)
                 .people(roster())

@@ -68,10 +68,10 @@ public final class ForgeryStage implements AutoCloseable {
         var isLost = name.equals(LOST);
         var cluster = new SimulatedCluster(new ClusterName(name), isLost ? 9 : 3, clock);
         if (isLost) {
-            IntStream.rangeClosed(2, 9).forEach(cluster::wipe);
+            IntStream.rangeClosed(2, 9).forEach(cluster::wipeMemberData);
             cluster.kill(1);
         } else {
-            cluster.wipe(2);
+            cluster.wipeMemberData(2);
         }
         return cluster;
     }
@@ -132,7 +132,7 @@ public final class ForgeryStage implements AutoCloseable {
     /// Advances the clock until the plan has expired.
     public void letExpire(OpenPlan plan) {
         clock.advance(LIFE_OF_A_PLAN.plusSeconds(1));
-        engine.tick();
+        engine.runPeriodicTasks();
         awaits(plan, RunState.EXPIRED);
     }
 

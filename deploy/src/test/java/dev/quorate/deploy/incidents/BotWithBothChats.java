@@ -114,7 +114,7 @@ final class BotWithBothChats implements AutoCloseable {
 
     /// Makes all clusters lose a member at the same moment.
     void fail() {
-        clusters.forEach(cluster -> cluster.cluster().wipe(2));
+        clusters.forEach(cluster -> cluster.cluster().wipeMemberData(2));
     }
 
     void letGo() {

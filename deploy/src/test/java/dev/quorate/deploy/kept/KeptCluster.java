@@ -75,7 +75,7 @@ public final class KeptCluster {
 
     public void wipe(int number) {
         note("fault", List.of("WIPE", Integer.toString(number)));
-        cluster.wipe(number);
+        cluster.wipeMemberData(number);
     }
 
     public void inject(SimulatedCluster.Failure failure) {
@@ -115,7 +115,7 @@ public final class KeptCluster {
         var words = entry.words();
         switch (entry.what().equals("fault") ? words.getFirst() : entry.what()) {
             case "KILL" -> cluster.kill(Integer.parseInt(words.get(1)));
-            case "WIPE" -> cluster.wipe(Integer.parseInt(words.get(1)));
+            case "WIPE" -> cluster.wipeMemberData(Integer.parseInt(words.get(1)));
             case "mishap" -> cluster.inject(SimulatedCluster.Failure.valueOf(words.getFirst()));
             case "call" ->
                 cluster.call(ChangeLogCodec.call(words), ChangeLogCodec.url(words.getFirst()), Duration.ZERO);

@@ -110,7 +110,7 @@ final class BrowserTest {
     @Test
     void hostile_text_stays_text_in_every_field() throws IOException {
         try (var stage = new PageStage(Map.of("prod", OPS))) {
-            stage.cluster("prod").wipe(2);
+            stage.cluster("prod").wipeMemberData(2);
             stage.show(hostile(stage.look("prod")));
             var real = stage.ask("prod", "replace member 10.0.1.2", HOSTILE);
             stage.decide("bob", real, "approve %s because " + HOSTILE);

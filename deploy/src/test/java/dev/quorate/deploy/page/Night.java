@@ -41,7 +41,7 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
 
     static Night begun() {
         var stage = new PageStage(Map.of("prod-eu", OPS, "patroni-search", OPS, "k8s-lab", OPS, "registry", OPS));
-        stage.cluster("registry").wipe(3);
+        stage.cluster("registry").wipeMemberData(3);
         var done = replaced(stage, "registry", "10.0.1.3", "the VM was rebuilt (INC-2041)");
         stage.held("registry").replaceSlowly(stage.clock::advance, () -> {});
         stage.await(done, RunState.DONE);
@@ -54,7 +54,7 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
         var quiet = stage.ask("k8s-lab", "quiet 2m", "the rack is moved");
         stage.clock.advance(Duration.ofMinutes(7));
 
-        stage.cluster("patroni-search").wipe(2);
+        stage.cluster("patroni-search").wipeMemberData(2);
         var running = replaced(stage, "patroni-search", "10.0.1.2", "its disk was wiped");
         for (var acts : List.of(1, 3, 5)) {
             stage.held("patroni-search").heldFrom().set(acts);

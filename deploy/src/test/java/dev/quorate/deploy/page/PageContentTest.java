@@ -144,7 +144,7 @@ final class PageContentTest {
 
     @Test
     void a_run_is_followed_from_its_plan_to_its_end() {
-        stage.cluster("prod").wipe(2);
+        stage.cluster("prod").wipeMemberData(2);
         stage.look("prod");
         assertThat(alice.get("/clusters/prod").body()).contains("<code>replace member 10.0.1.2 on prod");
 
@@ -172,7 +172,7 @@ final class PageContentTest {
 
     @Test
     void neither_a_page_nor_an_export_nor_a_search_tells_a_secret_or_a_units_environment() {
-        stage.cluster("prod").wipe(2);
+        stage.cluster("prod").wipeMemberData(2);
         var real = stage.ask("prod", "replace member 10.0.1.2", "I typed " + PageStage.SECRET);
         stage.decide("bob", real, "approve %s");
         stage.await(real, RunState.DONE);

@@ -94,7 +94,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
                 .clusters(clusters.keySet().stream().map(this::watched).toList())
                 .people(people("alice", "bob"))
                 .withoutRateLimit()
-                .watch(new WatchSettings(Map.of(), true, WatchSettings.EVERY))
+                .watch(new WatchSettings(Map.of(), true, WatchSettings.DEFAULT_INTERVAL))
                 .build();
         engine.connect(List.of(chat));
         engine.recover();

@@ -125,7 +125,7 @@ final class TwoPeopleTest {
         Await.until("an event for each vote", () -> journal.entries(run).size() == 1 + voters.size());
         var answers = answers(run, asker);
         clock.advance(LIFE_OF_A_PLAN.plusSeconds(1));
-        engine.tick();
+        engine.runPeriodicTasks();
         return answers;
     }
 
@@ -160,7 +160,7 @@ final class TwoPeopleTest {
     private Engine engine() {
         var rule = new Rule(1_000, Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false);
         var cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         var configuration = configuration();
         var rooms = configuration.clusters().getFirst().inventory().rooms();
         var engine = TestBot.builder(clock, journal.toStore())

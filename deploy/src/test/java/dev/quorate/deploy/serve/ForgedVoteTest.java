@@ -27,7 +27,7 @@ final class ForgedVoteTest {
     @Test
     void a_vote_that_is_written_into_the_database_counts_as_nobodys_and_the_room_is_told_once() {
         var cluster = new SimulatedCluster(new ClusterName("lab"), 3, new SystemClock());
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         try (var database = PostgresServer.in(folder);
                 var bot = new ServedBot(folder.resolve("ada"), database, SIGNED, cluster, cluster)) {
             Await.until("a leader", () -> bot.leadership() == 1);

@@ -41,7 +41,7 @@ final class MetricsTest {
                             "quorate_watch_lag_seconds 1.5",
                             "quorate_build_info{version=\"1.2.3\"} 1.0");
 
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.seconds(30);
             var plan = bot.asks("replace member 10.0.1.2 because its disk was wiped");
             bot.seconds(60);

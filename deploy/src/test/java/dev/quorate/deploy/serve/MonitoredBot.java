@@ -86,7 +86,7 @@ final class MonitoredBot implements AutoCloseable {
     void seconds(int count) throws InterruptedException {
         for (var left = count; left > 0; left -= 10) {
             clock.advance(Duration.ofSeconds(10));
-            heartbeat.runRound(engine::tick);
+            heartbeat.runRound(engine::runPeriodicTasks);
             engine.watch().runOneRound();
         }
     }

@@ -64,10 +64,10 @@ final class ProbesTest {
                 var watchdog = SystemdWatchdog.of(
                                 Map.of("NOTIFY_SOCKET", name, "WATCHDOG_USEC", "60000000"), bot.web.processHealth())
                         .orElseThrow();
-                watchdog.feed();
+                watchdog.pingIfAlive();
                 assertThat(systemd.next()).isEqualTo("WATCHDOG=1");
                 bot.clock.advance(Duration.ofMinutes(3));
-                watchdog.feed();
+                watchdog.pingIfAlive();
                 assertThat(systemd.next()).isEmpty();
             }
         }

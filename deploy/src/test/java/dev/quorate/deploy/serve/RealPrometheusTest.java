@@ -91,7 +91,7 @@ final class RealPrometheusTest {
     /// Has a sample of every metric.
     private MonitoredBot troubled() throws InterruptedException {
         var bot = new MonitoredBot(folder, ", metrics-token-file: metrics-token");
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         bot.seconds(60);
         bot.asks("replace member 10.0.1.2 because its disk was wiped");
         var shown = RichViews.certificate("good");

@@ -22,7 +22,7 @@ final class ReloadTrackerTest {
 
         reloads.recordFailure(List.of("line 3 is wrong"));
         assertThat(reloads.takeAnnouncement().orElseThrow()).contains("line 3 is wrong");
-        reloads.recordListening(read);
+        reloads.recordWorkingConfig(read);
         assertThat(reloads.takeAnnouncement()).isEmpty();
         clock.advance(Duration.ofHours(1));
         assertThat(reloads.takeAnnouncement())
@@ -30,7 +30,7 @@ final class ReloadTrackerTest {
                 .isPresent();
 
         var _ = reloads.beginReload(read);
-        reloads.recordListening(read);
+        reloads.recordWorkingConfig(read);
         assertThat(reloads.takeAnnouncement()).contains("My configuration is reloaded now.");
         assertThat(reloads.takeAnnouncement()).isEmpty();
     }

@@ -49,7 +49,7 @@ final class ServedPageTest {
 
     @Test
     void a_link_from_the_console_opens_the_page_and_only_a_removal_signs_out() throws IOException {
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         var port = freePort();
         var http = "http: {listen: " + port + "}\n";
         var browser = new Visitor("http://127.0.0.1:" + port);

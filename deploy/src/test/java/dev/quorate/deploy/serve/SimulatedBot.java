@@ -13,11 +13,11 @@ public final class SimulatedBot {
     private SimulatedBot() {}
 
     public static void main(String[] arguments) throws Exception {
-        JavaProxyDefaults.fixDefaults();
+        JavaProxyDefaults.overrideJvmDefaults();
         var clock = new SystemClock();
         ClusterConnector clusterConnector = settings -> {
             var cluster = new SimulatedCluster(settings.inventory().name(), 3, clock);
-            cluster.wipe(2);
+            cluster.wipeMemberData(2);
             return new ClusterConnector.OpenPorts(cluster, cluster, List.of());
         };
         ServeParts.loop(ConfigurationFile.read(Path.of(arguments[0])), clusterConnector, clock, () -> {})

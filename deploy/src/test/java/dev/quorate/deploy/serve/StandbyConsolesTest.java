@@ -57,7 +57,7 @@ final class StandbyConsolesTest {
 
     @BeforeEach
     void begin() {
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         database = open(PostgresServer.in(folder));
     }
 
@@ -120,7 +120,7 @@ final class StandbyConsolesTest {
     void while_nobody_leads_whoever_types_is_told_at_once_and_nothing_of_it_is_done_later() {
         var ghost = open(LeaseCandidate.connect(
                 database.address(), PostgresServer.PASSWORD, Optional.empty(), "ghost", ENDLESS, new Wall()));
-        var term = ghost.tryLead().orElseThrow();
+        var term = ghost.tryAcquireLease().orElseThrow();
         var bea = standingBy("bea", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
         var early = bea.says("alice", ASK);
         Await.until("what is kept for it", () -> !record.inbox().unclaimed().isEmpty());
@@ -238,13 +238,13 @@ final class StandbyConsolesTest {
         }
 
         @Override
-        public Duration lowerBound() {
+        public Duration elapsedAtLeast() {
             return Duration.ofNanos(System.nanoTime() - start);
         }
 
         @Override
-        public Duration upperBound() {
-            return lowerBound();
+        public Duration elapsedAtMost() {
+            return elapsedAtLeast();
         }
     }
 }

@@ -55,7 +55,7 @@ final class StandbyListenerTest {
 
     @BeforeEach
     void begin() throws InterruptedException, IOException {
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         slack = FakeSlack.start(new WallClock());
         slack.channel(ROOM, ALICE, BOB);
         database = PostgresServer.in(folder);

@@ -46,7 +46,7 @@ final class StoreOutageTest {
 
     @BeforeEach
     void begin() {
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         database = PostgresServer.in(folder);
         bot = new ServedBot(folder.resolve("bot"), database, CHOICES, etcd, cluster);
         Await.until("a bot that leads", () -> bot.leadership() == 1);

@@ -96,7 +96,7 @@ final class WatchedChatsTest {
 
     @Test
     void one_message_calls_people_offers_the_cure_outlives_a_restart_and_ends() throws InterruptedException {
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         try (var _ = new Serving()) {
             awaitInAllChats(CAUSE);
         }

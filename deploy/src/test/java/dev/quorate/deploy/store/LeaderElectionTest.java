@@ -56,14 +56,15 @@ final class LeaderElectionTest {
         try (var ada = election("ada", new HandClock());
                 var bob = election("bob", new HandClock())) {
             var first = ada.tryToLead().orElseThrow();
-            assertThat(first.open().mayAct()).isTrue();
+            assertThat(first.open().mayChangeClusters()).isTrue();
             assertThat(bob.tryToLead()).isEmpty();
-            assertThat(bob.leader()).hasValueSatisfying(name -> assertThat(name).contains("process "));
+            assertThat(bob.leadingBot())
+                    .hasValueSatisfying(name -> assertThat(name).contains("process "));
             assertThat(folder.resolve("bob")).isDirectory();
             ada.releaseLease(first);
-            assertThat(first.open().mayAct()).isFalse();
+            assertThat(first.open().mayChangeClusters()).isFalse();
             var second = bob.awaitLeadership(() -> {});
-            assertThat(second.open().mayAct()).isTrue();
+            assertThat(second.open().mayChangeClusters()).isTrue();
             assertThat(second.auditRecord().lease().epoch())
                     .isGreaterThan(first.auditRecord().lease().epoch());
             bob.releaseLease(second);
@@ -79,10 +80,10 @@ final class LeaderElectionTest {
             while (clock.now.isBefore(end)) {
                 clock.letPause();
             }
-            assertThat(term.open().mayAct()).isTrue();
+            assertThat(term.open().mayChangeClusters()).isTrue();
             Await.until("a pause between beats", () -> clock.pausing.availablePermits() > 0);
             clock.now = clock.now.plus(LEASE);
-            assertThat(term.open().mayAct()).isFalse();
+            assertThat(term.open().mayChangeClusters()).isFalse();
             clock.free.release();
             assertThat(term.awaitEnd()).isEqualTo("the lease ran out: no beat went through for 300 s");
             ada.releaseLease(term);

@@ -49,7 +49,7 @@ final class ReleasedCareTest {
         var told = incidents(journal).getFirst();
 
         var clock = new SettableClock(ReleasedStore.SOON_AFTER);
-        var settings = new WatchSettings(Map.of(WATCHED, Set.of("etcd-oncall")), false, WatchSettings.EVERY);
+        var settings = new WatchSettings(Map.of(WATCHED, Set.of("etcd-oncall")), false, WatchSettings.DEFAULT_INTERVAL);
         try (var engine = ReleasedStore.served(RELEASE, folder, journal, settings, clock)) {
             ReleasedStore.isDone(journal, "prod-eu");
             engine.watch().runOneRound();
@@ -59,7 +59,7 @@ final class ReleasedCareTest {
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
             ReleasedStore.isDone(journal, "prod-ap");
             for (var look = 0; look < 3; look++) {
-                clock.advance(WatchSettings.EVERY);
+                clock.advance(WatchSettings.DEFAULT_INTERVAL);
                 engine.watch().runOneRound();
             }
         }

@@ -18,33 +18,33 @@ final class SystemMonotonicClockTest {
     @Test
     void a_wall_clock_that_is_set_forward_makes_nobody_lead_too_early() {
         wall.now = wall.now.plus(HOUR);
-        assertThat(ticks.lowerBound()).isLessThan(HOUR);
+        assertThat(ticks.elapsedAtLeast()).isLessThan(HOUR);
     }
 
     /// While a machine is suspended only the wall clock goes on.
     @Test
     void a_machine_that_was_suspended_knows_that_its_lease_is_over() {
         wall.now = wall.now.plus(HOUR);
-        assertThat(ticks.upperBound()).isGreaterThanOrEqualTo(HOUR);
+        assertThat(ticks.elapsedAtMost()).isGreaterThanOrEqualTo(HOUR);
     }
 
     @Test
     void a_wall_clock_that_is_set_back_makes_no_lease_longer() {
         wall.now = wall.now.plus(HOUR);
-        var before = ticks.upperBound();
+        var before = ticks.elapsedAtMost();
         wall.now = wall.now.minus(HOUR.multipliedBy(3));
-        var after = ticks.upperBound();
+        var after = ticks.elapsedAtMost();
         assertThat(after).isGreaterThan(before);
         wall.now = wall.now.plus(HOUR);
-        assertThat(ticks.upperBound()).isGreaterThanOrEqualTo(after.plus(HOUR));
+        assertThat(ticks.elapsedAtMost()).isGreaterThanOrEqualTo(after.plus(HOUR));
     }
 
     @Test
     void both_go_on_where_the_wall_clock_stands_still() {
-        var least = ticks.lowerBound();
-        var most = ticks.upperBound();
-        assertThat(ticks.lowerBound()).isGreaterThan(least);
-        assertThat(ticks.upperBound()).isGreaterThan(most);
+        var least = ticks.elapsedAtLeast();
+        var most = ticks.elapsedAtMost();
+        assertThat(ticks.elapsedAtLeast()).isGreaterThan(least);
+        assertThat(ticks.elapsedAtMost()).isGreaterThan(most);
     }
 
     private static final class WallClock implements Clock {

@@ -22,12 +22,12 @@ final class CpuStarvationTrackerTest {
     /// Waits for about two seconds, with each tick late by so much. Returns what that has lost.
     private Duration waits(Duration late) {
         lost.start(now);
-        var before = lost.totalLost(now);
+        var before = lost.totalTimeLost(now);
         var end = now.plusSeconds(2);
         for (var due = lost.tick(now); due.compareTo(end) < 0; due = lost.tick(now)) {
             now = due.plus(late);
         }
-        return lost.totalLost(now).minus(before);
+        return lost.totalTimeLost(now).minus(before);
     }
 
     @Test
@@ -35,7 +35,7 @@ final class CpuStarvationTrackerTest {
         queued = ofMillis(20);
 
         assertThat(waits(ofMillis(1))).isLessThan(ofMillis(200));
-        assertThat(lost.recentlyLost(now)).isZero();
+        assertThat(lost.recentTimeLost(now)).isZero();
     }
 
     @Test
@@ -54,7 +54,7 @@ final class CpuStarvationTrackerTest {
     void a_pause_counts_before_its_tick_has_come() {
         lost.start(now);
 
-        assertThat(lost.totalLost(ofSeconds(3))).isEqualTo(ofMillis(2950));
+        assertThat(lost.totalTimeLost(ofSeconds(3))).isEqualTo(ofMillis(2950));
     }
 
     @Test
@@ -63,8 +63,8 @@ final class CpuStarvationTrackerTest {
         now = now.plusSeconds(30);
 
         assertThat(waits(Duration.ZERO)).isZero();
-        assertThat(lost.recentlyLost(now)).isBetween(ofMillis(1500), ofMillis(1850));
-        assertThat(lost.recentlyLost(now.plusSeconds(30))).isZero();
+        assertThat(lost.recentTimeLost(now)).isBetween(ofMillis(1500), ofMillis(1850));
+        assertThat(lost.recentTimeLost(now.plusSeconds(30))).isZero();
     }
 
     @Test

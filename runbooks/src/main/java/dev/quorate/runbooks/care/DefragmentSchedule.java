@@ -43,10 +43,10 @@ import java.util.function.ToLongFunction;
 record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSure) {
 
     /// kube-apiserver fails its own check of etcd after this.
-    private static final Duration API_SERVER = Duration.ofSeconds(2);
+    private static final Duration API_SERVER_TIMEOUT = Duration.ofSeconds(2);
 
     /// Kubernetes' controller manager and scheduler exit when they cannot renew their lease for this long.
-    private static final Duration LEASE = Duration.ofSeconds(10);
+    private static final Duration LEASE_RENEW_LIMIT = Duration.ofSeconds(10);
 
     /// `bytes` is what the member has to copy.
     record MemberPause(MemberDatabase of, long bytes) {
@@ -152,10 +152,10 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                         one.of().where() + " would not answer for about " + Amounts.seconds(one.duration())
                                 + ", or twice as long on a slow disk. " + limit.describe() + ".",
                         "Work on one member at a time, while all others are healthy. "
-                                + describeManualWay(limit, one.of())));
+                                + describeManualDefrag(limit, one.of())));
     }
 
-    private static String describeManualWay(PauseLimit limit, MemberDatabase one) {
+    private static String describeManualDefrag(PauseLimit limit, MemberDatabase one) {
         var online = " Then run `etcdctl --endpoints=" + one.endpoint()
                 + " --command-timeout=30m defrag` with your certificates.";
         var offline = "Stop k3s on that server, run `etcdutl defrag --data-dir /var/lib/rancher/k3s/server/db/etcd`"
@@ -190,7 +190,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
             var member = one.of().member();
             var heir = chooseNextLeader(member);
             if (now.isLeader(member) && heir.isPresent()) {
-                steps.add(now.handOverLead(member, heir.get(), new ClusterCheck.LedByAnother(member.id())));
+                steps.add(now.transferLeadership(member, heir.get(), new ClusterCheck.LedByAnother(member.id())));
             }
             var heirId = heir.map(Member::id).orElse(MemberId.NOBODY);
             var millis = one.duration().toMillis();
@@ -275,11 +275,11 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
         return "A blocked member still votes, and its clients wait or go to another."
-                + (longest.compareTo(API_SERVER) > 0
+                + (longest.compareTo(API_SERVER_TIMEOUT) > 0
                         ? " An API server that knows only its local member, as with kubeadm, is not ready meanwhile."
                         : "")
-                + (longest.multipliedBy(2).compareTo(LEASE) > 0
-                        ? " A pause of more than " + LEASE.toSeconds()
+                + (longest.multipliedBy(2).compareTo(LEASE_RENEW_LIMIT) > 0
+                        ? " A pause of more than " + LEASE_RENEW_LIMIT.toSeconds()
                                 + " s can restart the controller manager and the scheduler beside it."
                         : "")
                 + " If an election makes a member leader before its turn, I move the lead again.";

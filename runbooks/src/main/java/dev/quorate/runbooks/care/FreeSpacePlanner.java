@@ -40,7 +40,7 @@ final class FreeSpacePlanner {
 
     /// Kubernetes compacts to a revision that its own caches have passed. But it first writes that revision down, so
     /// under NOSPACE it cannot.
-    private final boolean compacts;
+    private final boolean willCompact;
 
     FreeSpacePlanner(PlanContext now) {
         this.now = now;
@@ -52,7 +52,7 @@ final class FreeSpacePlanner {
                 .flatMap(one -> one.usage().stream())
                 .flatMap(found -> found instanceof Usage.Read read ? Stream.of(read) : Stream.empty())
                 .findFirst();
-        compacts = health.isFull()
+        willCompact = health.isFull()
                 || (isWithoutKubernetes()
                         && usage.filter(read -> read.historyBytes() == 0).isEmpty());
     }
@@ -62,7 +62,7 @@ final class FreeSpacePlanner {
     }
 
     Planned plan() {
-        var isKnown = !compacts || usage.isPresent();
+        var isKnown = !willCompact || usage.isPresent();
         var worthIt = voters.stream()
                 .filter(one ->
                         (health.isFull() ? !one.hasRoom() : !isKnown) || one.isWorthShrinkingTo(bytesToCopy(one)))
@@ -70,7 +70,7 @@ final class FreeSpacePlanner {
         var schedule = isKnown
                 ? DefragmentSchedule.of(now, worthIt, this::bytesToCopy)
                 : DefragmentSchedule.withUpperBounds(now, worthIt);
-        var refusal = refuseIfLiveDataFills()
+        var refusal = refuseIfKeysFillQuota()
                 .or(this::refuseFullLearner)
                 .or(() -> schedule.isEmpty() && !health.isFull()
                         ? Optional.of(refuseTooLittleGain())
@@ -83,13 +83,13 @@ final class FreeSpacePlanner {
 
     /// The bytes that this member will have to copy.
     private long bytesToCopy(MemberDatabase one) {
-        return usage.filter(_ -> compacts)
+        return usage.filter(_ -> willCompact)
                 .map(read -> Math.min(one.usedBytes(), read.leastBytes()))
                 .orElse(one.usedBytes());
     }
 
     /// Refuses if live keys alone fill the quota: a compaction would drop the history and not end the alarm.
-    private Optional<Refusal> refuseIfLiveDataFills() {
+    private Optional<Refusal> refuseIfKeysFillQuota() {
         if (usage.isEmpty() || !health.isFull()) {
             return Optional.empty();
         }
@@ -100,7 +100,7 @@ final class FreeSpacePlanner {
                 .map(one -> refusals.refuse(
                         "Live keys take " + Amounts.bytes(live) + ", and the quota of " + one.where() + " is "
                                 + Amounts.bytes(one.quota().orElseThrow()) + ". No compaction frees them.",
-                        Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuota(now.seen())
+                        Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuotaSetting(now.seen())
                                 + " on every member, and restart one after the other. Or delete keys, which etcd"
                                 + " still allows: `space` shows the largest prefixes.")));
     }
@@ -132,7 +132,7 @@ final class FreeSpacePlanner {
     }
 
     private Optional<String> explainNoCompaction() {
-        return compacts || isWithoutKubernetes()
+        return willCompact || isWithoutKubernetes()
                 ? Optional.empty()
                 : Optional.of(
                         MemberDatabase.servesKubernetes(now.seen()).isPresent()
@@ -166,7 +166,7 @@ final class FreeSpacePlanner {
         if (health.isFull()) {
             remarks.add(Remark.Kind.CAUSE, "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
         }
-        if (compacts) {
+        if (willCompact) {
             KeyLoss.in(now.seen())
                     .filter(KeyLoss::isInHistory)
                     .map(FreeSpacePlanner::warnOfDeletedKeys)
@@ -202,7 +202,7 @@ final class FreeSpacePlanner {
 
     private List<Step> steps(DefragmentSchedule schedule) {
         var steps = new ArrayList<Step>();
-        if (compacts) {
+        if (willCompact) {
             schedule.members().forEach(one -> steps.add(compactStep(one, steps.isEmpty())));
         }
         steps.addAll(schedule.steps());

@@ -47,7 +47,7 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
                 .or(() -> BlockingFindings.findRestartBlocker(place.address(), now.seen())
                         .map(refusals::forCause))
                 .or(guards::checkDataDirectory)
-                .or(() -> guards.checkLogOwner(member.id(), now.health().id()));
+                .or(() -> guards.checkWalOwner(member.id(), now.health().id()));
     }
 
     /// Refuses because another member is down. Where its cause is known, its cure replaces `otherwise`.
@@ -62,7 +62,7 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
     }
 
     /// Describes what the preflight check of the next start could not find out.
-    List<String> describeUnknowns() {
+    List<String> describePreflightGaps() {
         var at = place.address();
         var doubts = new ArrayList<>(now.seen()
                 .exam()
@@ -76,8 +76,8 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
         return doubts;
     }
 
-    /// `ends` is whether the whole cluster has the new minor version for good once this member has started.
-    public List<Step> steps(boolean ends) {
+    /// `finishesUpgrade` is whether the whole cluster has the new minor version for good once this member has started.
+    public List<Step> steps(boolean finishesUpgrade) {
         var at = place.address();
         var unit = place.unit().name();
         var version = versionChange().map(known -> known.to().toString()).orElse("");
@@ -97,7 +97,9 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
         return List.of(
                 stop,
                 HostSteps.unmaskWithoutUndo(place, new Check.Anything(), Risk.CHANGING),
-                ends ? start.finishingUpgrade(versionChange().orElseThrow().to()) : start,
+                finishesUpgrade
+                        ? start.finishingUpgrade(versionChange().orElseThrow().to())
+                        : start,
                 VerifySteps.waitUntil(
                         now.ask(),
                         "Wait until " + at + " has caught up",

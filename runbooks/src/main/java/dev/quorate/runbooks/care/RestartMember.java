@@ -77,7 +77,7 @@ public final class RestartMember extends BuiltInRunbook {
         }
         var refusal = new RootCauseGuards(refusals, now.seen())
                 .checkHost(place)
-                .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()))
+                .or(() -> new HostGuards(refusals, now.seen(), place).checkMemberHost(member, now.health()))
                 .or(() -> refusals.refuseIf(
                         !hasIntactData(place),
                         "The data on " + member.where() + " is gone, damaged or an older copy. Starting etcd like that"
@@ -102,14 +102,14 @@ public final class RestartMember extends BuiltInRunbook {
         if (ends) {
             steps.add(now.snapshotStep());
         }
-        if (now.mayLead(member) && now.generation() == Generation.V3) {
+        if (now.isOrMayBecomeLeader(member) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(member));
         }
         steps.addAll(restart.steps(ends));
         return now.planWithoutComparison(
                 title(now, member) + upgrade.titleSuffix(),
                 List.of(restart.place().focus()),
-                Stream.of(upgrade.remarks(), restart.describeUnknowns(), remarks(now, member))
+                Stream.of(upgrade.remarks(), restart.describePreflightGaps(), remarks(now, member))
                         .flatMap(List::stream)
                         .toList(),
                 steps);

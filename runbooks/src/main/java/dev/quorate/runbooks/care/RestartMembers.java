@@ -62,7 +62,7 @@ public final class RestartMembers extends BuiltInRunbook {
                         down.where() + " is down. I restart all members only while all are healthy.",
                         Remedy.byHand("Bring it back first. To see why it is down, ask "
                                 + BotCommand.diagnose(down.address()) + ".")))
-                .or(() -> refusals.checkChange(
+                .or(() -> refusals.checkMemberChange(
                         new Change.Stop(first.id()),
                         now.health(),
                         first.peerUrls().getFirst()))
@@ -115,7 +115,7 @@ public final class RestartMembers extends BuiltInRunbook {
         var remarks = new ArrayList<>(upgrade.remarks());
         remarks.add("I stop at the first member that would not come back or does not catch up. Clients that know"
                 + " only one member, as kubeadm's API server does, get no answer while that one restarts.");
-        restarts.forEach(restart -> remarks.addAll(restart.describeUnknowns()));
+        restarts.forEach(restart -> remarks.addAll(restart.describePreflightGaps()));
         remarks.addAll(HostWarnings.of(now.seen()));
         return now.planWithoutComparison(
                 "restart the members of " + now.ask().cluster() + upgrade.titleSuffix(),

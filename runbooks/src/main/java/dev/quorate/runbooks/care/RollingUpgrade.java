@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /// What these restarts, in this order, do to the cluster's version, and what the approver must know about that.
 record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
     /// From these releases on, a cluster with authentication demands a login for the member list and for leases.
-    private static final List<Version> STRICTER_LOGINS =
+    private static final List<Version> STRICT_AUTH_SINCE =
             List.of(new Version(3, 4, 42), new Version(3, 5, 28), new Version(3, 6, 9));
 
     private Stream<VersionStep> versionSteps() {
@@ -76,7 +76,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
             var host = restart.place().address();
             var start = StartRequest.toRejoin(host, now.seen()).after(restarted);
             if (restart.versionChange().isPresent()
-                    && StartGate.forecast(start, now.seen()) instanceof StartVerdict.Final) {
+                    && StartGate.judgeForPlanning(start, now.seen()) instanceof StartVerdict.Final) {
                 return Optional.of(restart);
             }
             restarted.add(host);
@@ -114,7 +114,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
             restarts.forEach(restart -> warnOfIgnoredSettings(restart).ifPresent(remarks::add));
         });
         versionChanges().stream()
-                .filter(step -> requiresLogins(step.to()) && !requiresLogins(step.from()))
+                .filter(step -> hasStrictAuth(step.to()) && !hasStrictAuth(step.from()))
                 .findFirst()
                 .ifPresent(step -> remarks.add("If authentication is on, etcd " + step.to()
                         + " demands a login for the member list and for renewing leases. Patroni needs"
@@ -188,14 +188,14 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                             + restart.place().address() + ": " + String.join(", ", names) + "."
                             + names.stream()
                                     .flatMap(name -> RenamedFlag.of(name).stream())
-                                    .map(flag -> " To keep it, " + flag.adviseFor(unit) + ".")
+                                    .map(flag -> " To keep it, " + flag.adviseReplacement(unit) + ".")
                                     .collect(Collectors.joining()));
         });
     }
 
-    private static boolean requiresLogins(Version version) {
+    private static boolean hasStrictAuth(Version version) {
         return version.isAtLeast(3, 7, 0)
-                || STRICTER_LOGINS.stream()
+                || STRICT_AUTH_SINCE.stream()
                         .anyMatch(first -> first.sameMinor(version) && version.compareTo(first) >= 0);
     }
 }

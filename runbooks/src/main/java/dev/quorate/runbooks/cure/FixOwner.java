@@ -33,7 +33,7 @@ public final class FixOwner extends BuiltInRunbook {
         var at = host.address();
         var refusals = host.refusals();
         var data = host.place().dataDirectory();
-        if (host.wrongOwners().isEmpty()) {
+        if (host.wrongDataOwners().isEmpty()) {
             return Optional.of(refusals.refuse(
                     "I see no file in " + data + " on " + at + " whose owner keeps etcd from it.",
                     Remedy.diagnose(at)));
@@ -56,8 +56,8 @@ public final class FixOwner extends BuiltInRunbook {
                         "Give " + data + " on " + at + " to " + user,
                         new Action.ChangeOwner(at, data, user),
                         new CureCheck.OwnedBy(at, user))));
-        var remarks =
-                new ArrayList<>(List.of("Files in " + data + " belong to " + String.join(" and ", host.wrongOwners())
+        var remarks = new ArrayList<>(
+                List.of("Files in " + data + " belong to " + String.join(" and ", host.wrongDataOwners())
                         + ", and etcd runs as " + user + ". `abort` does not change the owner back."));
         if (host.startVerdict() instanceof StartVerdict.Unsafe unsafe) {
             steps.add(host.unmaskStep());

@@ -73,7 +73,7 @@ record HostRepair(
                 Stray.in(observed)
                         .filter(Stray::lacksItsDisk)
                         .map(stray -> planForStray(ask, observed, stray, refusals, plan))
-                        .orElseGet(() -> refusals.unclearCluster(observed));
+                        .orElseGet(() -> refusals.refuseUnclearCluster(observed));
             case ClusterHealth.Clear health -> planWithQuorum(new PlanContext(ask, observed, health), refusals, plan);
             case ClusterHealth.NoQuorum _ -> planWithoutQuorum(ask, observed, refusals, plan);
         });
@@ -218,7 +218,7 @@ record HostRepair(
 
     /// Returns the users who keep the unit's user from its data. Root needs no ownership, and a number has no name to
     /// compare.
-    SortedSet<String> wrongOwners() {
+    SortedSet<String> wrongDataOwners() {
         var user = place.unit().user();
         return user.matches("|root|\\d+") || place.unit().container().isPresent()
                 ? new TreeSet<>()

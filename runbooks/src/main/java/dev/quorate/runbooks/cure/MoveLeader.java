@@ -64,7 +64,7 @@ public final class MoveLeader extends BuiltInRunbook {
             return Optional.of(
                     refusals.refuse("Only the leader can hand over, and it does not answer me.", Remedy.diagnose()));
         }
-        return refusals.checkChange(
+        return refusals.checkMemberChange(
                         new Change.MoveLeader(now.health().leader(), next.id()),
                         now.health(),
                         next.peerUrls().getFirst())
@@ -83,7 +83,7 @@ public final class MoveLeader extends BuiltInRunbook {
 
     private static Plan plan(PlanContext now, Member next) {
         var leader = now.health().member(now.health().leader()).orElseThrow();
-        var move = now.handOverLead(leader, next, new ClusterCheck.Leads(next.id()));
+        var move = now.transferLeadership(leader, next, new ClusterCheck.Leads(next.id()));
         return now.planWithoutComparison(
                 "move leader to " + next.where() + " in " + now.ask().cluster(),
                 List.of(),

@@ -53,7 +53,7 @@ public final class StartMember extends BuiltInRunbook {
     }
 
     private static Optional<Refusal> refuseWrongOwner(HostRepair host) {
-        var owners = host.wrongOwners();
+        var owners = host.wrongDataOwners();
         var why = "The data on " + host.address() + " belongs to " + String.join(" and ", owners)
                 + ", and etcd runs as " + host.place().unit().user() + ".";
         return host.refusals().refuseIf(!owners.isEmpty(), why, Remedy.ofCommand(BotCommand.fixOwner(host.address())));

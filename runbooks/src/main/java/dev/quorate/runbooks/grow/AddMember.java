@@ -32,7 +32,7 @@ public final class AddMember extends BuiltInRunbook {
         return PlanPipeline.planWithQuorum(
                 ask,
                 seen,
-                now -> LearnerPromotion.planIfReadyAt(now, ask.address("ADDRESS"))
+                now -> LearnerPromotion.planIfLearnerReady(now, ask.address("ADDRESS"))
                         .orElseGet(() -> planFor(now, ask.word("NAME"), ask.address("ADDRESS"))));
     }
 

@@ -29,7 +29,7 @@ public final class PromoteMember extends BuiltInRunbook {
         var refusal = refusals.refuseIf(
                         learner.voter(), learner.where() + " is already a voter.", "Ask `members` to see who votes.")
                 .or(() -> new LearnerPromotion(now, refusals).refuseIfNotReady(learner))
-                .or(() -> refusals.checkChange(new Change.Promote(url), now.health(), url));
+                .or(() -> refusals.checkMemberChange(new Change.Promote(url), now.health(), url));
         return refusal.isPresent() ? refusal.get() : LearnerPromotion.plan(now, learner);
     }
 }

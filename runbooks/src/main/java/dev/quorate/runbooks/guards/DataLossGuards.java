@@ -24,7 +24,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     public Optional<Refusal> refuseIfUniqueData(Address host) {
         var copies = new Copies(now.seen(), now.health());
         if (copies.standing(host) instanceof Copies.Unsure) {
-            return Optional.of(refuseUnsureData(copies, host));
+            return Optional.of(refuseIncomparableData(copies, host));
         }
         if (copies.standing(host) instanceof Copies.Unread
                 && now.seen().facts(host).isEmpty()
@@ -46,7 +46,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                         .withCaution("Do not start etcd there" + adviseStop(host) + "."));
     }
 
-    private Refusal refuseUnsureData(Copies copies, Address host) {
+    private Refusal refuseIncomparableData(Copies copies, Address host) {
         var unit = now.seen().unit(host);
         var data = new HostFocus(
                 host,
@@ -66,26 +66,26 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
 
     /// Refuses if the others lack data that this healthy voter has, or disagree about which data is right. A voter
     /// that merely has less than an agreeing majority may leave.
-    public Optional<Refusal> refuseIfDataDiffers(Member leaves) {
-        return leaves.voter()
+    public Optional<Refusal> refuseIfDataDiffers(Member leavingMember) {
+        return leavingMember.voter()
                         && DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
-                        && !isBehindMajority(leaves, different)
+                        && !isBehindMajority(leavingMember, different)
                 ? Optional.of(refusals.refuse(
                         "Healthy members hold different data: " + different.words() + ".", different.remedy()))
                 : Optional.empty();
     }
 
     /// Whether the member merely has less data than an agreeing majority.
-    public static boolean isBehindMajority(PlanContext now, Member leaves) {
+    public static boolean isBehindMajority(PlanContext now, Member leavingMember) {
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
-                && isBehindMajority(leaves, different);
+                && isBehindMajority(leavingMember, different);
     }
 
-    private static boolean isBehindMajority(Member leaves, DataComparison.Different different) {
-        return different.odd().contains(leaves)
+    private static boolean isBehindMajority(Member leavingMember, DataComparison.Different different) {
+        return different.odd().contains(leavingMember)
                 && different
                         .furthest()
-                        .filter(most -> most.members().contains(leaves))
+                        .filter(most -> most.members().contains(leavingMember))
                         .isEmpty();
     }
 
@@ -111,12 +111,12 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 .flatMap(data -> data.database().isEmpty()
                         ? Optional.of(lead + ", because I could not read its database" + risk)
                         : data.database()
-                                .filter(DataLossGuards::isUnconfirmed)
+                                .filter(DataLossGuards::hasUnconfirmedWrites)
                                 .map(stored -> lead + " (revision " + stored.revision()
                                         + "). That is normal after a compaction" + risk));
     }
 
-    public static boolean isUnconfirmed(DatabaseEnd stored) {
+    public static boolean hasUnconfirmedWrites(DatabaseEnd stored) {
         return stored.shared() == Shared.UNKNOWN && stored.newest().isPresent();
     }
 

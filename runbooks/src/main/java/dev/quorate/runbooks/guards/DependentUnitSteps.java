@@ -35,7 +35,7 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
         }
 
         List<String> affectedUnits(Predicate<Unit> which) {
-            return dependents.listNames(unit -> lastStop > 0 && unit.needsRestoring() && which.test(unit));
+            return dependents.listNames(unit -> lastStop > 0 && unit.needsRestartAfterEtcd() && which.test(unit));
         }
 
         List<String> unitsToRestart(Predicate<Unit> which) {
@@ -126,8 +126,8 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
                 units -> "That repeats the commands of " + units + "."));
         sentences.addAll(groupByUnits(
                 host -> host.dependents()
-                        .listNames(
-                                unit -> host.lastStop() > 0 && unit.bound() && unit.isUp() && !unit.needsRestoring()),
+                        .listNames(unit ->
+                                host.lastStop() > 0 && unit.bound() && unit.isUp() && !unit.needsRestartAfterEtcd()),
                 units -> "The present run of " + units + " will stop with etcd, and not be repeated."));
         sentences.addAll(groupByUnits(
                 host -> host.unitsToRestart(unit -> !unit.bound()),

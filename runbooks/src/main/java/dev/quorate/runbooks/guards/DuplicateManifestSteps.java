@@ -47,7 +47,7 @@ public final class DuplicateManifestSteps {
                 return refusal.get();
             }
             var fence = IntStream.range(0, steps.size())
-                    .filter(number -> isFenced(steps.get(number).after(), duplicate.at()))
+                    .filter(number -> isKubeletFenceCheck(steps.get(number).after(), duplicate.at()))
                     .findFirst();
             var aside = Container.ASIDE + "/" + duplicate.rival().name() + "." + FileTimestamp.suffix(seen);
             fence.ifPresent(
@@ -98,7 +98,8 @@ public final class DuplicateManifestSteps {
         var goesBack = !isParked
                 && duplicate.rival().sameData()
                 && fence.undo() instanceof Undo.By
-                && rest.stream().anyMatch(step -> step.undo() instanceof Undo.By by && isFenced(by.undone(), at));
+                && rest.stream()
+                        .anyMatch(step -> step.undo() instanceof Undo.By by && isKubeletFenceCheck(by.undone(), at));
         return new Step(
                 "Move " + duplicate.rival().name() + " out of kubelet's folder on " + at,
                 fence.risk(),
@@ -115,7 +116,7 @@ public final class DuplicateManifestSteps {
                 30);
     }
 
-    private static boolean isFenced(Check check, Address at) {
+    private static boolean isKubeletFenceCheck(Check check, Address at) {
         return check.equals(new HostCheck.Fenced(at, Container.KUBELET));
     }
 }

@@ -54,8 +54,8 @@ public final class HostGuards {
     }
 
     /// Checks the unit and the data directory, and that a log there belongs to this member.
-    public Optional<Refusal> checkMember(Member member, ClusterHealth.Clear health) {
-        return checkUnit().or(this::checkDataDirectory).or(() -> checkLogOwner(member.id(), health.id()));
+    public Optional<Refusal> checkMemberHost(Member member, ClusterHealth.Clear health) {
+        return checkUnit().or(this::checkDataDirectory).or(() -> checkWalOwner(member.id(), health.id()));
     }
 
     /// Checks that a start of kubelet would start etcd too.
@@ -209,7 +209,7 @@ public final class HostGuards {
 
     /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A
     /// plan may set it aside.
-    boolean holdsObsoleteLog() {
+    boolean holdsObsoleteWal() {
         return seen.health() instanceof ClusterHealth.Clear health
                 && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered
                 && host.data()
@@ -222,12 +222,12 @@ public final class HostGuards {
     }
 
     /// Checks that an existing log belongs to this member, or was given up by a restore or a removal.
-    public Optional<Refusal> checkLogOwner(MemberId member, ClusterId cluster) {
+    public Optional<Refusal> checkWalOwner(MemberId member, ClusterId cluster) {
         var expected = new HostView.WalIdentity(member, cluster);
-        return findUsedLog()
-                .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()) && !holdsObsoleteLog())
+        return findUsedWal()
+                .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()) && !holdsObsoleteWal())
                 .map(wal -> refusals.refuse(
-                        describeLogOwner(wal) + ", not of member " + member
+                        describeWalOwner(wal) + ", not of member " + member
                                 + ". It is the wrong host, the wrong disk or an old copy.",
                         Remedy.beforeAskingAgain("Do not delete that data. Before you move it, check that "
                                 + host.address() + " is the right host and has the right disk mounted.")));
@@ -235,8 +235,8 @@ public final class HostGuards {
 
     /// Checks that this unit runs the member that the others know at `peer`. A stopped unit was found only by its
     /// name, and the member may use another unit. Without a log, the settings must prove it.
-    public Optional<Refusal> checkRunsMember(Url peer) {
-        if (findUsedLog().isPresent()) {
+    public Optional<Refusal> checkUnitRunsMember(Url peer) {
+        if (findUsedWal().isPresent()) {
             return Optional.empty();
         }
         return ListenUrlValidator.explainUnreachable(unit, peer)
@@ -249,7 +249,7 @@ public final class HostGuards {
 
     /// Leaves out a log that never had a leader and whose database never had a key. A wiped member writes such a log
     /// when it starts from a static list, under whatever ids that list gives it.
-    private Optional<HostView.WalIdentity> findUsedLog() {
+    private Optional<HostView.WalIdentity> findUsedWal() {
         return host.data()
                 .filter(data -> data.end().filter(end -> end.term() <= 1).isEmpty()
                         || data.database()
@@ -259,16 +259,16 @@ public final class HostGuards {
     }
 
     /// Checks that the host has no log, so it has never been a member of any cluster.
-    public Optional<Refusal> checkHasNoLog() {
+    public Optional<Refusal> checkHasNoWal() {
         return host.wal()
                 .map(wal -> refusals.refuse(
-                        describeLogOwner(wal) + ". A new member must start without data.",
+                        describeWalOwner(wal) + ". A new member must start without data.",
                         Remedy.beforeAskingAgain(
                                 "Find out whose data this is. If a removed member left it, move its `member`"
                                         + " directory away.")));
     }
 
-    private String describeLogOwner(HostView.WalIdentity wal) {
+    private String describeWalOwner(HostView.WalIdentity wal) {
         return host.data().orElseThrow().path() + " on " + host.address() + " holds the log of member " + wal.member()
                 + " of cluster " + wal.cluster();
     }
@@ -301,7 +301,7 @@ public final class HostGuards {
         }
         var why = "etcd " + first.host().facts().etcdVersion().orElseThrow() + " is installed on " + first.address()
                 + ", but the cluster runs " + running + ". A repair must not mix minor versions.";
-        return ManualWorkCollector.addLaterWork(refusals.refuse(why, remedy), planned, seen);
+        return ManualWorkCollector.addRemainingManualWork(refusals.refuse(why, remedy), planned, seen);
     }
 
     private boolean hasVersion(Version running) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// What the approver must know about the hosts and the steps do not show.
 public final class HostWarnings {
-    private static final Duration SKEW = Duration.ofSeconds(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(1);
 
     private HostWarnings() {}
 
@@ -45,7 +45,7 @@ public final class HostWarnings {
 
     private static List<String> of(HostView.Reached host) {
         var remarks = new ArrayList<String>();
-        if (host.facts().skew().abs().compareTo(SKEW) > 0) {
+        if (host.facts().skew().abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             remarks.add("The clock of " + host.address() + " is off by "
                     + host.facts().skew().toMillis() + " ms.");
         }

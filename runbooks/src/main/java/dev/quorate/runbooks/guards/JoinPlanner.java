@@ -20,7 +20,7 @@ import java.util.function.Function;
 public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address address) {
     /// Returns the plan in which the host joins, or a refusal.
     public Planned planJoin(Optional<String> name, Function<JoinSteps, Planned> plan) {
-        var refusal = refuseIfMember()
+        var refusal = refuseIfAlreadyMember()
                 .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
                 .or(this::refuseUnsafeSecondVoter)
                 .or(this::checkClusterHealth)
@@ -32,7 +32,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                         now, address, refusals, place -> planOnHost(place, name, plan));
     }
 
-    private Optional<Refusal> refuseIfMember() {
+    private Optional<Refusal> refuseIfAlreadyMember() {
         return now.health().members().stream()
                 .filter(member -> member.isAt(address))
                 .findFirst()
@@ -77,7 +77,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
         var url = now.peerUrlAt(address);
         return new LearnerPromotion(now, refusals)
                 .refusePendingLearner()
-                .or(() -> refusals.checkChange(now.addMemberChange(url), now.health(), url));
+                .or(() -> refusals.checkMemberChange(now.addMemberChange(url), now.health(), url));
     }
 
     private Planned planOnHost(EtcdHost place, Optional<String> name, Function<JoinSteps, Planned> plan) {
@@ -85,10 +85,10 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
         var causes = new RootCauseGuards(refusals, now.seen());
         var refusal = causes.checkHost(place)
                 .or(() -> new DataLossGuards(refusals, now).refuseIfUniqueData(address))
-                .or(() -> guards.holdsObsoleteLog() ? Optional.empty() : causes.refuseRemovedMember(now, place.host()))
+                .or(() -> guards.holdsObsoleteWal() ? Optional.empty() : causes.refuseRemovedMember(now, place.host()))
                 .or(guards::checkUnit)
                 .or(guards::checkDataDirectory)
-                .or(() -> guards.holdsObsoleteLog() ? Optional.empty() : guards.checkHasNoLog())
+                .or(() -> guards.holdsObsoleteWal() ? Optional.empty() : guards.checkHasNoWal())
                 .or(guards::checkSpace)
                 .or(() -> checkListenUrls(place))
                 .or(() -> refusePermanentProxy(place));

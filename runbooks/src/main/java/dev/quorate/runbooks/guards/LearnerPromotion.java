@@ -49,7 +49,7 @@ public record LearnerPromotion(PlanContext now, RefusalFactory refusals) {
 
     /// Whoever asks to add or to replace the member on this host wants a voter there. If a learner there has all data,
     /// only its promotion is missing.
-    public static Optional<Planned> planIfReadyAt(PlanContext now, Address host) {
+    public static Optional<Planned> planIfLearnerReady(PlanContext now, Address host) {
         var learners = new LearnerPromotion(now, RefusalFactory.forRequest(now.ask()));
         return now.health().learners().stream()
                 .filter(learner -> learner.isAt(host) && learners.isInSync(learner))

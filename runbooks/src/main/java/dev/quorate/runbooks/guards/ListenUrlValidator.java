@@ -11,14 +11,14 @@ import java.util.Set;
 /// Checks that a unit's permanent settings let the other members reach it. Without such settings etcd listens only on
 /// localhost and advertises that address.
 final class ListenUrlValidator {
-    private static final String PEERS = "ETCD_LISTEN_PEER_URLS";
-    private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::");
-    private static final Set<String> NOBODY_ELSE = Set.of("localhost", "127.0.0.1", "::1");
+    private static final String PEER_URLS_VARIABLE = "ETCD_LISTEN_PEER_URLS";
+    private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
+    private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "::1");
 
     private ListenUrlValidator() {}
 
     static Optional<String> findProblem(HostView.UnitFacts unit, Address address, Url peer, Url client) {
-        return checkListens(unit, PEERS, address, peer)
+        return checkListens(unit, PEER_URLS_VARIABLE, address, peer)
                 .or(() -> checkListens(unit, "ETCD_LISTEN_CLIENT_URLS", address, client))
                 .or(() -> checkAdvertises(unit, "ETCD_ADVERTISE_CLIENT_URLS", client))
                 .or(() -> checkAdvertises(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS", peer));
@@ -27,12 +27,13 @@ final class ListenUrlValidator {
     /// Returns why the others would not reach their member through this unit. They may know it by a name or by an
     /// address that the host does not have itself, so a matching port is enough.
     static Optional<String> explainUnreachable(HostView.UnitFacts unit, Url peer) {
-        var there = UnitUrls.of(unit, PEERS).stream()
+        var there = UnitUrls.of(unit, PEER_URLS_VARIABLE).stream()
                 .anyMatch(url -> url.port() == peer.port()
-                        && (url.host().equals(peer.host()) || !NOBODY_ELSE.contains(url.host())));
+                        && (url.host().equals(peer.host()) || !LOOPBACK_HOSTS.contains(url.host())));
         return there
                 ? Optional.empty()
-                : Optional.of(describeSetting(unit, PEERS) + ", while the others know the member at " + peer);
+                : Optional.of(
+                        describeSetting(unit, PEER_URLS_VARIABLE) + ", while the others know the member at " + peer);
     }
 
     private static Optional<String> checkListens(
@@ -40,7 +41,7 @@ final class ListenUrlValidator {
         var listening = UnitUrls.of(unit, variable).stream()
                 .anyMatch(url -> url.scheme().equals(wanted.scheme())
                         && url.port() == wanted.port()
-                        && (url.host().equals(address.value()) || EVERYWHERE.contains(url.host())));
+                        && (url.host().equals(address.value()) || WILDCARD_HOSTS.contains(url.host())));
         return listening
                 ? Optional.empty()
                 : Optional.of(describeSetting(unit, variable) + ", and it must listen for " + wanted);

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /// The commands for a plan on hosts that Quorate has no login on. None of them deletes data.
 public final class ManualProcedure {
-    private static final String WHY =
+    private static final String NO_SSH_REASON =
             "This cluster has no `ssh` in my configuration, so I cannot see or change its hosts.";
 
     private final ClusterState seen;
@@ -73,7 +73,7 @@ public final class ManualProcedure {
     }
 
     private void addRevisionCheck(ClusterHealth.Clear health, Address host) {
-        lines.add("On " + host + ": `" + ManualShellCommands.REVISION
+        lines.add("On " + host + ": `" + ManualShellCommands.STOP_AND_SHOW_REVISION
                 + "`. A damaged database may make it fail. If it shows a revision above the cluster's, now "
                 + health.revision() + ", stop here: it has data that the others lack");
     }
@@ -91,7 +91,7 @@ public final class ManualProcedure {
                 now, "member add " + own + " --learner --peer-urls=" + url, ". Repeat it on \"unhealthy cluster\"");
         addKubeadmOrUnitStep(
                 url.address(),
-                "down && " + ManualShellCommands.editManifest(settings) + " && " + ManualShellCommands.UNPARK
+                "down && " + ManualShellCommands.editManifest(settings) + " && " + ManualShellCommands.UNPARK_MANIFEST
                         + " && up",
                 describeSettings(settings) + ", take out any discovery, and type `up`");
         addBotCommand("promote member " + url.host());
@@ -102,7 +102,7 @@ public final class ManualProcedure {
 
     public Refusal moveMember(Member old, Address to) {
         return refusals.refuse(
-                WHY,
+                NO_SSH_REASON,
                 Remedy.ofCommand(
                                 "It takes two steps, and for each I print the commands to type. First add the new"
                                         + " host.",
@@ -115,18 +115,18 @@ public final class ManualProcedure {
         addBotCommand("save snapshot");
         addEtcdctlCommand(now, "member remove " + member.id(), "");
         addHostCommand(at, moveAsideCommand());
-        addKubeadmOrUnitStep(at, "down && " + ManualShellCommands.PARK, "type `systemctl disable $UNIT`");
+        addKubeadmOrUnitStep(at, "down && " + ManualShellCommands.PARK_MANIFEST, "type `systemctl disable $UNIT`");
         return toRefusal("Ask me for its health afterwards.");
     }
 
     public Refusal restartMember(Member member) {
-        addHostCommand(member.address(), "down && " + ManualShellCommands.UP_WITH_DATA);
+        addHostCommand(member.address(), "down && " + ManualShellCommands.START_IF_HAS_DATA);
         return toRefusal("Do not start a member that has newer data than the cluster.");
     }
 
     public Refusal restartMembers(List<Member> order) {
         order.forEach(member -> {
-            addHostCommand(member.address(), "down && " + ManualShellCommands.UP_WITH_DATA);
+            addHostCommand(member.address(), "down && " + ManualShellCommands.START_IF_HAS_DATA);
             lines.add("Ask me `health`, and go on only when all members are up");
         });
         return toRefusal("I cannot see whether they will come back: ask `certificates` first, and check which etcd is"
@@ -179,7 +179,7 @@ public final class ManualProcedure {
             return;
         }
         lines.add("If most members still have their data, repair the network or start them, and stop here");
-        lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.REVISION
+        lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.STOP_AND_SHOW_REVISION
                 + "`. A host that you cannot reach must be off and stay off");
         lines.add("If another host shows a higher revision than " + from + ", ask again with that one"
                 + Stream.concat(
@@ -204,7 +204,9 @@ public final class ManualProcedure {
         lines.add("Wait until my answer to health shows one healthy voter. Do not skip the next step: each start"
                 + " with these settings throws all other members out");
         addKubeadmOrUnitStep(
-                from, "down && " + ManualShellCommands.EDIT_BACK + " && up", "take both back, and type `down && up`");
+                from,
+                "down && " + ManualShellCommands.UNDO_MANIFEST_EDIT + " && up",
+                "take both back, and type `down && up`");
         seats.stream()
                 .filter(peer -> !peer.host().equals(from))
                 .forEach(peer -> addBotCommand("add member " + peer.name() + " at " + peer.host()));
@@ -230,7 +232,7 @@ public final class ManualProcedure {
                     .forEach(peer -> addRevisionCheck(health, peer.host()));
             lines.add("On " + listHosts(seats) + ": `down`. The outage begins here");
         } else {
-            lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.REVISION
+            lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.STOP_AND_SHOW_REVISION
                     + "`. If one shows a revision above " + snapshot.revision()
                     + ", ask me to recover the cluster from that host instead. A host that you cannot reach must be"
                     + " off and stay off");
@@ -245,7 +247,7 @@ public final class ManualProcedure {
                         + " --bump-revision 1000000000 --mark-compacted && chown -R --reference=$DATA " + fresh
                         + " && mv -T " + fresh + "/member $DATA/member && rmdir " + fresh));
         lines.add("Once that has worked on all of them, on " + listHosts(seats) + ": `"
-                + ManualShellCommands.UP_WITH_DATA + "`");
+                + ManualShellCommands.START_IF_HAS_DATA + "`");
         lines.add("Ask me for the members, to see the new id of the cluster. Write it as cluster-id into my"
                 + " configuration, and reload me (`systemctl reload quorate`)");
         return toRefusal(
@@ -331,7 +333,8 @@ public final class ManualProcedure {
     private Refusal toRefusal(String loss, String note) {
         if (anyMemberRuns(version -> !version.hasLearners())) {
             return refusals.refuse(
-                    WHY, "Give me an SSH login on its hosts. I can only print commands for etcd 3.4 or newer.");
+                    NO_SSH_REASON,
+                    "Give me an SSH login on its hosts. I can only print commands for etcd 3.4 or newer.");
         }
         var tls = seen.endpoints().getFirst().endpoint().scheme().equals("https");
         lines.addFirst(
@@ -344,6 +347,6 @@ public final class ManualProcedure {
                 + " runs with --wal-dir. "
                 + (hasEtcdutl ? "" : "Where there is no etcdutl, type etcdctl in its place. ") + note;
         var numbered = IntStream.range(0, lines.size()).mapToObj(at -> "\n" + (at + 1) + ". " + lines.get(at) + ".");
-        return refusals.refuse(WHY, intro.strip() + numbered.collect(Collectors.joining()));
+        return refusals.refuse(NO_SSH_REASON, intro.strip() + numbered.collect(Collectors.joining()));
     }
 }

@@ -10,15 +10,16 @@ import java.util.stream.Collectors;
 /// without those definitions, or where they do not fit, it does nothing.
 final class ManualShellCommands {
     /// Without data, a start could found an empty cluster.
-    static final String UP_WITH_DATA = "ls $DATA/member/snap/db && up";
+    static final String START_IF_HAS_DATA = "ls $DATA/member/snap/db && up";
 
-    static final String REVISION = "down && if test -e $DATA/member; then tool etcdutl snapshot status"
+    static final String STOP_AND_SHOW_REVISION = "down && if test -e $DATA/member; then tool etcdutl snapshot status"
             + " $DATA/member/snap/db -w table; else echo no data; fi";
-    static final String PARK = "mv -b $POD " + Container.PARKED + " && up";
-    static final String UNPARK = "{ test -e " + Container.MANIFEST + " || mv $POD " + Container.MANIFEST + "; }";
+    static final String PARK_MANIFEST = "mv -b $POD " + Container.PARKED + " && up";
+    static final String UNPARK_MANIFEST =
+            "{ test -e " + Container.MANIFEST + " || mv $POD " + Container.MANIFEST + "; }";
 
     /// Undoes `editForOneStart`.
-    static final String EDIT_BACK = "sed -i -e '/ #once$/d' -e 's/^#was//' $POD";
+    static final String UNDO_MANIFEST_EDIT = "sed -i -e '/ #once$/d' -e 's/^#was//' $POD";
 
     private ManualShellCommands() {}
 

@@ -33,7 +33,7 @@ final class ManualWorkCollector {
     }
 
     /// Returns the refusal, with the work that `rest` needs. `rest` was planned as if the obstacle were gone.
-    static Refusal addLaterWork(Refusal obstacle, Planned rest, ClusterState seen) {
+    static Refusal addRemainingManualWork(Refusal obstacle, Planned rest, ClusterState seen) {
         if (!(rest instanceof Plan plan)) {
             return mergeRefusals(obstacle, rest);
         }

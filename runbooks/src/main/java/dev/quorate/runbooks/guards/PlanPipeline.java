@@ -33,7 +33,7 @@ public final class PlanPipeline {
     public static Planned planWithQuorum(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
         return planAndReview(seen, observed -> switch (observed.health()) {
             case ClusterHealth.Blind _, ClusterHealth.NoQuorum _ ->
-                RefusalFactory.forRequest(ask).unclearCluster(observed);
+                RefusalFactory.forRequest(ask).refuseUnclearCluster(observed);
             case ClusterHealth.Clear health -> {
                 var now = new PlanContext(ask, observed, health);
                 var refusal = refuseIfUnplannable(now);
@@ -45,10 +45,11 @@ public final class PlanPipeline {
     /// Completes what a runbook has planned: duplicate manifests are moved away, dependent units are started again,
     /// and the gate is asked about each start.
     public static Planned planAndReview(ClusterState seen, Function<ClusterState, Planned> plan) {
-        return ManualWorkCollector.planIgnoringReloads(seen, observed -> completePlan(observed, plan.apply(observed)));
+        return ManualWorkCollector.planIgnoringReloads(
+                seen, observed -> completeAndReview(observed, plan.apply(observed)));
     }
 
-    private static Planned completePlan(ClusterState seen, Planned planned) {
+    private static Planned completeAndReview(ClusterState seen, Planned planned) {
         var whole = DuplicateManifestSteps.addTo(seen, planned);
         return whole instanceof Plan plan
                 ? new StartSafetyReview(seen, DependentUnitSteps.addTo(seen, noteStrandedWrites(seen, plan))).review()

@@ -59,7 +59,7 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
     /// A plan that stops a serving cluster to change its data must be able to start it again, and no undo ends an
     /// upgrade.
     private Planned reviewFinalUpgrade(RefusalFactory refusals) {
-        var needsWayBack = (plan.makesItAnew() || !plan.splitSides().isEmpty())
+        var needsWayBack = (plan.makesItAnew() || !plan.hostsBySplitSide().isEmpty())
                 && plan.start().quorum().holds();
         for (var number : startStepNumbers().toList()) {
             if (!plan.finishesUpgrade() && forecastStart(number) instanceof StartVerdict.Final last) {
@@ -101,6 +101,6 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
     }
 
     private StartVerdict forecastStart(int number) {
-        return StartGate.forecast(new PlannedStarts(plan).foreseen(number), seen);
+        return StartGate.judgeForPlanning(new PlannedStarts(plan).foreseen(number), seen);
     }
 }

@@ -95,7 +95,7 @@ public final class MoveMember extends BuiltInRunbook {
         return LeftoverCleanupPlanner.planOnCleanHost(now, old.address(), refusals, place -> {
             var refusal = new DataLossGuards(refusals, now)
                     .refuseIfDataDiffers(old)
-                    .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(old, now.health()));
+                    .or(() -> new HostGuards(refusals, now.seen(), place).checkMemberHost(old, now.health()));
             var planner = new JoinPlanner(now, refusals, address);
             return refusal.isPresent()
                     ? refusal.get()

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 /// - `entries`: in the order of their flags
 public record EtcdConfigSection(Optional<String> version, List<Setting> entries) {
     public static final String UNIT = "etcd-member.service";
-    public static final String DROP_IN = "20-clct-etcd-member.conf";
+    public static final String DROP_IN_NAME = "20-clct-etcd-member.conf";
 
-    private static final String WRAPPER = "/usr/lib/coreos/etcd-wrapper $ETCD_OPTS";
+    private static final String WRAPPER_COMMAND = "/usr/lib/coreos/etcd-wrapper $ETCD_OPTS";
 
     public EtcdConfigSection {
         entries = List.copyOf(entries);
@@ -48,7 +48,8 @@ public record EtcdConfigSection(Optional<String> version, List<Setting> entries)
                 .orElse("");
         var flags =
                 entries.stream().map(setting -> " \\\n  " + setting.toFlag()).collect(Collectors.joining());
-        return new SystemdDropIn(DROP_IN, "[Service]\n" + tag + "ExecStart=\nExecStart=" + WRAPPER + flags);
+        return new SystemdDropIn(
+                DROP_IN_NAME, "[Service]\n" + tag + "ExecStart=\nExecStart=" + WRAPPER_COMMAND + flags);
     }
 
     /// The escapes that YAML, systemd and ct agree on.

@@ -17,8 +17,8 @@ public enum HostFileFormat {
     DOCKER("/etc/systemd/system/etcd.service"),
     KUBEADM(Container.PARKED);
 
-    private static final String DATA = "/var/lib/etcd";
-    private static final String SERVICE = """
+    private static final String DATA_DIRECTORY = "/var/lib/etcd";
+    private static final String UNIT_TEMPLATE = """
         [Unit]
         Description=etcd
         Wants=network-online.target
@@ -49,7 +49,8 @@ public enum HostFileFormat {
 
     public String render(EtcdConfigSection section) {
         var entries = Stream.concat(
-                        Stream.of(EtcdConfigSection.stringEntry("data_dir", DATA)), section.entries().stream())
+                        Stream.of(EtcdConfigSection.stringEntry("data_dir", DATA_DIRECTORY)),
+                        section.entries().stream())
                 .toList();
         var version = section.version().orElseThrow();
         var image = "gcr.io/etcd-development/etcd:v" + version;
@@ -57,10 +58,11 @@ public enum HostFileFormat {
         return switch (this) {
             case ENV -> formatEntries(entries, "%2$s=%3$s\n");
             case UNIT ->
-                SERVICE.formatted("", "Type=notify\nTimeoutStartSec=infinity\nExecStart=/usr/local/bin/etcd" + flags);
+                UNIT_TEMPLATE.formatted(
+                        "", "Type=notify\nTimeoutStartSec=infinity\nExecStart=/usr/local/bin/etcd" + flags);
             case CONFIG -> renderConfigFile(entries);
             case QUADLET ->
-                "[Container]\nImage=" + image + "\nNetwork=host\nVolume=" + DATA + ":" + DATA
+                "[Container]\nImage=" + image + "\nNetwork=host\nVolume=" + DATA_DIRECTORY + ":" + DATA_DIRECTORY
                         + "\nVolume=/etc/ssl:/etc/ssl:ro\n" + formatEntries(entries, "Environment=%2$s=%3$s\n")
                         + "\n"
                         + "[Service]\n"
@@ -70,9 +72,10 @@ public enum HostFileFormat {
                         + "[Install]\n"
                         + "WantedBy=multi-user.target\n";
             case DOCKER ->
-                SERVICE.formatted(
+                UNIT_TEMPLATE.formatted(
                         " docker.service",
-                        "ExecStart=/usr/bin/docker run --rm --name etcd --network host -v " + DATA + ":" + DATA
+                        "ExecStart=/usr/bin/docker run --rm --name etcd --network host -v " + DATA_DIRECTORY + ":"
+                                + DATA_DIRECTORY
                                 + " -v /etc/ssl:/etc/ssl:ro " + image + " etcd" + flags
                                 + "\nExecStop=/usr/bin/docker stop etcd");
             case KUBEADM -> renderPodManifest(version, formatEntries(entries, "    - --%1$s=%3$s\n"));

@@ -68,7 +68,7 @@ public final class HostFileRenderer {
                         "peer", health.members().stream().map(Member::peerUrls).toList()))
                 .or(() -> refuseWithoutCommonPort("client", startedClientUrls()))
                 .or(this::refuseUnknownVersion)
-                .orElseGet(() -> new Rendered(RenderedHostFiles.of(section(), remarks())));
+                .orElseGet(() -> new Rendered(RenderedHostFiles.of(buildConfigSection(), remarks())));
     }
 
     private static Result refuse(NewHost host, String why, String instead) {
@@ -129,7 +129,7 @@ public final class HostFileRenderer {
                 .toList();
     }
 
-    private Optional<Member> findOwnMember() {
+    private Optional<Member> findUnstartedMember() {
         return health.members().stream()
                 .filter(member -> member.isAt(host.address()) && !member.started())
                 .findFirst();
@@ -137,7 +137,7 @@ public final class HostFileRenderer {
 
     private List<Member> otherMembers() {
         return health.members().stream()
-                .filter(member -> findOwnMember().filter(member::equals).isEmpty())
+                .filter(member -> findUnstartedMember().filter(member::equals).isEmpty())
                 .toList();
     }
 
@@ -155,7 +155,7 @@ public final class HostFileRenderer {
         return health.versions().stream().min(Version::compareTo);
     }
 
-    private EtcdConfigSection section() {
+    private EtcdConfigSection buildConfigSection() {
         return new JoinSettings(host, peerPorts(), clientPorts(), initialCluster())
                 .toSection(oldestVersion().orElseThrow());
     }
@@ -174,7 +174,7 @@ public final class HostFileRenderer {
     }
 
     private List<String> remarks() {
-        var usual = new ProvisionRemarks(seen, host, findOwnMember(), clientPorts(), peerPorts()).toList();
+        var usual = new ProvisionRemarks(seen, host, findUnstartedMember(), clientPorts(), peerPorts()).toList();
         return Stream.concat(usual.stream(), RaftLogReplay.warningFor(host.address(), seen).stream())
                 .toList();
     }

@@ -12,7 +12,7 @@ public record RenderedHostFiles(
         String config, List<SystemdDropIn> dropIns, String ignition, List<String> remarks, EtcdConfigSection settings) {
     /// Container Linux's unit sets ETCD_NAME=%m. Since etcd 3.4 a flag and its variable together are fatal, so the
     /// variable must be unset when the name is a flag.
-    static final SystemdDropIn NAME = new SystemdDropIn("30-quorate-name.conf", """
+    static final SystemdDropIn UNSET_NAME_DROP_IN = new SystemdDropIn("30-quorate-name.conf", """
         [Service]
         # The name is a flag here. etcd 3.4 and newer refuse a flag whose variable is set too.
         UnsetEnvironment=ETCD_NAME
@@ -24,7 +24,7 @@ public record RenderedHostFiles(
     }
 
     static RenderedHostFiles of(EtcdConfigSection section, List<String> remarks) {
-        var dropIns = List.of(section.toDropIn(), NAME);
+        var dropIns = List.of(section.toDropIn(), UNSET_NAME_DROP_IN);
         return new RenderedHostFiles(
                 renderConfig(section), dropIns, IgnitionJson.render(EtcdConfigSection.UNIT, dropIns), remarks, section);
     }
@@ -40,6 +40,8 @@ public record RenderedHostFiles(
                           contents: |
                 %s\
                 """.formatted(
-                        EtcdConfigSection.UNIT, NAME.name(), NAME.contents().indent(12));
+                                EtcdConfigSection.UNIT,
+                                UNSET_NAME_DROP_IN.name(),
+                                UNSET_NAME_DROP_IN.contents().indent(12));
     }
 }

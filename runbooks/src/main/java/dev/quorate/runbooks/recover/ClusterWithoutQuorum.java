@@ -41,7 +41,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     private static final int PEER_PORT = 2380;
 
     /// Hosts in a peer URL that other members cannot reach. A restored v2 backup advertises such a URL.
-    private static final Set<String> NOWHERE = Set.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
+    private static final Set<String> UNROUTABLE_HOSTS = Set.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
 
     /// Returns the hosts that have an endpoint or hold a log. A proxy at an endpoint is not a member.
     List<Address> memberHosts() {
@@ -49,9 +49,9 @@ public record ClusterWithoutQuorum(ClusterState seen) {
         seen.endpoints().stream()
                 .map(EndpointView::endpoint)
                 .map(Url::address)
-                .filter(address -> !isProxy(address) && !hasLeft(address))
+                .filter(address -> !isProxy(address) && !hasLeftCluster(address))
                 .forEach(hosts::add);
-        hostsWithLog().forEach(survivor -> hosts.add(survivor.address()));
+        hostsWithWal().forEach(survivor -> hosts.add(survivor.address()));
         return List.copyOf(hosts);
     }
 
@@ -77,7 +77,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     /// Checks for the state that `remove member` leaves: the log is set aside, and etcd does not start at boot. Such a
     /// host's endpoint may stay in the configuration for a long time. A restore that was cut off leaves the same.
-    private boolean hasLeft(Address address) {
+    private boolean hasLeftCluster(Address address) {
         return !seen.lineage().heldDown().contains(address)
                 && seen.unit(address)
                         .filter(unit -> unit.stopped() && unit.enablement().equals("disabled"))
@@ -91,7 +91,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     /// Names the endpoints that do not count as members, and the logs that do not count as survivors.
     List<String> remarks() {
         var survivors = survivors();
-        var outdated = hostsWithLog().stream()
+        var outdated = hostsWithWal().stream()
                 .filter(one -> !survivors.contains(one) && !one.isEmpty())
                 .map(one -> one.describeHostData() + " of cluster " + one.log().cluster()
                         + ", from before a restore. That data is neither used nor deleted.");
@@ -101,7 +101,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     private List<String> describeRetiredHosts() {
         return seen.endpoints().stream()
                 .map(view -> view.endpoint().address())
-                .filter(this::hasLeft)
+                .filter(this::hasLeftCluster)
                 .map(address -> address
                         + " has left the cluster: its data is set aside and etcd is disabled. I leave it"
                         + " alone. Remove it from `endpoints`.")
@@ -111,10 +111,10 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     /// Returns the survivors, most data first. Logs under different cluster ids cannot work together, so those of an
     /// id that gives way to another are left out. In a split, people decide that.
     List<SurvivingMember> survivors() {
-        var all = hostsWithLog();
+        var all = hostsWithWal();
         Predicate<ClusterId> isSuperseded = id ->
                 all.stream().anyMatch(other -> isSupersededBy(id, other.log().cluster(), all));
-        return isSplit()
+        return hasSplitBrain()
                 ? all
                 : all.stream()
                         .filter(one -> !isSuperseded.test(one.log().cluster()))
@@ -127,12 +127,12 @@ public record ClusterWithoutQuorum(ClusterState seen) {
                 .collect(Collectors.joining("; ", "Survivors, most data first: ", "."));
     }
 
-    boolean isSplit() {
+    boolean hasSplitBrain() {
         return SplitBrain.detect(seen).isPresent();
     }
 
     boolean hasOutdatedPeerUrls() {
-        return !Whereabouts.ofAllMoved(seen).isEmpty();
+        return !Whereabouts.ofVotersIfAllMoved(seen).isEmpty();
     }
 
     private boolean isSupersededBy(ClusterId id, ClusterId rival, List<SurvivingMember> all) {
@@ -157,7 +157,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     }
 
     /// Returns the hosts that hold a log, of whichever cluster id, without those that have retired.
-    List<SurvivingMember> hostsWithLog() {
+    List<SurvivingMember> hostsWithWal() {
         var all = seen.hosts().stream()
                 .flatMap(host -> SurvivingMember.findOn(host, seen).stream())
                 .filter(one -> !seen.isRetired(one.address()))
@@ -206,19 +206,19 @@ public record ClusterWithoutQuorum(ClusterState seen) {
                 .filter(address -> address.value().equals(target.word())
                         || seen.facts(address)
                                 .filter(facts ->
-                                        facts.hostName().equalsIgnoreCase(target.word()) || holdsLogOf(facts, target))
+                                        facts.hostName().equalsIgnoreCase(target.word()) || holdsWalOf(facts, target))
                                 .isPresent())
                 .toList();
     }
 
-    private static boolean holdsLogOf(HostView.Facts facts, Target target) {
+    private static boolean holdsWalOf(HostView.Facts facts, Target target) {
         var owner = facts.data().flatMap(HostView.DataDirectory::wal).map(HostView.WalIdentity::member);
         return owner.isPresent() && owner.equals(MemberId.parse(target.word()));
     }
 
     /// Checks whether the members that lack committed entries of the most advanced one are a majority on their own, or
     /// one of them would be elected. In a joint start they would outvote it, and what only it has would be lost.
-    boolean isOutvoted(List<SurvivingMember> together) {
+    boolean wouldOutvoteNewestData(List<SurvivingMember> together) {
         return together.stream()
                 .anyMatch(furthest -> together.stream().anyMatch(furthest::isOverruledBy)
                         || isMajority(together.stream()
@@ -227,12 +227,12 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     }
 
     /// Warns of snapshots and earlier observations that certainly have more data than all of these survivors.
-    List<String> warnOfNewerCopies(List<SurvivingMember> goingOn) {
-        var most = goingOn.stream()
+    List<String> warnOfNewerCopies(List<SurvivingMember> keptMembers) {
+        var most = keptMembers.stream()
                 .mapToLong(one -> one.dataExtent().map(DataExtent::atMost).orElse(Long.MAX_VALUE))
                 .max()
                 .orElse(0);
-        var id = goingOn.stream().map(one -> one.log().cluster()).findFirst();
+        var id = keptMembers.stream().map(one -> one.log().cluster()).findFirst();
         return new KeptCopies(seen).warnings(Copy.atRevision(id, most, seen.lineage()));
     }
 
@@ -247,7 +247,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
 
     /// Returns the voters of the last member list that is known, or none. Several clusters have no common list.
     List<Member> voters() {
-        return isSplit() && !(seen.health() instanceof ClusterHealth.Clear)
+        return hasSplitBrain() && !(seen.health() instanceof ClusterHealth.Clear)
                 ? List.of()
                 : seen.lastMemberList().stream().filter(Member::voter).toList();
     }
@@ -259,7 +259,7 @@ public record ClusterWithoutQuorum(ClusterState seen) {
         return place.unit()
                 .setting("ETCD_INITIAL_ADVERTISE_PEER_URLS")
                 .flatMap(urls -> Url.parse(urls.split(",", 2)[0]))
-                .filter(url -> !NOWHERE.contains(url.host()))
+                .filter(url -> !UNROUTABLE_HOSTS.contains(url.host()))
                 .orElseGet(() -> new Url(scheme, place.address().value(), PEER_PORT));
     }
 

@@ -32,12 +32,14 @@ import java.util.stream.Stream;
 /// so its database is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped,
 /// for `add member`.
 record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
-    /// `stopping`: the steps with which any recovery stops all members and compares their data.
-    Planned plan(List<Step> stopping) {
+    /// `stopSteps`: the steps with which any recovery stops all members and compares their data.
+    Planned plan(List<Step> stopSteps) {
         var replaced = Optional.of(chosen.log().cluster());
-        var anew = new NewClusterSteps(ask, cluster, List.of(chosen.place()), source(), replaced);
-        var refusal = refuseIfUnreadable().or(this::refuseIfVoterKeepsMore);
-        return refusal.isPresent() ? refusal.get() : anew.plan(refusals, genesis -> plan(stopping, anew, genesis));
+        var newCluster = new NewClusterSteps(ask, cluster, List.of(chosen.place()), source(), replaced);
+        var refusal = refuseIfUnreadable().or(this::refuseIfVoterHasMore);
+        return refusal.isPresent()
+                ? refusal.get()
+                : newCluster.plan(refusals, genesis -> plan(stopSteps, newCluster, genesis));
     }
 
     private Optional<Refusal> refuseIfUnreadable() {
@@ -47,12 +49,12 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 : Optional.of(refusals.refuse(
                         describeRole() + ", so only its database can be used, and I cannot read that.",
                         unit.running()
-                                ? Remedy.beforeAskingAgain("Run `" + unit.stopCommand() + "` on " + at() + ".")
-                                : Remedy.diagnose(at()).withCaution("Delete nothing.")));
+                                ? Remedy.beforeAskingAgain("Run `" + unit.stopCommand() + "` on " + chosenHost() + ".")
+                                : Remedy.diagnose(chosenHost()).withCaution("Delete nothing.")));
     }
 
     /// A member that starts alone applies its whole log.
-    private Optional<Refusal> refuseIfVoterKeepsMore() {
+    private Optional<Refusal> refuseIfVoterHasMore() {
         return UnappliedLogEntries.of(chosen)
                 .filter(log -> !log.isEmpty())
                 .flatMap(log -> cluster.survivors().stream()
@@ -83,26 +85,26 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 true);
     }
 
-    private Plan plan(List<Step> stopping, NewClusterSteps anew, Genesis genesis) {
+    private Plan plan(List<Step> stopSteps, NewClusterSteps newCluster, Genesis genesis) {
         var all =
                 Stream.concat(Stream.of(chosen.place()), otherHosts().stream()).toList();
         var steps = new ArrayList<Step>();
-        stopping.forEach(step -> steps.addAll(withDisableStep(step)));
+        stopSteps.forEach(step -> steps.addAll(withDisableStep(step)));
         // The chosen data goes last, so that it comes back first.
         all.reversed().forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
-        steps.addAll(anew.restoreAndStartSteps(genesis));
+        steps.addAll(newCluster.restoreAndStartSteps(genesis));
         otherHosts().forEach(place -> RemovalSteps.unmaskIfSafe(place).ifPresent(steps::add));
-        steps.addAll(anew.verifySteps(genesis));
+        steps.addAll(newCluster.verifySteps(genesis));
         return new Plan(
-                "recover cluster " + ask.cluster() + " from " + at(),
+                "recover cluster " + ask.cluster() + " from " + chosenHost(),
                 ask,
                 genesis.clusterId(),
-                anew.version().toString(),
+                newCluster.version().toString(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeats(),
                 all.stream().map(EtcdHost::focus).toList(),
-                remarks(anew, genesis),
+                remarks(newCluster, genesis),
                 steps);
     }
 
@@ -122,7 +124,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .orElse(List.of(step));
     }
 
-    private Remarks remarks(NewClusterSteps anew, Genesis genesis) {
+    private Remarks remarks(NewClusterSteps newCluster, Genesis genesis) {
         var remarks = new Remarks.Builder();
         remarks.addAll(describeLoss());
         remarks.add(describeRole() + ", which etcd cannot start alone. I restore its database as a new cluster of"
@@ -130,7 +132,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         remarks.add(cluster.describeSurvivors(SurvivingMember::describe));
         remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
         StaleMajority.find(ask, cluster).map(StaleMajority::warning).ifPresent(remarks::add);
-        remarks.addAll(anew.remarks(genesis));
+        remarks.addAll(newCluster.remarks(genesis));
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         cluster.unreachedAddresses()
                 .forEach(host -> remarks.add("WARNING: You named " + host + " as lost. If it is only cut off by the"
@@ -138,36 +140,36 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         + " never start with its old data again."));
         cluster.hostsWithoutUnit()
                 .forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
-        remarks.addAll(anew.bootWarnings());
+        remarks.addAll(newCluster.bootWarnings());
         var others = otherHosts().stream().map(EtcdHost::address).toList();
         remarks.add(
                 Remark.Kind.AFTERWARDS,
-                "Restart every client that has a watch cache, such as kube-apiserver. " + at()
+                "Restart every client that has a watch cache, such as kube-apiserver. " + chosenHost()
                         + " is the only member."
                         + (others.isEmpty()
                                 ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
                                 : " To bring the others back, ask " + BotCommand.add(others, cluster.seen()) + "."));
         remarks.addAll(cluster.remarks());
-        remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
+        remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(chosenHost())));
         return remarks.build();
     }
 
     private Remarks describeLoss() {
-        var loss = "Writes that never reached " + at() + " will be lost. ";
+        var loss = "Writes that never reached " + chosenHost() + " will be lost. ";
         var kept = loss + "Its database is kept, with revision " + revision() + " at least.";
         var log = UnappliedLogEntries.of(chosen);
         if (log.isEmpty()) {
             var why = chosen.unit().running() ? "etcd runs there." : "I cannot read that log.";
-            return Remarks.ofTexts(List.of(
+            return Remarks.parseAll(List.of(
                     kept + " Writes that are only in its log will be lost too. I cannot count them, because " + why));
         }
         if (log.get().isEmpty()) {
-            var words = loss + "All writes on " + at() + " are kept, up to revision " + revision() + ".";
-            return new Remarks(List.of(Remark.aboutHost(at().value(), Remark.Kind.KEEPS_ALL_WRITES, words)));
+            var words = loss + "All writes on " + chosenHost() + " are kept, up to revision " + revision() + ".";
+            return new Remarks(List.of(Remark.aboutHost(chosenHost().value(), Remark.Kind.KEEPS_ALL_WRITES, words)));
         }
-        var warning = "WARNING: The database on " + at() + " is behind its log. It lacks "
+        var warning = "WARNING: The database on " + chosenHost() + " is behind its log. It lacks "
                 + log.get().describe() + ", which will be lost too. The log is moved aside, not deleted.";
-        return Remarks.ofTexts(List.of(kept, warning));
+        return Remarks.parseAll(List.of(kept, warning));
     }
 
     private long revision() {
@@ -178,12 +180,12 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return cluster.hostsBesides(chosen);
     }
 
-    private Address at() {
+    private Address chosenHost() {
         return chosen.address();
     }
 
     private String describeRole() {
-        return at()
+        return chosenHost()
                 + (chosen.wasRemoved(cluster.seen()) ? " has a removed member" : " has a learner with a damaged log");
     }
 }

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 /// The plan in which one survivor starts alone with force-new-cluster. The setting is removed right afterwards, and
 /// the others rejoin one after the other, as learners first.
 record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
-    private static final String COMPARE_ALL = "Verify that no other host has newer data";
+    private static final String COMPARE_TITLE = "Verify that no other host has newer data";
 
     Planned plan() {
         if (!chosen.canStartAlone(cluster.seen())) {
@@ -82,7 +82,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 seats.add(new BootstrapSettings.Peer(one.place().address().value(), List.of(one.peerUrl()))));
         var bootstrap = new BootstrapSettings(seats, place.unit().memberName(), List.of(cluster.peerUrl(place)));
         var sendsLog = !isEtcd2() && !ForceNewClusterSteps.needsSnapshot(cluster, chosen);
-        var replay = sendsLog ? RaftLogReplay.estimateFromSource(at(), cluster.seen()) : RaftLogReplay.NONE;
+        var replay = sendsLog ? RaftLogReplay.estimateFromSource(chosenHost(), cluster.seen()) : RaftLogReplay.NONE;
         var lifted =
                 QuotaOverride.ifNeeded(cluster.seen(), place, chosen.place().version(), replay);
         return UnitOverrides.forJoining(refusals, place, bootstrap, lifted, FileTimestamp.of(cluster.seen()));
@@ -110,13 +110,13 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         all.addFirst(chosen.place());
         var steps = new ArrayList<>(stopSteps());
         var lone = new ForceNewClusterSteps(ask, cluster, chosen, forced);
-        steps.add(lone.copyStep());
+        steps.add(lone.copyDataStep());
         if (isEtcd2()) {
-            var fenced = new HostCheck.Fenced(at(), chosen.unit().name());
+            var fenced = new HostCheck.Fenced(chosenHost(), chosen.unit().name());
             steps.add(HostSteps.backUpV2Data(chosen.place(), cluster.fileSuffix(), fenced, Risk.DISASTER));
         }
-        if (commitsLog() || lone.reliesOnItsLog() || chosen.isLearner(cluster.seen())) {
-            steps.add(lone.commitLogStep());
+        if (mustCommitWal() || lone.reliesOnWalAlone() || chosen.isLearner(cluster.seen())) {
+            steps.add(lone.commitWalStep());
         }
         steps.addAll(lone.startSteps());
         var voters = 1;
@@ -141,7 +141,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                             : compared.sealing("removing a member now would leave fewer copies of the data"));
         }
         return new Plan(
-                "recover cluster " + ask.cluster() + " from " + at(),
+                "recover cluster " + ask.cluster() + " from " + chosenHost(),
                 ask,
                 chosen.log().cluster(),
                 version().toString(),
@@ -154,25 +154,25 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     private List<Step> stopSteps() {
-        return findKeptSide()
+        return findSplitRecovery()
                 .map(side -> side.stopSteps(ask, chosen, hostsToDisable()))
                 .or(() -> StaleMajority.find(ask, cluster).map(this::stopMajoritySteps))
                 .orElseGet(this::stopAllSteps);
     }
 
-    private Optional<SplitBrainRecovery> findKeptSide() {
-        return SplitBrainRecovery.of(cluster, at());
+    private Optional<SplitBrainRecovery> findSplitRecovery() {
+        return SplitBrainRecovery.of(cluster, chosenHost());
     }
 
     private List<Step> stopAllSteps() {
         var steps = new ArrayList<>(stopOthersSteps());
-        steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), fenceChosen());
+        steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), stopChosenStep());
         var rivals = cluster.survivors().stream()
                 .map(SurvivingMember::address)
-                .filter(address -> !address.equals(at()))
+                .filter(address -> !address.equals(chosenHost()))
                 .toList();
         if (!rivals.isEmpty()) {
-            steps.add(VerifySteps.waitUntil(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), rivals), 120));
+            steps.add(VerifySteps.waitUntil(ask, COMPARE_TITLE, new DataCheck.HoldsMost(chosenHost(), rivals), 120));
         }
         return steps;
     }
@@ -185,14 +185,15 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .map(EtcdHost::address)
                 .filter(host -> !allies.contains(host))
                 .toList();
-        var reason = new RecoveryCheck.DownWithMore(chosen.log().member(), at(), rest);
+        var reason = new RecoveryCheck.DownWithMore(chosen.log().member(), chosenHost(), rest);
         var steps = new ArrayList<Step>();
         steps.add(HostSteps.holdStopped(chosen.place(), Risk.DISASTER, reason));
-        steps.add(VerifySteps.waitUntil(ask, "Verify that the cluster still lacks the data of " + at(), reason, 120));
+        steps.add(VerifySteps.waitUntil(
+                ask, "Verify that the cluster still lacks the data of " + chosenHost(), reason, 120));
         steps.addAll(stopOthersSteps());
-        steps.add(VerifySteps.waitUntil(ask, COMPARE_ALL, reason, 120));
+        steps.add(VerifySteps.waitUntil(ask, COMPARE_TITLE, reason, 120));
         if (!allies.isEmpty()) {
-            steps.add(VerifySteps.waitUntil(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), allies), 120));
+            steps.add(VerifySteps.waitUntil(ask, COMPARE_TITLE, new DataCheck.HoldsMost(chosenHost(), allies), 120));
         }
         return steps;
     }
@@ -227,16 +228,16 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     /// A follower learns of a commit after the client does, so the uncommitted end of its log may hold acknowledged
     /// writes.
-    private boolean commitsLog() {
+    private boolean mustCommitWal() {
         return !isEtcd2()
                 && !(chosen.unit().stopped()
-                        && chosen.logEnd().filter(end -> end.uncommitted() == 0).isPresent());
+                        && chosen.walEnd().filter(end -> end.uncommitted() == 0).isPresent());
     }
 
     /// If the plan is undone, the others may form a majority that lacks the chosen member's data.
-    private Step fenceChosen() {
+    private Step stopChosenStep() {
         var anything = new Check.Anything();
-        return cluster.isOutvoted(cluster.survivors())
+        return cluster.wouldOutvoteNewestData(cluster.survivors())
                 ? HostSteps.holdStopped(chosen.place(), Risk.DISASTER, anything)
                 : HostSteps.stopAndMask(chosen.place(), Risk.DISASTER, anything);
     }
@@ -249,7 +250,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .filter(place -> place.unit().startsAtBoot())
                 .filter(place -> place.wal().isPresent() || canBootstrap(place.unit()))
                 .toList();
-        return cluster.isSplit() || 2 * found.size() > cluster.voterCount() ? found : List.of();
+        return cluster.hasSplitBrain() || 2 * found.size() > cluster.voterCount() ? found : List.of();
     }
 
     private static boolean canBootstrap(HostView.UnitFacts unit) {
@@ -265,11 +266,12 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         var remarks = new Remarks.Builder();
 
         remarks.add(describeLoss());
-        remarks.addAll(findKeptSide()
+        remarks.addAll(findSplitRecovery()
                 .map(SplitBrainRecovery::remarks)
                 .orElseGet(() -> List.of(cluster.describeSurvivors(SurvivingMember::describe))));
         if (chosen.isLearner(cluster.seen())) {
-            remarks.add(at() + " is a learner, which etcd cannot start alone. I append its promotion to its log.");
+            remarks.add(
+                    chosenHost() + " is a learner, which etcd cannot start alone. I append its promotion to its log.");
         }
         if (cluster.hasOutdatedPeerUrls()) {
             remarks.add(
@@ -277,7 +279,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                             + " of their settings.");
         }
         remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
-        if (StaleMajority.find(ask, cluster).isEmpty() && !cluster.isSplit()) {
+        if (StaleMajority.find(ask, cluster).isEmpty() && !cluster.hasSplitBrain()) {
             remarks.addAll(warnOfOtherHistories());
         }
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
@@ -306,7 +308,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
         remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
         remarks.addAll(cluster.remarks());
-        remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
+        remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(chosenHost())));
         return remarks.build();
     }
 
@@ -348,7 +350,10 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Optional<String> jointStartWarning() {
         var whole =
                 cluster.survivors().stream().filter(one -> !one.isCrashing()).count();
-        return whole > 1 && !cluster.isSplit() && cluster.voters().isEmpty() && !cluster.isOutvoted(cluster.survivors())
+        return whole > 1
+                        && !cluster.hasSplitBrain()
+                        && cluster.voters().isEmpty()
+                        && !cluster.wouldOutvoteNewestData(cluster.survivors())
                 ? Optional.of(
                         "WARNING: " + whole + " hosts have intact data. If the cluster had at most " + (2 * whole - 1)
                                 + " voters, remove former members from `endpoints` and ask again. Then I start these"
@@ -363,21 +368,22 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .filter(installed -> !installed.isForcedDespiteLearners())
                 .map(installed -> "WARNING: etcd " + installed + " " + VersionEffect.LONE_START_PANICS.effect() + " ("
                         + VersionEffect.LONE_START_PANICS.source() + "): "
-                        + VersionEffect.LONE_START_PANICS.remedy() + " on " + at()
+                        + VersionEffect.LONE_START_PANICS.remedy() + " on " + chosenHost()
                         + " first. If it panics during the run, say `abort` and ask `restore cluster`.");
     }
 
     private Remark describeLoss() {
-        var loss = "Writes that never reached " + at() + " will be lost. ";
-        if (commitsLog()
-                || chosen.logEnd().filter(end -> end.uncommitted() == 0).isPresent()) {
-            var kept = "All writes on " + at() + " are kept" + (commitsLog() ? ", even unacknowledged ones." : ".");
-            return Remark.aboutHost(at().value(), Remark.Kind.KEEPS_ALL_WRITES, loss + kept);
+        var loss = "Writes that never reached " + chosenHost() + " will be lost. ";
+        if (mustCommitWal()
+                || chosen.walEnd().filter(end -> end.uncommitted() == 0).isPresent()) {
+            var kept = "All writes on " + chosenHost() + " are kept"
+                    + (mustCommitWal() ? ", even unacknowledged ones." : ".");
+            return Remark.aboutHost(chosenHost().value(), Remark.Kind.KEEPS_ALL_WRITES, loss + kept);
         }
-        var dropped = chosen.logEnd()
+        var dropped = chosen.walEnd()
                 .map(end -> "Up to " + Amounts.count(end.uncommitted(), "entry", "entries")
                         + " at the end of its own log will be lost too.")
-                .orElse("I cannot tell how much of the log on " + at() + " is discarded.");
+                .orElse("I cannot tell how much of the log on " + chosenHost() + " is discarded.");
         return Remark.of(Remark.Kind.NOTE, loss + dropped);
     }
 
@@ -389,7 +395,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return isEtcd2() ? cluster.versions().oldest() : chosen.place().version();
     }
 
-    private Address at() {
+    private Address chosenHost() {
         return chosen.address();
     }
 }

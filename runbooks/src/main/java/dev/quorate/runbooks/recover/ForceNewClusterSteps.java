@@ -40,19 +40,19 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
     }
 
     /// If so, the step that commits the log verifies again that no snapshot is needed.
-    boolean reliesOnItsLog() {
+    boolean reliesOnWalAlone() {
         return !isEtcd2() && !needsSnapshot(cluster, chosen);
     }
 
-    Step copyStep() {
+    Step copyDataStep() {
         return HostSteps.copyData(place(), copySuffix(), Risk.DISASTER);
     }
 
     /// In the old cluster these entries might not be committed, so the undo restores the copy.
-    Step commitLogStep() {
+    Step commitWalStep() {
         var isLearner = chosen.isLearner(cluster.seen());
         Check committed =
-                reliesOnItsLog() ? new RecoveryCheck.Reproducible(address()) : new DataCheck.LogCommitted(address());
+                reliesOnWalAlone() ? new RecoveryCheck.Reproducible(address()) : new DataCheck.LogCommitted(address());
         return new Step(
                 "Mark the whole log on " + address() + " as committed" + (isLearner ? ", and promote it there" : ""),
                 Risk.DISASTER,
@@ -82,7 +82,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                 address().value(),
                 new Check.Anything(),
                 new Action.Look(),
-                standsAloneCheck(),
+                soleMemberCheck(),
                 undoKeepingData(),
                 120));
         if (!isEtcd2()) {
@@ -96,7 +96,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                 "Set the peer URL of " + address() + " to " + url,
                 Risk.CHANGING,
                 member().hex(),
-                standsAloneCheck(),
+                soleMemberCheck(),
                 new Action.UpdatePeerUrl(member(), url),
                 new ClusterCheck.PeerUrlIs(member(), url),
                 new Undo.NotNeeded(),
@@ -110,11 +110,11 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         var steps = new ArrayList<>(
                 pod
                         ? StaticPodSteps.restartWithoutOverride(
-                                place(), forced, cluster.peerUrl(place()), standsAloneCheck(), Risk.DISASTER)
-                        : HostSteps.removeOverride(place(), forced, standsAloneCheck(), Risk.CHANGING));
+                                place(), forced, cluster.peerUrl(place()), soleMemberCheck(), Risk.DISASTER)
+                        : HostSteps.removeOverride(place(), forced, soleMemberCheck(), Risk.CHANGING));
         steps.add(steps.removeLast().sealing("the backup lacks the writes made since " + address() + " started alone"));
         if (needsSnapshot(cluster, chosen) && !pod) {
-            steps.addAll(HostSteps.restartWithCurrentSettings(place(), standsAloneCheck()));
+            steps.addAll(HostSteps.restartWithCurrentSettings(place(), soleMemberCheck()));
         }
         return steps;
     }
@@ -142,7 +142,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                 new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(address(), place().unit())));
     }
 
-    private Check standsAloneCheck() {
+    private Check soleMemberCheck() {
         return new ClusterCheck.StandsAlone(member());
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// out is not refused, because it may be the only copy of the data, and clients have logins of their own.
 record LoginAfterRestore(Snapshot snapshot) {
 
-    boolean admitsBot() {
+    boolean canBotLogIn() {
         return describeLockout().isEmpty();
     }
 
@@ -32,7 +32,7 @@ record LoginAfterRestore(Snapshot snapshot) {
     Remarks remarks() {
         var remarks = new Remarks.Builder();
         remarks.addAll(warning().stream().toList());
-        if (!admitsBot()) {
+        if (!canBotLogIn()) {
             remarks.add(
                     "I start all members without logging in, so I cannot verify their health or compare their data.");
             snapshot.alarms().stream()
@@ -62,7 +62,7 @@ record LoginAfterRestore(Snapshot snapshot) {
         if (!(snapshot.login() instanceof SnapshotLogin.Fails(var cause, var name))) {
             return "If my password was another one then, put that into my auth.password-file.";
         }
-        var user = Formats.shellWord(name);
+        var user = Formats.quoteForShell(name);
         var grant = "`etcdctl --user=root user grant-role " + user + " root`";
         return switch (cause) {
                     case NO_CREDENTIALS ->

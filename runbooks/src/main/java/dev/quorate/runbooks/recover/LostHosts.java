@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// The hosts that take no part in a restore. A member's host is left out only if the asker has named it after `lost`.
 /// Any other host that is out of reach only gets a warning, because it cannot talk to a cluster with another id.
 record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
-    static final String SLOT = "Y,Z";
+    static final String HOSTS_PLACEHOLDER = "Y,Z";
 
     /// Returns the hosts that are out of reach, and those that the asker says are.
     Set<Address> absentHosts() {
@@ -76,7 +76,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
     }
 
     List<Address> declaredLost() {
-        return ask.targets(SLOT).stream()
+        return ask.targets(HOSTS_PLACEHOLDER).stream()
                 .map(target ->
                         cluster.findHosts(target).stream().findFirst().orElseGet(() -> new Address(target.word())))
                 .toList();

@@ -33,12 +33,12 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                 .map(SurvivingMember::place)
                 .filter(place -> !place.unit().stopped())
                 .forEach(place -> steps.add(HostSteps.holdStopped(place, Risk.DISASTER, new Check.Anything())));
-        steps.addAll(compareLogs(first));
+        steps.addAll(compareWalSteps(first));
         first.forEach(one -> steps.add(startStep(one.place(), new Check.Anything())));
         if (!last.isEmpty()) {
             steps.add(VerifySteps.votersHealthy(ask, countVoters(first), 120));
         }
-        last.forEach(one -> steps.addAll(startIfCovered(one)));
+        last.forEach(one -> steps.addAll(startLaggingSteps(one)));
         var voters = countVoters(survivors);
         steps.add(VerifySteps.votersHealthy(ask, voters, 120));
         steps.add(VerifySteps.compareData(ask, voters));
@@ -75,12 +75,12 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
 
     /// A majority may need a member that lacks committed entries, and that member must not win the election. A running
     /// member does not report the term of its last entry, so it is stopped to read it.
-    private List<Step> compareLogs(List<SurvivingMember> first) {
+    private List<Step> compareWalSteps(List<SurvivingMember> first) {
         var furthest = first.getFirst();
         var lacking =
                 first.stream().filter(one -> one.lacksCommittedOf(furthest)).toList();
         var running = Stream.concat(Stream.of(furthest), lacking.stream())
-                .filter(one -> one.logEnd().isEmpty())
+                .filter(one -> one.walEnd().isEmpty())
                 .map(SurvivingMember::place)
                 .toList();
         if (lacking.isEmpty() || running.isEmpty()) {
@@ -94,7 +94,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         return steps;
     }
 
-    private List<Step> startIfCovered(SurvivingMember one) {
+    private List<Step> startLaggingSteps(SurvivingMember one) {
         var place = one.place();
         var covered = new DataCheck.DownWithoutMore(one.log().member(), place.address());
         return place.unit().stopped()

@@ -78,14 +78,14 @@ record NewClusterSteps(
                     Remedy.beforeAskingAgain("Run it from a unit, or end that process.")));
         }
         return places.stream()
-                .flatMap(place -> refuseWithoutTool(refusals, place)
+                .flatMap(place -> refuseWithoutEtcdutl(refusals, place)
                         .or(() -> new HostGuards(refusals, cluster.seen(), place).checkSpace(source.bytes()))
                         .stream())
                 .findFirst();
     }
 
     /// Checked up front: a missing tool found after the fences would lengthen the outage.
-    private Optional<Refusal> refuseWithoutTool(RefusalFactory refusals, EtcdHost place) {
+    private Optional<Refusal> refuseWithoutEtcdutl(RefusalFactory refusals, EtcdHost place) {
         return refusals.refuseIf(
                 place.facts().restorer().isEmpty(),
                 place.address()
@@ -99,7 +99,7 @@ record NewClusterSteps(
         var steps = new ArrayList<Step>();
         places.forEach(place -> steps.add(restoreStep(place, walIdentity(place, genesis))));
         places.forEach(
-                place -> steps.add(HostSteps.unmaskUnchanged(place, holdsLogCheck(place, genesis), Risk.DISASTER)));
+                place -> steps.add(HostSteps.unmaskUnchanged(place, holdsWalCheck(place, genesis), Risk.DISASTER)));
         steps.addAll(startSteps(genesis));
         return steps;
     }
@@ -192,7 +192,7 @@ record NewClusterSteps(
                 : place.dataOwner();
     }
 
-    private Check holdsLogCheck(EtcdHost place, Genesis genesis) {
+    private Check holdsWalCheck(EtcdHost place, Genesis genesis) {
         return new HostCheck.HoldsLog(place.address(), place.dataDirectory(), walIdentity(place, genesis));
     }
 
@@ -232,7 +232,7 @@ record NewClusterSteps(
                 usual.title(),
                 Risk.DISASTER,
                 usual.target(),
-                holdsLogCheck(place, genesis),
+                holdsWalCheck(place, genesis),
                 usual.action(),
                 usual.after(),
                 usual.undo(),
@@ -255,7 +255,7 @@ record NewClusterSteps(
                 "Start " + unit + " on " + at,
                 Risk.DISASTER,
                 at.value(),
-                holdsLogCheck(place, genesis),
+                holdsWalCheck(place, genesis),
                 new Action.Start(at, unit, cluster.peerUrl(place)),
                 new HostCheck.Runs(at, unit),
                 undo,

@@ -50,7 +50,7 @@ public final class RecoverCluster extends BuiltInRunbook {
     private static Planned planByHealth(Ask ask, ClusterState seen) {
         var refusals = new RefusalFactory("I did not plan to recover " + ask.cluster() + ".");
         var cluster = new ClusterWithoutQuorum(seen);
-        if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.isSplit()) {
+        if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.hasSplitBrain()) {
             return cluster.planCleanup(ask).orElseGet(() -> planFor(ask, cluster, refusals));
         }
         return seen.health() instanceof ClusterHealth.Clear health
@@ -58,7 +58,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                         .plan(cluster.findHosts(ask.target("X")), Arithmetic.of(health))
                         .or(() -> StaleMajority.find(ask, cluster).map(_ -> planFor(ask, cluster, refusals)))
                         .orElseGet(() -> refuseWithQuorum(ask, cluster, health, refusals))
-                : refusals.unclearCluster(seen);
+                : refusals.refuseUnclearCluster(seen);
     }
 
     private static Refusal refuseWithQuorum(
@@ -85,7 +85,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         }
         return cluster.survivors().stream()
                 .filter(one -> named.contains(one.address()))
-                .filter(one -> one.dataExtent().isEmpty() && one.isSilent(cluster.seen()))
+                .filter(one -> one.dataExtent().isEmpty() && one.isUnresponsive(cluster.seen()))
                 .findFirst()
                 .map(one -> refusals.refuse(
                         why + " What " + one.address() + " holds could not be read.",
@@ -122,7 +122,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         var survivors = cluster.survivors();
         var chosen = SurvivingMember.findAt(host, survivors);
         if (chosen.isEmpty()
-                && SurvivingMember.findAt(host, cluster.hostsWithLog()).isPresent()) {
+                && SurvivingMember.findAt(host, cluster.hostsWithWal()).isPresent()) {
             var best = survivors.getFirst();
             return refusals.refuse(
                     "What " + host + " holds is empty or from before a restore. " + best.describeHostData()
@@ -141,10 +141,10 @@ public final class RecoverCluster extends BuiltInRunbook {
         }
         if (survivors.size() == 1
                 && BlockingFindings.findDatabaseDamage(host, cluster.seen()).isPresent()) {
-            return refusals.unclearCluster(cluster.seen());
+            return refusals.refuseUnclearCluster(cluster.seen());
         }
 
-        return cluster.isSplit()
+        return cluster.hasSplitBrain()
                 ? planForSplit(ask, cluster, refusals, chosen.get())
                 : planFromSurvivor(ask, cluster, refusals, chosen.get());
     }
@@ -153,7 +153,7 @@ public final class RecoverCluster extends BuiltInRunbook {
             Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember named) {
         var side = SplitBrainRecovery.of(cluster, named.address());
         if (side.isEmpty()) {
-            return refusals.unclearCluster(cluster.seen());
+            return refusals.refuseUnclearCluster(cluster.seen());
         }
         var refusal = side.get().findRefusal(refusals);
         if (refusal.isPresent()) {
@@ -179,9 +179,9 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .toList();
         if (!cluster.isMajority(whole)
                 || cluster.hasOutdatedPeerUrls()
-                || cluster.isOutvoted(survivors)
+                || cluster.wouldOutvoteNewestData(survivors)
                 || whole.stream().anyMatch(one -> whole.stream().anyMatch(one::hasLaterHistory))) {
-            return planSingleStart(ask, cluster, refusals, chosen);
+            return planForceNewCluster(ask, cluster, refusals, chosen);
         }
         var unknown =
                 survivors.stream().filter(one -> one.dataExtent().isEmpty()).findFirst();
@@ -202,7 +202,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                         .findUnsafeStart()
                         .filter(unsafe -> unsafe.reason() == StartVerdict.Reason.DATA)
                         .isPresent()
-                ? planSingleStart(ask, cluster, refusals, chosen)
+                ? planForceNewCluster(ask, cluster, refusals, chosen)
                 : together;
     }
 
@@ -218,7 +218,7 @@ public final class RecoverCluster extends BuiltInRunbook {
     }
 
     /// The others give up their data for the chosen member's, so none of them may have more than it has.
-    private static Planned planSingleStart(
+    private static Planned planForceNewCluster(
             Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, SurvivingMember chosen) {
         var others = cluster.survivors().stream()
                 .filter(one -> !one.address().equals(chosen.address()))
@@ -234,8 +234,8 @@ public final class RecoverCluster extends BuiltInRunbook {
         var chosen = start.chosen();
         for (var more : others) {
             if (more.isAheadOf(chosen)) {
-                var why = more.address() + " holds more than " + chosen.address() + ": " + more.describeAmount()
-                        + ", against " + chosen.describeAmount() + ".";
+                var why = more.address() + " holds more than " + chosen.address() + ": " + more.describeDataExtent()
+                        + ", against " + chosen.describeDataExtent() + ".";
                 var recover = new RebuildSource(start.cluster().seen()).recoverCommand(more.address());
                 var otherwise =
                         "If its data turns out to be unusable, rename its `member` directory, keep it, and ask again.";
@@ -280,7 +280,7 @@ public final class RecoverCluster extends BuiltInRunbook {
     private static String adviseHealthCheck(List<SurvivingMember> started, ClusterWithoutQuorum cluster) {
         var silent = started.stream()
                 .filter(one -> one.unit().running())
-                .filter(one -> one.isSilent(cluster.seen()))
+                .filter(one -> one.isUnresponsive(cluster.seen()))
                 .toList();
         return cluster.isMajority(silent)
                 ? "First run `etcdctl endpoint health` on "

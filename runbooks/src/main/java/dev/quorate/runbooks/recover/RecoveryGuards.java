@@ -21,13 +21,13 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .map(refusals::forCause)
                 .or(this::refuseForeignManager)
                 .or(() -> refuseUnreachedHost(lost))
-                .or(() -> refuseFalselyLost(lost))
+                .or(() -> refuseWrongLostHost(lost))
                 .or(this::refuseUnstoppable)
                 .or(() -> refusals.refuseMixedMajors(cluster.versions()))
                 .or(this::refuseUnknownVersion)
                 .or(this::checkUnits)
                 .or(this::refuseParkedManifest)
-                .or(() -> cluster.isSplit()
+                .or(() -> cluster.hasSplitBrain()
                         ? Optional.empty()
                         : refuseSeveralClusters().or(this::refuseDuplicateMembers));
     }
@@ -58,7 +58,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                         + " made there since.";
     }
 
-    private Optional<Refusal> refuseFalselyLost(Set<Address> lost) {
+    private Optional<Refusal> refuseWrongLostHost(Set<Address> lost) {
         return lost.stream()
                 .filter(address -> !cluster.hostsWithoutUnit().contains(address))
                 .filter(address -> !cluster.unreachedAddresses().contains(address))
@@ -96,7 +96,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .or(guards::checkUnit)
                 .or(guards::checkDataDirectory)
                 .or(() -> guards.checkClientPort(cluster.seen().endpoints()))
-                .or(() -> guards.checkRunsMember(cluster.peerUrl(place)));
+                .or(() -> guards.checkUnitRunsMember(cluster.peerUrl(place)));
     }
 
     /// kubelet would start, and etcd would not.

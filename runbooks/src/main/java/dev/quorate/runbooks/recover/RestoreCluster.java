@@ -35,7 +35,7 @@ public final class RestoreCluster extends BuiltInRunbook {
     public Planned plan(Ask ask, ClusterState seen) {
         var refusals = new RefusalFactory("I did not plan to restore " + ask.cluster() + ".");
         return seen.health() instanceof ClusterHealth.Blind
-                ? refusals.unclearCluster(seen)
+                ? refusals.refuseUnclearCluster(seen)
                 : PlanPipeline.planAndReview(seen, observed -> {
                     var cluster = new ClusterWithoutQuorum(observed);
                     return ServingClusterRestore.of(cluster)
@@ -74,7 +74,8 @@ public final class RestoreCluster extends BuiltInRunbook {
         if (hands.isPresent()) {
             var warnings = new ArrayList<>(new SnapshotWarnings(snapshot, cluster.seen()).remarks());
             new LoginAfterRestore(snapshot).warning().ifPresent(warnings::add);
-            return hands.get().restoreCluster(snapshot, cluster.voters(), ask.targets(LostHosts.SLOT), warnings);
+            return hands.get()
+                    .restoreCluster(snapshot, cluster.voters(), ask.targets(LostHosts.HOSTS_PLACEHOLDER), warnings);
         }
         var lost = new LostHosts(ask, cluster, refusals);
         var refusal = new RecoveryGuards(refusals, cluster)

@@ -97,7 +97,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                 "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the restored cluster.");
         suggestMilderCure(snapshot).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));
         cluster.usableHosts().stream()
-                .filter(place -> health.voters().stream().noneMatch(voter -> isOn(voter, place)))
+                .filter(place -> health.voters().stream().noneMatch(voter -> isMemberOnHost(voter, place)))
                 .forEach(place -> remarks.add(
                         "WARNING: " + place.address() + " is no voter now, and becomes one of the restored cluster."));
         membersLeftOut()
@@ -130,10 +130,10 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
 
     private Stream<Member> membersLeftOut() {
         return health.members().stream()
-                .filter(member -> cluster.usableHosts().stream().noneMatch(place -> isOn(member, place)));
+                .filter(member -> cluster.usableHosts().stream().noneMatch(place -> isMemberOnHost(member, place)));
     }
 
-    private boolean isOn(Member member, EtcdHost place) {
+    private boolean isMemberOnHost(Member member, EtcdHost place) {
         return memberOn(place).filter(member::equals).isPresent()
                 || (!health.healthy(member) && member.isAt(place.address()));
     }

@@ -40,14 +40,14 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 snapshot.revision(),
                 snapshot.bytes(),
                 !snapshot.alarms().isEmpty(),
-                new LoginAfterRestore(snapshot).admitsBot());
+                new LoginAfterRestore(snapshot).canBotLogIn());
         var replaced = servingCluster().map(now -> now.health().id());
-        var anew = new NewClusterSteps(ask, cluster, cluster.usableHosts(), source, replaced);
-        return anew.plan(refusals, genesis -> plan(anew, genesis));
+        var newCluster = new NewClusterSteps(ask, cluster, cluster.usableHosts(), source, replaced);
+        return newCluster.plan(refusals, genesis -> plan(newCluster, genesis));
     }
 
-    private Plan plan(NewClusterSteps anew, Genesis genesis) {
-        var places = anew.places();
+    private Plan plan(NewClusterSteps newCluster, Genesis genesis) {
+        var places = newCluster.places();
         var steps = new ArrayList<Step>();
         servingCluster().ifPresent(now -> {
             steps.add(now.snapshotStep(ask));
@@ -64,21 +64,21 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             places.forEach(place ->
                     steps.add(sendSnapshotStep(place, new HostCheck.NoData(place.address(), place.dataDirectory()))));
         }
-        steps.addAll(anew.restoreAndStartSteps(genesis));
-        steps.addAll(anew.verifySteps(genesis));
-        if (places.size() > 1 && anew.source().admitsBot()) {
+        steps.addAll(newCluster.restoreAndStartSteps(genesis));
+        steps.addAll(newCluster.verifySteps(genesis));
+        if (places.size() > 1 && newCluster.source().admitsBot()) {
             steps.add(VerifySteps.compareData(ask, places.size()));
         }
         return new Plan(
                 "restore cluster " + ask.cluster() + " from " + snapshot.fileName(),
                 ask,
                 genesis.clusterId(),
-                anew.version().toString(),
+                newCluster.version().toString(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
                 cluster.votingSeats(),
                 places.stream().map(EtcdHost::focus).toList(),
-                remarks(anew, genesis),
+                remarks(newCluster, genesis),
                 steps);
     }
 
@@ -108,7 +108,7 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 1800);
     }
 
-    private Remarks remarks(NewClusterSteps anew, Genesis genesis) {
+    private Remarks remarks(NewClusterSteps newCluster, Genesis genesis) {
 
         var remarks = new Remarks.Builder();
         remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
@@ -117,16 +117,16 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 + ".");
         remarks.addAll(new LoginAfterRestore(snapshot).remarks());
         servingCluster().ifPresent(now -> remarks.addAll(now.remarks(snapshot)));
-        remarks.addAll(anew.remarks(genesis));
-        if (anew.source().admitsBot()) {
-            describeAlarms(anew.places()).forEach(remarks::add);
+        remarks.addAll(newCluster.remarks(genesis));
+        if (newCluster.source().admitsBot()) {
+            describeAlarms(newCluster.places()).forEach(remarks::add);
         }
         remarks.addAll(new SnapshotWarnings(snapshot, cluster.seen()).remarks());
         cluster.survivors().stream()
-                .filter(one -> !one.isEmpty() && !isHeldByQuorum(one))
+                .filter(one -> !one.isEmpty() && !quorumHasDataOf(one))
                 .map(this::describeDiscardedData)
                 .forEach(remarks::add);
-        remarks.addAll(anew.bootWarnings());
+        remarks.addAll(newCluster.bootWarnings());
 
         remarks.addAll(new LostHosts(ask, cluster, refusals).remarks());
         remarks.addAll(cluster.remarks());
@@ -135,7 +135,7 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     /// Whether the serving cluster is known to have all of this member's data, so that the card's figures include it.
-    private boolean isHeldByQuorum(SurvivingMember one) {
+    private boolean quorumHasDataOf(SurvivingMember one) {
         var seen = cluster.seen();
         return seen.health() instanceof ClusterHealth.Clear health
                 && (health.member(one.log().member()).filter(health::healthy).isPresent()

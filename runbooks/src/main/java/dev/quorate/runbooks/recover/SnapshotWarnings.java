@@ -32,7 +32,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
             doubts.add("I fetched this snapshot from " + snapshot.copy().orElse("the second place") + ".");
         }
         var catalog = seen.catalog();
-        doubts.addAll(warnAboutItsData(catalog));
+        doubts.addAll(warnOfSnapshotData(catalog));
         doubts.addAll(compareWithOthers(catalog));
         var loss = KeyLoss.in(seen);
         loss.filter(lost -> lost.isBefore(snapshot))
@@ -40,16 +40,16 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
                         + " not bring them back."
                         + lost.snapshot()
                                 .map(earlier -> " " + BotCommand.restore(earlier)
-                                        + (lost.isLikelyIn(earlier) ? " does." : " may."))
+                                        + (lost.likelyHasLostKeys(earlier) ? " does." : " may."))
                                 .orElse("")));
         doubts.addAll(new KeptCopies(keepOnlyAlternatives(catalog, loss)).warnings(Copy.of(snapshot, seen.lineage())));
         return doubts;
     }
 
-    private List<String> warnAboutItsData(SnapshotCatalog catalog) {
+    private List<String> warnOfSnapshotData(SnapshotCatalog catalog) {
         var doubts = new ArrayList<String>();
         var isSafetyCopy = snapshot.provenance().purpose() == Provenance.Purpose.BEFORE_RESTORE;
-        if (catalog.wasReplaced(snapshot)) {
+        if (catalog.wasReplacedByRestore(snapshot)) {
             doubts.add("WARNING: This snapshot holds the data that an earlier restore has replaced."
                     + (isSafetyCopy ? " I saved it right before that restore." : ""));
         } else if (isSafetyCopy) {
@@ -64,7 +64,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
         var agreement = snapshot.provenance().agreement();
         if (agreement.filter(MemberAgreement::isDisputed).isPresent()) {
             doubts.add("WARNING: The members' data differed when this snapshot was saved, and no majority had its data."
-                    + catalog.lastWithMajority()
+                    + catalog.lastMajorityAgreed()
                             .map(one ->
                                     " A majority had that of `" + one.fileName() + "` " + describeAgeAndKeys(one) + ".")
                             .orElse(""));
@@ -74,7 +74,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
 
     private List<String> compareWithOthers(SnapshotCatalog catalog) {
         var doubts = new ArrayList<String>();
-        var losses = catalog.listLossesBefore(snapshot);
+        var losses = catalog.listPreLossSnapshots(snapshot);
         losses.forEach(one -> doubts.add(
                 "WARNING: This snapshot may lack data that `" + one.fileName() + "` has " + describeAgeAndKeys(one)
                         + ". After that one, " + one.provenance().held().orElseThrow() + "."));

@@ -157,7 +157,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
     }
 
     private Optional<SurvivingMember> findSurvivor(Address host) {
-        return SurvivingMember.findAt(host, cluster.hostsWithLog());
+        return SurvivingMember.findAt(host, cluster.hostsWithWal());
     }
 
     private boolean isAnswering(EtcdHost place) {

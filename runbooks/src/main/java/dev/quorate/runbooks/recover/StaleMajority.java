@@ -14,14 +14,14 @@ import java.util.Optional;
 record StaleMajority(SurvivingMember chosen, Copies copies) {
     /// Returns empty if the cluster has all of the named member's data, or if that is unknown.
     static Optional<StaleMajority> find(Ask ask, ClusterWithoutQuorum cluster) {
-        if (!(cluster.seen().health() instanceof ClusterHealth.Clear health) || cluster.isSplit()) {
+        if (!(cluster.seen().health() instanceof ClusterHealth.Clear health) || cluster.hasSplitBrain()) {
             return Optional.empty();
         }
         var named = cluster.findHosts(ask.target("X"));
         var copies = new Copies(cluster.seen(), health);
         return cluster.survivors().stream()
                 .filter(one -> named.size() == 1 && one.address().equals(named.getFirst()))
-                .filter(one -> one.isSilent(cluster.seen()))
+                .filter(one -> one.isUnresponsive(cluster.seen()))
                 .filter(one -> Copies.isUnique(copies.standing(one.address())))
                 .findFirst()
                 .map(one -> new StaleMajority(one, copies));

@@ -29,7 +29,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
         return EtcdHost.of(host)
                 .flatMap(place ->
                         place.wal().map(log -> new SurvivingMember(place, log, Copy.on(host.address(), seen))))
-                .filter(one -> one.logEnd().filter(end -> end.index() == 0).isEmpty());
+                .filter(one -> one.walEnd().filter(end -> end.index() == 0).isEmpty());
     }
 
     static Optional<SurvivingMember> findAt(Address host, List<SurvivingMember> among) {
@@ -49,12 +49,12 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     /// Whether no endpoint answers as this member.
-    boolean isSilent(ClusterState seen) {
+    boolean isUnresponsive(ClusterState seen) {
         return seen.answeringAs(log.member()).isEmpty();
     }
 
     /// The end of a stopped member's log.
-    Optional<LogEnd> logEnd() {
+    Optional<LogEnd> walEnd() {
         return copy.flatMap(Copy::end);
     }
 
@@ -102,12 +102,12 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     String describe() {
-        return place.address() + " (" + log.member() + "): " + describePosition();
+        return place.address() + " (" + log.member() + "): " + describeRaftPosition();
     }
 
-    private String describePosition() {
-        if (logEnd().isPresent()) {
-            var known = logEnd().get();
+    private String describeRaftPosition() {
+        if (walEnd().isPresent()) {
+            var known = walEnd().get();
             return dataExtent().map(DataExtent::words).orElse("log index " + known.index()) + ", term " + known.term()
                     + ", known committed " + known.commit() + (known.torn() ? ", its last record is torn" : "");
         }
@@ -121,17 +121,17 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
 
     /// How far its data goes, for a sentence that compares two.
     String describeHostData() {
-        return place.address() + " holds " + describeAmount();
+        return place.address() + " holds " + describeDataExtent();
     }
 
-    String describeAmount() {
+    String describeDataExtent() {
         return dataExtent().map(DataExtent::words).orElse("an unknown amount of data");
     }
 
     /// Whether etcd crash-loops or has failed, and its log also cannot be read to its end. Either alone says nothing
     /// about the data: a wrong flag also fails the unit, as does a start that finds no quorum within 90 s.
     boolean isCrashing() {
-        return logEnd().isEmpty()
+        return walEnd().isEmpty()
                 && (place.unit().crashLoops() || place.unit().activeState().equals("failed"));
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record UnappliedLogEntries(long applied, long committed, long uncommitted) {
     /// Returns nothing while etcd runs, and for a log that cannot be read.
     static Optional<UnappliedLogEntries> of(SurvivingMember one) {
-        return one.logEnd()
+        return one.walEnd()
                 .flatMap(end -> one.database().map(database -> {
                     // The database's index may stand still while no key changes, so the last write decides where it is
                     // known.

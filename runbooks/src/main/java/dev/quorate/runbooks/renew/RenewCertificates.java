@@ -43,7 +43,7 @@ public final class RenewCertificates extends BuiltInRunbook {
     public Planned plan(Ask ask, ClusterState observed) {
         var refusals = new RefusalFactory("I did not plan to renew the certificates of " + ask.cluster() + ".");
         return PlanPipeline.planAndReview(observed, seen -> switch (seen.health()) {
-            case ClusterHealth.Blind _ -> refusals.unclearCluster(seen);
+            case ClusterHealth.Blind _ -> refusals.refuseUnclearCluster(seen);
             case ClusterHealth.Clear health ->
                 plan(ask, seen, refusals, Optional.of(health.id()), Arithmetic.of(health));
             case ClusterHealth.NoQuorum _ -> {
@@ -66,7 +66,7 @@ public final class RenewCertificates extends BuiltInRunbook {
         var refusal = refuseSharedHost(members, refusals)
                 .or(() -> BlockingFindings.findRenewalBlocker(seen).map(refusals::forCause))
                 .or(() -> hosts.stream()
-                        .flatMap(host -> host.findFault().stream())
+                        .flatMap(host -> host.findCertificateFault().stream())
                         .findFirst()
                         .map(fault -> refuseForFault(fault, refusals)))
                 .or(() -> refusals.refuseIf(
@@ -104,12 +104,12 @@ public final class RenewCertificates extends BuiltInRunbook {
         var why = fault.why().replaceFirst("^on ", "On ") + ".";
         return fault.kind() == CertificateValidator.Fault.Kind.AUTHORITY
                 ? refusals.refuse(
-                        why + " " + CertificateCheck.NO_NEW_AUTHORITY + ".",
+                        why + " " + CertificateCheck.NEW_CA_REFUSAL + ".",
                         Remedy.beforeAskingAgain("Put the cluster's present authority back on that host, or have it"
                                 + " sign the new certificates."))
                 : refusals.refuse(
                         why,
-                        Remedy.beforeAskingAgain("Correct that file. If its name ends with " + TlsFiles.STAGED
+                        Remedy.beforeAskingAgain("Correct that file. If its name ends with " + TlsFiles.STAGED_SUFFIX
                                 + ", etcd does not use it, and you can also delete it."));
     }
 
@@ -123,7 +123,7 @@ public final class RenewCertificates extends BuiltInRunbook {
         }
         var first = seen.endpoints().getFirst().endpoint().address();
         return refusals.refuse(
-                "I cannot work on any of its hosts. " + RenewalHost.explainLeftOut(first, seen),
+                "I cannot work on any of its hosts. " + RenewalHost.explainSkippedHost(first, seen),
                 Remedy.of(List.of(new Cure.ByHand(
                         "Have the same CA sign new certificates for the same names and usages, and put them in place"
                                 + " on each host. etcd needs no restart. If kubeadm made the nodes, run this on each as"

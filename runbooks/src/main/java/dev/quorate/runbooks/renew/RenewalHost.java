@@ -62,7 +62,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     }
 
     /// Says in a sentence why there is no `RenewalHost` at this address.
-    static String explainLeftOut(Address host, ClusterState seen) {
+    static String explainSkippedHost(Address host, ClusterState seen) {
         return switch (seen.host(host).orElse(null)) {
             case null -> host + " is not in my configuration.";
             case HostView.Unreached unreached -> "I cannot reach " + host + ": " + unreached.why() + ".";
@@ -85,17 +85,17 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     }
 
     boolean hasExpired() {
-        return found.hasExpiredPort(seen.at());
+        return found.hasExpiredCertificate(seen.at());
     }
 
     boolean expiresSoon() {
         return found.earliestExpiry(KeyPair::current)
-                .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.DUE)))
+                .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.RENEWAL_WINDOW)))
                 .isPresent();
     }
 
     CertificateSource certificateSource() {
-        if (found.hasStaged()) {
+        if (found.hasStagedFiles()) {
             return CertificateSource.STAGED;
         }
         // systemd copies such files for each start, and nobody can write there.
@@ -117,8 +117,8 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
 
     /// When a plan is asked again for a host that was away, the others do not need another turn.
     private boolean isRenewedAlready() {
-        var soon = seen.at().plus(ClusterCertificates.DUE);
-        var late = seen.at().plus(KUBEADM_VALIDITY).minus(ClusterCertificates.DUE);
+        var soon = seen.at().plus(ClusterCertificates.RENEWAL_WINDOW);
+        var late = seen.at().plus(KUBEADM_VALIDITY).minus(ClusterCertificates.RENEWAL_WINDOW);
         return found.earliestExpiry(KeyPair::current).filter(late::isBefore).isPresent()
                 && seen.exam().certificates().hosts().values().stream()
                         .flatMap(other -> other.earliestExpiry(KeyPair::current).stream())
@@ -131,7 +131,9 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
 
     /// Whether its certificates are due, and the plan has no way to new ones.
     boolean staysUnrenewed() {
-        return !getsNewFiles() && expiresSoon() && (found.stalePorts().isEmpty() || hasExpiredFile());
+        return !getsNewFiles()
+                && expiresSoon()
+                && (found.portsWithOldCertificate().isEmpty() || hasExpiredFile());
     }
 
     private boolean hasExpiredFile() {
@@ -145,7 +147,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
                 || (place.version().isAtLeast(3, 2, 19) && !place.version().isAtLeast(3, 3, 0));
         return place.unit().running()
                 && !staysUnrenewed()
-                && (!found.stalePorts().isEmpty() || (getsNewFiles() && !rereads));
+                && (!found.portsWithOldCertificate().isEmpty() || (getsNewFiles() && !rereads));
     }
 
     /// Returns the folder, if etcd uses the files that kubeadm makes and no others.
@@ -185,14 +187,14 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     }
 
     /// Returns what is known to be wrong before anything runs.
-    Optional<CertificateValidator.Fault> findFault() {
+    Optional<CertificateValidator.Fault> findCertificateFault() {
         var review = new CertificateValidator(seen, address(), found);
         return switch (certificateSource()) {
-            case STAGED -> review.checkStaged();
+            case STAGED -> review.checkStagedFiles();
             case COMMAND -> Optional.empty();
             case KUBEADM ->
                 Optional.ofNullable(found.authorities().get(Use.CLIENT)).flatMap(review::checkSigner);
-            case NONE -> staysUnrenewed() ? Optional.empty() : review.checkReplaced();
+            case NONE -> staysUnrenewed() ? Optional.empty() : review.checkAfterRenewal();
         };
     }
 
@@ -201,7 +203,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     List<Step> steps(Ask ask, boolean rejoins) {
         var suffix = FileTimestamp.suffix(seen);
         var fit = new CertificateCheck.NewFilesFit(
-                address(), found.hasStaged() ? found.fingerprint(KeyPair::stagedOrCurrent) : "");
+                address(), found.hasStagedFiles() ? found.fingerprint(KeyPair::stagedOrCurrent) : "");
         var check = VerifySteps.waitUntil(ask, "Check the new certificates on " + address(), fit, CHECK_SECONDS);
         var install = installStep(fit, rejoins);
         return switch (certificateSource()) {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 ///
 /// - `members`: those count as healthy that the bot or their own host finds so
 record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members, List<RenewalHost> hosts) {
-    private static final int SERVE_SECONDS = 60;
+    private static final int VERIFY_SECONDS = 60;
 
     /// kubelet waits up to five minutes before it starts a pod again that it has ended for lack of a quorum.
     private static final int REJOIN_SECONDS = 420;
@@ -45,13 +45,13 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
             if (check.judgeElection(seen) instanceof StartVerdict.Unsafe unsafe) {
                 return refuseUnsafeElection(unsafe, refusals);
             }
-            steps.add(VerifySteps.waitUntil(ask, "Compare the members' data", check, SERVE_SECONDS));
+            steps.add(VerifySteps.waitUntil(ask, "Compare the members' data", check, VERIFY_SECONDS));
         }
         var starts = new RenewalStartSteps(this, refusals);
         for (var host : hosts) {
             steps.addAll(host.steps(ask, rejoinsByItself(host)));
-            if (isVerifiedAtOnce(host)) {
-                verifyServedStep(host, host.inspectedPorts(), SERVE_SECONDS).ifPresent(steps::add);
+            if (canVerifyImmediately(host)) {
+                verifyServedStep(host, host.inspectedPorts(), VERIFY_SECONDS).ifPresent(steps::add);
             }
         }
         steps.addAll(starts.steps());
@@ -112,19 +112,19 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
     }
 
     /// A member that is down for another reason proves nothing, and must not hold up the others.
-    boolean isVerifiedAtOnce(RenewalHost host) {
+    boolean canVerifyImmediately(RenewalHost host) {
         return !host.staysUnrenewed()
                 && !host.needsRestart()
                 && (host.isHealthy() || (isHealthUnknown() && !host.hasExpired()));
     }
 
-    boolean isBotShutOut() {
+    boolean hasBotCertExpired() {
         return seen.exam().certificates().own().expiresBefore(seen.at());
     }
 
     /// Whether neither the bot nor any host can ask etcd.
     boolean isHealthUnknown() {
-        return isBotShutOut()
+        return hasBotCertExpired()
                 && !(seen.health() instanceof ClusterHealth.Clear)
                 && hosts.stream()
                         .allMatch(host -> host.found().connections().healthy().isEmpty());
@@ -147,7 +147,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
             return steps;
         }
         var title = "Verify that " + Amounts.count(quorum.healthy(), "voter is", "voters are") + " healthy";
-        if (isBotShutOut()) {
+        if (hasBotCertExpired()) {
             var voting = end.seats().stream()
                     .filter(seat -> seat.voter() && seat.healthy())
                     .map(Arithmetic.Seat::peerUrl)
@@ -171,7 +171,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                 ask,
                 title,
                 new ClusterCheck.HealthyVoters(quorum.healthy()),
-                isRepair ? REJOIN_SECONDS : SERVE_SECONDS));
+                isRepair ? REJOIN_SECONDS : VERIFY_SECONDS));
         if (isRepair && quorum.healthy() > 1) {
             steps.add(VerifySteps.compareData(ask, quorum.healthy()));
         }

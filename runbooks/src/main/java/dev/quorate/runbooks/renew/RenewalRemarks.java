@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 
 /// What the card of a renewal says beside its steps: the dates, and all that the plan leaves to people.
 record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
-    private static final String HOSTS = "HOSTS";
-    private static final String INSPECTION =
+    private static final String HOSTS_MARK = "HOSTS";
+    private static final String INSPECT_COMMAND =
             "openssl x509 -noout -subject -issuer -ext subjectAltName,extendedKeyUsage -in ";
 
     /// `end` is the quorum that is expected after the plan.
@@ -91,18 +91,19 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 first.explainKubeadmObstacle().orElse("My configuration names no `renew-command` that makes them.");
         var sign = new Cure.ByHand(
                 "Have the same CA sign new ones for the same names and usages. Put each beside its old file, as "
-                        + files.getFirst() + TlsFiles.STAGED + ", and likewise a new key. To see the old names and"
+                        + files.getFirst() + TlsFiles.STAGED_SUFFIX
+                        + ", and likewise a new key. To see the old names and"
                         + " usages, in a root shell on " + first.address() + ":",
-                files.stream().map(INSPECTION::concat).toList());
+                files.stream().map(INSPECT_COMMAND::concat).toList());
         var why = "I have no new certificates for " + listHosts(due) + ". " + obstacle;
         return Optional.of(refusals.refuse(why, Remedy.of(List.of(sign)).thenAskAgain()));
     }
 
     private List<String> describeSkippedHosts() {
         var absent = absentHosts()
-                .map(host -> RenewalHost.explainLeftOut(host, seen()) + " Its certificates stay as they are.");
-        var due = groupByHosts(host -> Optional.of(
-                        "I have no new certificates for " + HOSTS + ". The old ones " + describeOldExpiry(host) + ".")
+                .map(host -> RenewalHost.explainSkippedHost(host, seen()) + " Its certificates stay as they are.");
+        var due = groupByHosts(host -> Optional.of("I have no new certificates for " + HOSTS_MARK + ". The old ones "
+                        + describeOldExpiry(host) + ".")
                 .filter(_ -> host.staysUnrenewed()));
         return Stream.concat(absent, due.stream()).toList();
     }
@@ -130,7 +131,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     }
 
     private Optional<String> describeExpiryDates(RenewalHost host) {
-        var old = "On " + HOSTS + ", the old certificates " + describeOldExpiry(host) + ". ";
+        var old = "On " + HOSTS_MARK + ", the old certificates " + describeOldExpiry(host) + ". ";
         return switch (host.certificateSource()) {
             case STAGED ->
                 Optional.of(old + "The new ones, which you have put beside them, end on "
@@ -142,7 +143,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                         + ", unless kubeadm's configuration sets another validity. They are " + listKubeadmFiles(host)
                         + ".");
             case NONE ->
-                Optional.of("On " + HOSTS + ", I check the certificates that are in place. They "
+                Optional.of("On " + HOSTS_MARK + ", I check the certificates that are in place. They "
                                 + describeOldExpiry(host) + ".")
                         .filter(_ -> !host.staysUnrenewed());
         };
@@ -168,7 +169,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     }
 
     private Optional<String> describeOldFiles(RenewalHost host) {
-        return Optional.of("I keep the old files on " + HOSTS + " with the ending ." + FileTimestamp.suffix(seen())
+        return Optional.of("I keep the old files on " + HOSTS_MARK + " with the ending ." + FileTimestamp.suffix(seen())
                         + (host.hasExpired()
                                 ? ". `abort` does not put them back, because they have expired."
                                 : ". `abort` puts them back."))
@@ -177,25 +178,25 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
 
     private Optional<String> describeRestartNeed(RenewalHost host) {
         if (starts.willStart(host) && host.needsRestart()) {
-            return Optional.of("etcd on " + HOSTS + " does not pick up new files while it runs, so I restart it."
+            return Optional.of("etcd on " + HOSTS_MARK + " does not pick up new files while it runs, so I restart it."
                     + (host.isHealthy() ? "" : " That ends the connections that are still open."));
         }
         if (renewal.rejoinsByItself(host)) {
             var delay = " If kubelet has ended the pod, it may take five minutes to start it again.";
-            return Optional.of("etcd on " + HOSTS + " needs no restart."
+            return Optional.of("etcd on " + HOSTS_MARK + " needs no restart."
                     + (host.place().unit().isPod() ? delay : ""));
         }
         if (!host.getsNewFiles() || host.needsRestart() || starts.willStart(host)) {
             return Optional.empty();
         }
-        if (!renewal.isVerifiedAtOnce(host)) {
+        if (!renewal.canVerifyImmediately(host)) {
             return Optional.of(
-                    "etcd on " + HOSTS + " is down, so I cannot verify that it serves the new certificates.");
+                    "etcd on " + HOSTS_MARK + " is down, so I cannot verify that it serves the new certificates.");
         }
         var isUnseen = Stream.of(Use.SERVER, Use.PEER)
                 .anyMatch(use -> host.found().findPair(use).isPresent()
                         && !host.inspectedPorts().contains(use));
-        return Optional.of("etcd on " + HOSTS + " needs no restart."
+        return Optional.of("etcd on " + HOSTS_MARK + " needs no restart."
                 + (isUnseen
                         ? " I cannot verify what each of its ports serves: one is closed to"
                                 + " me, and the host has no openssl."
@@ -208,9 +209,9 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         }
         return host.needsRestart()
                 ? starts.explainNoRestart(host)
-                        .map(why -> "etcd on " + HOSTS + " shows its old certificates until you restart it. I do not: "
-                                + why)
-                : Optional.of("etcd on " + HOSTS + " stays stopped. Ask " + BotCommand.DIAGNOSE
+                        .map(why -> "etcd on " + HOSTS_MARK
+                                + " shows its old certificates until you restart it. I do not: " + why)
+                : Optional.of("etcd on " + HOSTS_MARK + " stays stopped. Ask " + BotCommand.DIAGNOSE
                                 + " how to bring it back.")
                         .filter(_ -> host.place().unit().stopped());
     }
@@ -220,11 +221,13 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         var others = new TreeMap<>(host.found().others());
         others.values()
                 .removeIf(chain -> chain.until()
-                        .isAfter(seen().at().plus(RenewalHost.KUBEADM_VALIDITY).minus(ClusterCertificates.DUE)));
+                        .isAfter(seen().at()
+                                .plus(RenewalHost.KUBEADM_VALIDITY)
+                                .minus(ClusterCertificates.RENEWAL_WINDOW)));
         return others.values().stream()
                 .map(CertificateChain::until)
                 .min(Instant::compareTo)
-                .map(end -> "I do not renew these certificates of Kubernetes on " + HOSTS + ": "
+                .map(end -> "I do not renew these certificates of Kubernetes on " + HOSTS_MARK + ": "
                         + String.join(", ", others.keySet()) + ". The first "
                         + (end.isBefore(seen().at()) ? "expired on " : "ends on ") + Utc.date(end)
                         + ". On one node after the other, run `kubeadm certs renew all`, and restart the pods"
@@ -238,14 +241,14 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .toList();
         var relied = host.found()
                 .earliestExpiry(KeyPair::stagedOrCurrent)
-                .filter(_ -> host.found().hasStaged())
+                .filter(_ -> host.found().hasStagedFiles())
                 .orElseGet(() -> seen().at().plus(RenewalHost.KUBEADM_VALIDITY));
         return host.found().authorities().values().stream()
                 .flatMap(file -> file.content().stream())
                 .map(bundle -> bundle.reliedOnBy(signed).until())
                 .min(Instant::compareTo)
-                .filter(end -> host.getsNewFiles() && end.isBefore(relied.minus(ClusterCertificates.DUE)))
-                .map(end -> "The authority on " + HOSTS + " ends on " + Utc.date(end)
+                .filter(end -> host.getsNewFiles() && end.isBefore(relied.minus(ClusterCertificates.RENEWAL_WINDOW)))
+                .map(end -> "The authority on " + HOSTS_MARK + " ends on " + Utc.date(end)
                         + ", and the new certificates stop working with it. I do not renew an" + " authority.");
     }
 
@@ -253,7 +256,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     private List<String> warnOfBotCertificate() {
         var all = seen().exam().certificates();
         return all.own().identity().stream()
-                .filter(_ -> all.own().expiresBefore(seen().at().plus(ClusterCertificates.DUE)))
+                .filter(_ -> all.own().expiresBefore(seen().at().plus(ClusterCertificates.RENEWAL_WINDOW)))
                 .filter(own -> renewal.hosts().stream()
                         .filter(RenewalHost::getsNewFiles)
                         .flatMap(host -> host.found().pairs().stream())
@@ -261,7 +264,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                         .noneMatch(file -> file.path().equals(own.certificate().path())
                                 && file.chain().equals(own.certificate().content())))
                 .map(own -> "My own certificate "
-                        + (renewal.isBotShutOut()
+                        + (renewal.hasBotCertExpired()
                                 ? "has expired too, so I cannot use etcd's API. "
                                 : "ends within 30 days. ")
                         + Remedy.of(List.of(BotCertificateRenewal.advise(own, seen())))
@@ -278,7 +281,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                             .add(host));
         }
         return groups.entrySet().stream()
-                .map(group -> group.getKey().replaceFirst(HOSTS, listHosts(group.getValue())))
+                .map(group -> group.getKey().replaceFirst(HOSTS_MARK, listHosts(group.getValue())))
                 .toList();
     }
 

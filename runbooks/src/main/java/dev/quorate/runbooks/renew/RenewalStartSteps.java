@@ -55,7 +55,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
 
     private Optional<String> findRestartObstacle(RenewalHost host) {
         if (!(seen().health() instanceof ClusterHealth.Clear health)
-                || renewal.isBotShutOut()
+                || renewal.hasBotCertExpired()
                 || !host.seat().healthy()) {
             return Optional.of("I could not watch it come back, because etcd turns me away.");
         }
@@ -109,7 +109,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
             var now = new PlanContext(renewal.ask(), seen(), health);
             var member = health.member(host.seat().id()).orElseThrow();
             var steps = new ArrayList<Step>();
-            if (now.mayLead(member) && now.generation() == Generation.V3) {
+            if (now.isOrMayBecomeLeader(member) && now.generation() == Generation.V3) {
                 steps.add(now.moveLeaderFrom(member));
             }
             steps.addAll(new MemberRestart(now, member, place).steps(false));

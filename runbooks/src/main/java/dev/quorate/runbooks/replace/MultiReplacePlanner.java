@@ -71,7 +71,7 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
     private Planned planOnOwnHost(PlanContext later, Member member, Function<JoinSteps, Planned> next) {
         var url = member.peerUrls().getFirst();
         var refusal = LostHostGuard.findRefusal(now, refusals, member)
-                .or(() -> refusals.checkChange(later.addMemberChange(url), later.health(), url));
+                .or(() -> refusals.checkMemberChange(later.addMemberChange(url), later.health(), url));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -93,7 +93,7 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                 .flatMap(EtcdHost::of)
                 .filter(place -> !hosts.contains(place.address()))
                 .filter(place -> new HostGuards(refusals, now.seen(), place)
-                        .checkRunsMember(member.peerUrls().getFirst())
+                        .checkUnitRunsMember(member.peerUrls().getFirst())
                         .isEmpty())
                 .filter(_ -> !RemoveMember.sharesItsHost(now, member));
     }
@@ -104,7 +104,7 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
             return Optional.of(refusals.foreignManager(member.address(), manager));
         }
         return findHostToRetire(member)
-                .flatMap(place -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()));
+                .flatMap(place -> new HostGuards(refusals, now.seen(), place).checkMemberHost(member, now.health()));
     }
 
     private Plan plan(SequentialJoinPlanner turns, List<JoinSteps> joinings) {

@@ -79,7 +79,7 @@ public final class ReplaceMember extends BuiltInRunbook {
     }
 
     private static Planned planFor(PlanContext now, Member failed) {
-        return LearnerPromotion.planIfReadyAt(now, failed.address()).orElseGet(() -> planReplacement(now, failed));
+        return LearnerPromotion.planIfLearnerReady(now, failed.address()).orElseGet(() -> planReplacement(now, failed));
     }
 
     private static Planned planReplacement(PlanContext now, Member failed) {
@@ -103,9 +103,9 @@ public final class ReplaceMember extends BuiltInRunbook {
                 .checkHost(place)
                 .or(guards::checkUnit)
                 .or(guards::checkDataDirectory)
-                .or(() -> guards.checkLogOwner(failed.id(), now.health().id())
+                .or(() -> guards.checkWalOwner(failed.id(), now.health().id())
                         .filter(_ -> !Stray.isCovered(now.seen(), now.health(), place.address())))
-                .or(() -> guards.checkRunsMember(failed.peerUrls().getFirst())
+                .or(() -> guards.checkUnitRunsMember(failed.peerUrls().getFirst())
                         .map(refusal -> failed.started() ? refusal : refuseWrongPeerUrl(failed, refusals)))
                 .or(guards::checkSpace);
     }
@@ -166,17 +166,17 @@ public final class ReplaceMember extends BuiltInRunbook {
 
     /// Removes the member before stopping it. Only a running member's data can be compared, and the comparison is
     /// repeated right before the point of no return.
-    private static List<Step> removeThenStop(PlanContext now, Member odd, JoinSteps joining) {
+    private static List<Step> removeThenStop(PlanContext now, Member divergent, JoinSteps joining) {
         var steps = new ArrayList<Step>();
         steps.add(now.snapshotStep());
-        if (now.mayLead(odd)) {
-            steps.add(now.moveLeaderFrom(odd));
+        if (now.isOrMayBecomeLeader(divergent)) {
+            steps.add(now.moveLeaderFrom(divergent));
         }
-        steps.add(now.removeMember(odd, new DataCheck.OutsideMajority(odd.id())));
+        steps.add(now.removeMember(divergent, new DataCheck.OutsideMajority(divergent.id())));
         if (now.health().isCorrupt()) {
             steps.add(now.disarmCorrupt(now.health().agreeing().size()));
         }
-        steps.add(joining.stopAndMask(new ClusterCheck.Absent(odd.id())).forGood());
+        steps.add(joining.stopAndMask(new ClusterCheck.Absent(divergent.id())).forGood());
         return steps;
     }
 }

@@ -73,8 +73,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 .or(() -> refuseIfOthersDown(now, refusals, dead))
                 .or(() -> new LearnerPromotion(now, refusals).refusePendingLearner())
                 .or(() -> checkQuorumGuard(now, refusals, dead))
-                .or(() ->
-                        ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(_ -> refuseWithoutLogin(refusals, dead)))
+                .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(_ -> refuseWithoutSsh(refusals, dead)))
                 .or(() -> firstRefusal(hosts, host -> refuseUnconfiguredHost(now, refusals, host)));
         return refusal.isPresent() ? refusal.get() : new MultiReplacePlanner(now, refusals, dead, hosts).plan();
     }
@@ -133,7 +132,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
     private static Optional<Refusal> checkQuorumGuard(PlanContext now, RefusalFactory refusals, List<Member> dead) {
         var left = now.health();
         for (var member : MultiReplacePlanner.inOrderOfRemoval(dead)) {
-            var refusal = refusals.checkChange(
+            var refusal = refusals.checkMemberChange(
                     new Change.RemoveMember(member.id()),
                     left,
                     member.peerUrls().getFirst());
@@ -148,7 +147,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 : Optional.empty();
     }
 
-    private static Refusal refuseWithoutLogin(RefusalFactory refusals, List<Member> dead) {
+    private static Refusal refuseWithoutSsh(RefusalFactory refusals, List<Member> dead) {
         var remedy = Remedy.of(List.of());
         for (var member : dead) {
             remedy = remedy.thenCommand("Remove " + member.where() + ".", BotCommand.remove(member.address()));

@@ -137,7 +137,7 @@ final class ReplacementGuards {
         var moving = failed.id().equals(health.leader());
         var removal = moving
                 ? Optional.<Refusal>empty()
-                : refusalsFor(failed).checkChange(new Change.RemoveMember(failed.id()), health, url);
+                : refusalsFor(failed).checkMemberChange(new Change.RemoveMember(failed.id()), health, url);
         return removal.or(() -> objectionToRejoin(now, failed, url)
                 .flatMap(objection -> refuse(
                         failed,

@@ -40,20 +40,21 @@ final class ReplacementRemarks {
         return remarks.build();
     }
 
-    private static Remarks describeDivergentData(PlanContext now, Member odd) {
+    private static Remarks describeDivergentData(PlanContext now, Member divergent) {
         var remarks = new Remarks.Builder();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
             remarks.add(different.words() + ".");
             if (different
                     .furthest()
-                    .filter(most -> most.members().contains(odd))
+                    .filter(most -> most.members().contains(divergent))
                     .isPresent()) {
-                var words = "Writes that only " + odd.where() + " has will be missing from the cluster. Read its newest"
+                var words = "Writes that only " + divergent.where()
+                        + " has will be missing from the cluster. Read its newest"
                         + " keys before you approve, and write them again afterwards.";
-                remarks.add(Remark.aboutHost(odd.where(), Remark.Kind.LOSES_WRITES, words));
+                remarks.add(Remark.aboutHost(divergent.where(), Remark.Kind.LOSES_WRITES, words));
             }
         }
-        remarks.add("The data of " + odd.where() + " is moved aside on its host, not deleted.");
+        remarks.add("The data of " + divergent.where() + " is moved aside on its host, not deleted.");
         return remarks.build();
     }
 
@@ -73,7 +74,8 @@ final class ReplacementRemarks {
                     + ". If somebody put back an old copy of its data, do not start it again: that copy lacks"
                     + " writes that it had acknowledged.");
         }
-        var isConfirmed = data.database().filter(DataLossGuards::isUnconfirmed).isEmpty();
+        var isConfirmed =
+                data.database().filter(DataLossGuards::hasUnconfirmedWrites).isEmpty();
         return log.map(_ -> DataLossGuards.isOlderCopy(data)
                 ? "The data on " + place.address()
                         + " is an older copy that was put back. Do not start etcd there: it lacks writes that it had"

@@ -59,7 +59,7 @@ public final class RemoveMember extends BuiltInRunbook {
         var refusals = new RefusalFactory("I did not plan to remove " + member.where() + ".");
         var data = new DataLossGuards(refusals, now);
         var refusal = data.refuseIfUniqueData(member.address())
-                .or(() -> BlockingFindings.findDefrag(member.address(), now.seen())
+                .or(() -> BlockingFindings.findRunningDefrag(member.address(), now.seen())
                         .map(refusals::forCause))
                 .or(() -> checkQuorumGuard(now, refusals, member))
                 .or(() -> now.health().healthy(member) ? data.refuseIfDataDiffers(member) : Optional.empty());
@@ -112,14 +112,14 @@ public final class RemoveMember extends BuiltInRunbook {
 
     private static Optional<Refusal> checkQuorumGuard(
             ClusterHealth.Clear health, RefusalFactory refusals, Member member) {
-        return refusals.checkChange(
+        return refusals.checkMemberChange(
                 new Change.RemoveMember(member.id()), health, member.peerUrls().getFirst());
     }
 
     private static Planned planOnHost(PlanContext now, RefusalFactory refusals, Member member, EtcdHost place) {
         var guards = new HostGuards(refusals, now.seen(), place);
         return LeftoverCleanupPlanner.cleanUpOrElse(now, place.address(), () -> {
-            var refusal = guards.checkMember(member, now.health());
+            var refusal = guards.checkMemberHost(member, now.health());
             if (refusal.isPresent()) {
                 return refusal.get();
             }
@@ -142,7 +142,7 @@ public final class RemoveMember extends BuiltInRunbook {
     /// Whether a unit other than the one found runs the member. One that never started may just have wrong settings.
     private static boolean runsInAnotherUnit(HostGuards guards, Member member) {
         return member.started()
-                && guards.checkRunsMember(member.peerUrls().getFirst()).isPresent();
+                && guards.checkUnitRunsMember(member.peerUrls().getFirst()).isPresent();
     }
 
     private static Planned planWithoutHost(PlanContext now, RefusalFactory refusals, Member member) {
@@ -194,7 +194,9 @@ public final class RemoveMember extends BuiltInRunbook {
         var retiring = new RemovalSteps(now, member, place);
         var asApproved =
                 now.health().healthy(member) ? stillBehindCheck(now, member) : stillDownCheck(now, member, place);
-        return now.mayLead(member) ? retiring.removeLeader(asApproved) : retiring.removeFollower(asApproved);
+        return now.isOrMayBecomeLeader(member)
+                ? retiring.removeLeader(asApproved)
+                : retiring.removeFollower(asApproved);
     }
 
     private static Check stillBehindCheck(PlanContext now, Member member) {

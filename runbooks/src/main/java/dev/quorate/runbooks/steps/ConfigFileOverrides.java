@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 /// Overrides for units with a configuration file, which makes etcd ignore every variable and flag. For one start, a
 /// drop-in points to a copy of the file in which the bootstrap keys are replaced.
 record ConfigFileOverrides(RefusalFactory refusals, Address at, HostView.UnitFacts unit, String owner, String stamp) {
-    private static final String FLAG = "--config-file";
+    private static final String CONFIG_FLAG = "--config-file";
     /// A byte order mark, and the `---` that may open a document after comments. The copy needs neither.
-    private static final Pattern OPENING =
+    private static final Pattern YAML_PREAMBLE =
             Pattern.compile("\\A\uFEFF?((?:[ \t]*(?:#.*)?\r?\n)*+)(?:---[ \t]*(?:#.*)?\r?\n)?");
 
     UnitOverrides.Result forJoining(BootstrapSettings bootstrap) {
@@ -64,8 +64,8 @@ record ConfigFileOverrides(RefusalFactory refusals, Address at, HostView.UnitFac
 
     /// Our variable would be overridden by the same variable in an EnvironmentFile.
     private boolean canRedirect(HostView.ConfigFile file) {
-        return unit.arguments().contains(FLAG + "=" + file.path())
-                || unit.arguments().contains(FLAG)
+        return unit.arguments().contains(CONFIG_FLAG + "=" + file.path())
+                || unit.arguments().contains(CONFIG_FLAG)
                 || (unit.environment().containsKey("ETCD_CONFIG_FILE")
                         && unit.environmentFiles().isEmpty());
     }
@@ -73,8 +73,8 @@ record ConfigFileOverrides(RefusalFactory refusals, Address at, HostView.UnitFac
     private UnitOverrides.Result pointUnitToCopy(
             UnitOverrides.SettingsFile copy, SortedMap<String, String> settings, HostView.ConfigFile file) {
         var arguments = new ArrayList<>(unit.arguments());
-        arguments.replaceAll(argument -> argument.equals(FLAG + "=" + file.path())
-                ? FLAG + "=" + copy.path()
+        arguments.replaceAll(argument -> argument.equals(CONFIG_FLAG + "=" + file.path())
+                ? CONFIG_FLAG + "=" + copy.path()
                 : argument.equals(file.path()) ? copy.path() : argument);
         var environment = new TreeMap<>(unit.environment());
         var text = new StringBuilder(UnitOverrides.dropInHeader());
@@ -105,7 +105,7 @@ record ConfigFileOverrides(RefusalFactory refusals, Address at, HostView.UnitFac
     private static Optional<String> removeKeys(String text, Predicate<String> gone) {
         var kept = new ArrayList<String>();
         var dropping = false;
-        for (var line : List.of(OPENING.matcher(text).replaceFirst("$1").split("\n", -1))) {
+        for (var line : List.of(YAML_PREAMBLE.matcher(text).replaceFirst("$1").split("\n", -1))) {
             var begins = !line.isEmpty() && !Character.isWhitespace(line.charAt(0)) && line.charAt(0) != '#';
             dropping = begins ? gone.test(parseKey(line)) : dropping;
             if (line.startsWith("{") || line.startsWith("---") || line.startsWith("...")) {

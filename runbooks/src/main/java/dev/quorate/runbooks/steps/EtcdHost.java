@@ -35,7 +35,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     }
 
     /// Returns the host of this view if it holds this member's data.
-    static Optional<EtcdHost> findHolderOf(Optional<HostView> view, MemberId member) {
+    static Optional<EtcdHost> ifHoldsDataOf(Optional<HostView> view, MemberId member) {
         return view.flatMap(EtcdHost::of)
                 .filter(place ->
                         place.wal().filter(log -> log.member().equals(member)).isPresent());

@@ -114,7 +114,7 @@ public record JoinSteps(
 
     /// Restarts the learner with the override, which defragments it. The override is written again if a reboot has
     /// removed it. The undo of all this is that of the first start.
-    private List<Step> defragmentSteps(QuotaOverride lifted) {
+    private List<Step> defragmentSteps(QuotaOverride quotaOverride) {
         var steps = new ArrayList<Step>();
         steps.add(waitStep(
                 "Wait until the learner on " + address() + " has replayed the log",
@@ -126,7 +126,7 @@ public record JoinSteps(
         steps.add(startAgain("Defragment the learner on " + address() + " and start it"));
         steps.add(waitStep(
                 "Verify that " + address() + " is below its quota",
-                new SpaceCheck.FitsQuota(peerUrl, lifted.quota()),
+                new SpaceCheck.FitsQuota(peerUrl, quotaOverride.quota()),
                 30));
         return steps;
     }

@@ -55,7 +55,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Whether the member leads, or may be elected while a plan runs and can then hand the lead on.
-    public boolean mayLead(Member member) {
+    public boolean isOrMayBecomeLeader(Member member) {
         return isLeader(member)
                 || (generation() == Generation.V3
                         && member.voter()
@@ -96,7 +96,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
 
     /// Makes the plan with the comparison of data as its last step, where more than one voter is left to compare.
     public Plan plan(String title, List<HostFocus> places, List<String> words, List<Step> changes) {
-        return plan(title, places, Remarks.ofTexts(words), changes);
+        return plan(title, places, Remarks.parseAll(words), changes);
     }
 
     public Plan plan(String title, List<HostFocus> places, Remarks words, List<Step> changes) {
@@ -115,7 +115,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
 
     /// For steps that leave the members as they are.
     public Plan planWithoutComparison(String title, List<HostFocus> places, List<String> words, List<Step> steps) {
-        return planWithoutComparison(title, places, Remarks.ofTexts(words), steps);
+        return planWithoutComparison(title, places, Remarks.parseAll(words), steps);
     }
 
     public Plan planWithoutComparison(String title, List<HostFocus> places, Remarks words, List<Step> steps) {
@@ -168,11 +168,11 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Like `snapshotStep`, but avoids the host of the leaving member if another host has the data too.
-    public Step snapshotStepBefore(Member leaves) {
+    public Step snapshotStepBefore(Member leavingMember) {
         return switch (generation()) {
             case V2 ->
                 v2BackupStep(v2BackupHosts()
-                        .filter(place -> !leaves.isAt(place.address()))
+                        .filter(place -> !leavingMember.isAt(place.address()))
                         .findFirst()
                         .or(() -> v2BackupHosts().findFirst())
                         .orElseThrow());
@@ -187,11 +187,11 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     /// Returns the hosts of healthy voters that can run `etcdctl backup`, the most up-to-date follower first.
     public Stream<EtcdHost> v2BackupHosts() {
         return trustedVoters()
-                .sorted(sourcePreference().reversed())
+                .sorted(snapshotSourceOrder().reversed())
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
                 .flatMap(view -> {
                     var host = seen.host(view.endpoint().address());
-                    return EtcdHost.findHolderOf(host, view.status().memberId()).stream();
+                    return EtcdHost.ifHoldsDataOf(host, view.status().memberId()).stream();
                 });
     }
 
@@ -211,7 +211,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     /// Prefers the follower that has applied the most, because streaming a snapshot puts load on the member.
     private Url snapshotSource() {
         return trustedVoters()
-                .max(sourcePreference())
+                .max(snapshotSourceOrder())
                 .flatMap(member -> seen.answeringAs(member.id()))
                 .orElseThrow()
                 .endpoint();
@@ -222,7 +222,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         return health.healthyVoters().stream().filter(member -> !health.isOutsideMajority(member.id()));
     }
 
-    private Comparator<Member> sourcePreference() {
+    private Comparator<Member> snapshotSourceOrder() {
         return Comparator.<Member, Boolean>comparing(member -> !isLeader(member))
                 .thenComparingLong(this::appliedIndex);
     }
@@ -256,7 +256,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Hands the lead from the present leader to `next`, while as many voters are healthy as now.
-    public Step handOverLead(Member leader, Member next, Check after) {
+    public Step transferLeadership(Member leader, Member next, Check after) {
         return new Step(
                 "Move leadership from " + leader.where() + " to " + next.where(),
                 Risk.CHANGING,
@@ -299,8 +299,8 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     }
 
     /// Verifies after the removal that all members are healthy or, if some were already failing, as many as before.
-    public Step verifyAfterRemoval(Member gone) {
-        var left = health.without(gone.id());
+    public Step verifyAfterRemoval(Member removedMember) {
+        var left = health.without(removedMember.id());
         var calm = left.alarms().isEmpty()
                 && left.members().stream().allMatch(member -> member.voter() && left.healthy(member));
         return calm

@@ -24,8 +24,8 @@ import java.util.TreeMap;
 /// - `version`: the etcd that will start there
 /// - `quota`: the one that its own settings give it
 public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay replay, long quota) {
-    private static final String THRESHOLD = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES";
-    private static final String OLD_THRESHOLD = "ETCD_EXPERIMENTAL_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES";
+    private static final String DEFRAG_VARIABLE = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES";
+    private static final String OLD_DEFRAG_VARIABLE = "ETCD_EXPERIMENTAL_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES";
 
     /// Returns nothing where the replay cannot come near the quota. `running` is what the members run.
     public static Optional<QuotaOverride> ifNeeded(
@@ -37,12 +37,12 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
 
     /// etcd 3.6 knows both names of the threshold, and exits if it gets both.
     SortedMap<String, String> settings() {
-        var settings = new TreeMap<>(Map.of(MemberQuota.VARIABLE, "-1"));
+        var settings = new TreeMap<>(Map.of(MemberQuota.QUOTA_VARIABLE, "-1"));
         if (defragmentsItself()) {
             var isOld = !version.isAtLeast(3, 6, 0)
                     || (!version.isAtLeast(3, 7, 0)
-                            && place.unit().setting(OLD_THRESHOLD).isPresent());
-            settings.put(isOld ? OLD_THRESHOLD : THRESHOLD, "1");
+                            && place.unit().setting(OLD_DEFRAG_VARIABLE).isPresent());
+            settings.put(isOld ? OLD_DEFRAG_VARIABLE : DEFRAG_VARIABLE, "1");
         }
         return settings;
     }

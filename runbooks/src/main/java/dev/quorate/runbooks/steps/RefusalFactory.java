@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /// The refusals that all runbooks share. `what` is the sentence that says what was not done.
 public record RefusalFactory(String what) {
-    private static final int MOST_CAUSES = 4;
+    private static final int MAX_CAUSES = 4;
 
     public Refusal refuse(String why, Remedy remedy) {
         return new Refusal(what, why, remedy);
@@ -58,7 +58,7 @@ public record RefusalFactory(String what) {
     }
 
     /// Refuses if the [Guard] objects to this change of the member at `peerUrl`.
-    public Optional<Refusal> checkChange(Change change, ClusterHealth.Clear health, Url peerUrl) {
+    public Optional<Refusal> checkMemberChange(Change change, ClusterHealth.Clear health, Url peerUrl) {
         return Guard.objection(change, health, peerUrl).map(objection -> refuse(objection.why(), objection.remedy()));
     }
 
@@ -76,11 +76,11 @@ public record RefusalFactory(String what) {
 
     /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes. The advisor adds the next
     /// step.
-    public Refusal unclearCluster(ClusterState seen) {
+    public Refusal refuseUnclearCluster(ClusterState seen) {
         var causes = Findings.detect(seen).stream().filter(Finding::matters).toList();
         var why = causes.stream()
                 .sorted(Comparator.comparing(cause -> cause.subject() instanceof Subject.Host))
-                .limit(MOST_CAUSES)
+                .limit(MAX_CAUSES)
                 .map(cause -> cause.equals(causes.getFirst()) ? forCause(cause).why() : cause.summary())
                 .collect(Collectors.joining(" "));
         return refuse(why, Remedy.unlessDiagnosed("Ask " + BotCommand.DIAGNOSE + " for the next step."));

@@ -54,20 +54,24 @@ public record UnitOverrides(
             RefusalFactory refusals,
             EtcdHost place,
             BootstrapSettings bootstrap,
-            Optional<QuotaOverride> lifted,
+            Optional<QuotaOverride> quotaOverride,
             String stamp) {
-        if (lifted.isEmpty()) {
+        if (quotaOverride.isEmpty()) {
             return forJoining(refusals, place, bootstrap, stamp);
         }
-        var refusal = lifted.get().findRefusal(refusals);
+        var refusal = quotaOverride.get().findRefusal(refusals);
         if (refusal.isPresent()) {
             return new Refused(refusal.get());
         }
-        var result =
-                forJoining(refusals, place, bootstrap.withVariables(lifted.get().settings()), stamp);
+        var result = forJoining(
+                refusals, place, bootstrap.withVariables(quotaOverride.get().settings()), stamp);
         return result instanceof Built(var fit)
                 ? new Built(new UnitOverrides(
-                        fit.path, fit.content + lifted.get().dropInLines(), fit.companion, fit.computed, lifted))
+                        fit.path,
+                        fit.content + quotaOverride.get().dropInLines(),
+                        fit.companion,
+                        fit.computed,
+                        quotaOverride))
                 : result;
     }
 

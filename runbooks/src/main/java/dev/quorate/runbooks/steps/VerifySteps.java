@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// Read-only steps that observe the cluster until a condition holds.
 public final class VerifySteps {
-    private static final long UNNOTICED_MIB = 64;
+    private static final long CHEAP_COMPARE_MIB = 64;
 
     private VerifySteps() {}
 
@@ -55,7 +55,7 @@ public final class VerifySteps {
                         .max()
                         .orElse(0)
                 >> 20;
-        return inUse > UNNOTICED_MIB
+        return inUse > CHEAP_COMPARE_MIB
                 ? Optional.of("Writes pause while I compare the data: each member in turn reads all " + inUse
                         + " MiB in use. That takes longer on a slow disk.")
                 : Optional.empty();

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /// A wrapper script may give etcd settings that systemd does not show and that no drop-in overrides.
 public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
     /// A plan has to know these.
-    private static final Set<String> NEEDED = Set.of("--name", "--wal-dir", "--config-file", "--force-new-cluster");
+    private static final Set<String> ESSENTIAL_FLAGS =
+            Set.of("--name", "--wal-dir", "--config-file", "--force-new-cluster");
 
     /// Our variables beside such a flag would end etcd.
     public Optional<Refusal> refuseBootstrapFlag() {
@@ -26,7 +27,7 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
     Optional<Refusal> refuseHiddenSettings() {
         return scriptWords()
                 .filter(_ -> !place.unit().script().endsWith("/etcd-wrapper"))
-                .flatMap(word -> refuseIfHidden(word).stream())
+                .flatMap(word -> refuseIfHidesSetting(word).stream())
                 .findFirst();
     }
 
@@ -45,7 +46,7 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
                         environmentLine(variable)));
     }
 
-    private Optional<Refusal> refuseIfHidden(String word) {
+    private Optional<Refusal> refuseIfHidesSetting(String word) {
         var unit = place.unit();
         if (word.startsWith("/") && unit.setting("ETCD_NAME").isEmpty()) {
             return Optional.of(refuse(
@@ -53,7 +54,7 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
         }
         var variable = word.startsWith("--") ? BootstrapSettings.toVariable(word) : word;
         var unknown = variable.startsWith("ETCD_")
-                && NEEDED.contains("--" + BootstrapSettings.toKey(variable))
+                && ESSENTIAL_FLAGS.contains("--" + BootstrapSettings.toKey(variable))
                 && unit.setting(variable).isEmpty();
         return unknown || BootstrapSettings.isBootstrapVariable(word)
                 ? Optional.of(refuse(

@@ -284,7 +284,7 @@ class RestartMembersTest {
 
     @Test
     void a_database_that_3_6_would_misread_is_refused() throws InterruptedException {
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(3);
         runs("replace member 10.0.1.3", RunState.DONE);
         install("3.6.17", 1, 2, 3);
 

@@ -75,7 +75,7 @@ class CureRunsTest {
     @Test
     void an_empty_disk_is_mounted_and_not_started() throws InterruptedException {
         bot.cluster.unmount(2);
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
 
         var halt = runs("mount disk on 10.0.1.2", RunState.NEEDS_PERSON);
 

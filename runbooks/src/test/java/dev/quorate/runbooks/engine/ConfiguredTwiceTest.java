@@ -50,8 +50,8 @@ final class ConfiguredTwiceTest {
 
     @Test
     void a_recovery_holds_both_entries_although_every_host_has_rebooted() throws InterruptedException {
-        bot.cluster.wipe(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
         stopsHalfWay(bot.plan("recover cluster from 10.0.1.1 on prod-eu because two disks died"));
         List.of(1, 2, 3).forEach(bot.cluster::reboot);
 

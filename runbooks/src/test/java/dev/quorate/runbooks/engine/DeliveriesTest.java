@@ -52,7 +52,7 @@ final class DeliveriesTest {
     @Test
     void what_is_said_at_a_live_chat_puts_nothing_into_the_outbox() throws Exception {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.runs("replace member 10.0.1.2");
             bot.awaits(RunState.DONE);
             assertThat(bot.journal.toStore().outbox().pending("console", 0, 1)).isEmpty();

@@ -93,7 +93,7 @@ class DependentUnitsTest {
         stopsAt("StopMember", "restart members");
         bot.cluster.write();
         bot.cluster.kill(3);
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
 
         orders("resume", RunState.NEEDS_PERSON);
         requiring.crash(1);
@@ -110,7 +110,7 @@ class DependentUnitsTest {
         bot.cluster.write();
         bot.cluster.kill(3);
         bot.cluster.unreachable(3);
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         orders("resume", RunState.NEEDS_PERSON);
         var before = bot.cluster.acts().size();
 
@@ -132,9 +132,9 @@ class DependentUnitsTest {
 
     @Test
     void one_that_fails_holds_up_no_recovery_and_the_abort_keeps_the_members() throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         bot.cluster.kill(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(3);
         bot.cluster.kill(3);
         bound.failsToStart(1, true);
 

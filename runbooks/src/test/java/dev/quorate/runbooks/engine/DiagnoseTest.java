@@ -25,7 +25,7 @@ class DiagnoseTest {
 
     @Test
     void a_wiped_member_gets_its_cause_and_the_button_repairs_it() throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
 
         var report = report("alice", "diagnose");
 
@@ -42,7 +42,7 @@ class DiagnoseTest {
 
     @Test
     void the_card_names_the_cause_that_needs_the_plan() throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
 
         assertThat(remarks("replace member 10.0.1.2"))
                 .anyMatch(remark -> remark.startsWith(
@@ -126,8 +126,8 @@ class DiagnoseTest {
 
     @Test
     void a_majority_without_data_is_recovered_from_the_survivor() throws InterruptedException {
-        bot.cluster.wipe(1);
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(1);
+        bot.cluster.wipeMemberData(2);
 
         assertThat(report().buttons()).containsExactly("recover cluster from 10.0.1.3");
         assertThat(report().text()).doesNotContain("replace member");

@@ -19,7 +19,7 @@ class HaltsTest {
     void a_start_that_fails_is_explained_by_the_log_and_retry_starts_a_unit_that_has_ended()
             throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Start", () -> bot.cluster.breakEtcd(2));
             bot.runs(REPLACE);
             assertThat(bot.outcome().text())
@@ -36,7 +36,7 @@ class HaltsTest {
     @Test
     void retry_is_not_offered_where_it_cannot_work_and_says_why_if_typed() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.runs(REPLACE);
             var halt = bot.outcome().text();

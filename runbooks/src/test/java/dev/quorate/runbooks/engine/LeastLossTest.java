@@ -16,7 +16,7 @@ class LeastLossTest {
     @Test
     void an_empty_member_is_stopped_before_a_host_returns_to_a_cluster_without_quorum() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.cluster.powerOff(3);
 
             assertThat(bot.answer("alice", "diagnose"))
@@ -28,7 +28,7 @@ class LeastLossTest {
     @Test
     void nothing_is_stopped_beside_a_quorum_that_has_all_data() throws InterruptedException {
         try (var bot = new TestBot(5)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.cluster.powerOff(3);
 
             assertThat(bot.answer("alice", "diagnose")).contains("If so: Check the power");
@@ -43,7 +43,7 @@ class LeastLossTest {
             bot.cluster.kill(1);
             IntStream.range(0, writes).forEach(_ -> bot.cluster.write());
             bot.cluster.kill(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(3);
             var _ = bot.cluster.execute(
                     new Action.SetAside(new Address("10.0.1.2"), "/var/lib/etcd2", suffix), Duration.ZERO);
 

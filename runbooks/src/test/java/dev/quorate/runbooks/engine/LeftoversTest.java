@@ -51,7 +51,7 @@ class LeftoversTest {
     @Test
     void an_aborted_replacement_is_finished_by_the_command_that_it_names() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             assertThat(abortedAfter("Start", bot, REPLACE))
                     .contains("10.0.1.2 is no longer a member", "ask `add member ");
             assertThat(run(bot, ADD)).startsWith("done: add member").contains("3 voters, 3 healthy");
@@ -84,7 +84,7 @@ class LeftoversTest {
     @Test
     void a_learner_that_an_abort_has_left_is_promoted_and_its_drop_in_is_cleared_later() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Start", () -> bot.stops("bob"));
             assertThat(run(bot, REPLACE)).startsWith("stopped");
             bot.cluster.freeze(1);

@@ -33,8 +33,8 @@ class NextStepTest {
     @Test
     void two_wiped_members_of_five_are_replaced_in_one_plan() throws InterruptedException {
         try (var bot = new TestBot(5)) {
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(4);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(4);
 
             var step = lastLine(bot.answer("alice", "diagnose"));
 
@@ -47,7 +47,7 @@ class NextStepTest {
     void the_member_that_only_needs_a_start_comes_before_a_replacement_that_it_would_block()
             throws InterruptedException {
         try (var bot = new TestBot(5)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.cluster.kill(4);
 
             var answer = bot.answer("alice", "diagnose");
@@ -65,8 +65,8 @@ class NextStepTest {
             })
     void every_answer_about_a_lost_quorum_has_the_same_step(String words) throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
 
             assertThat(bot.answer("alice", words))
                     .contains("recover cluster from 10.0.1.1")
@@ -121,7 +121,7 @@ class NextStepTest {
     @Test
     void what_a_refusal_needs_comes_before_the_cure() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.cluster.install(2, new Version(3, 7, 4));
 
             assertThat(bot.answer("alice", "diagnose"))
@@ -136,7 +136,7 @@ class NextStepTest {
     @Test
     void a_refusal_does_not_name_a_command_that_would_be_refused_too() throws InterruptedException {
         try (var bot = new TestBot(5)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.cluster.powerOff(4);
 
             assertThat(bot.refusal("alice", "replace member 10.0.1.2" + WHY))
@@ -149,7 +149,7 @@ class NextStepTest {
     void a_run_that_halts_for_a_host_asks_whether_it_comes_back_and_leaves_its_undo_out_at_once()
             throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Start", () -> bot.cluster.powerOff(2));
 
             assertThat(follows(bot, "replace member 10.0.1.2"))
@@ -173,7 +173,7 @@ class NextStepTest {
     void a_survivor_that_dies_in_a_recovery_is_started_again_by_the_retry_that_is_advised()
             throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            List.of(2, 3).forEach(bot.cluster::wipe);
+            List.of(2, 3).forEach(bot.cluster::wipeMemberData);
             bot.interceptor.before("Add", () -> bot.cluster.kill(1));
 
             assertThat(follows(bot, "recover cluster from 10.0.1.1")).startsWith("needs a person: ");
@@ -189,9 +189,9 @@ class NextStepTest {
     @Test
     void a_survivor_that_loses_its_data_in_a_recovery_is_not_started_again() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            List.of(2, 3).forEach(bot.cluster::wipe);
+            List.of(2, 3).forEach(bot.cluster::wipeMemberData);
             bot.interceptor.before("Add", () -> {
-                bot.cluster.wipe(1);
+                bot.cluster.wipeMemberData(1);
                 bot.cluster.kill(1);
             });
 
@@ -274,7 +274,7 @@ class NextStepTest {
     @ValueSource(strings = {"diagnose", "health"})
     void beside_a_halted_run_an_answer_says_why_it_halted(String question) throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Start", () -> bot.cluster.powerOff(2));
             var cause = follows(bot, "replace member 10.0.1.2")
                     .lines()

@@ -58,7 +58,7 @@ final class ObjectionsTest {
 
     @Test
     void without_a_plan_it_says_so_and_advises_nothing_for_the_host() throws InterruptedException {
-        room.cluster.wipe(2);
+        room.cluster.wipeMemberData(2);
         for (var words : OBJECTIONS) {
             assertThat(room.reply("bob", words).text())
                     .contains("No plan is open")

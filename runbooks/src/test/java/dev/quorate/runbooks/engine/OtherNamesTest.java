@@ -32,7 +32,7 @@ final class OtherNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"10.0.1.2", "etcd2.corp.test", "Etcd2"})
     void a_member_that_was_dead_at_the_start_is_replaced_by_any_of_its_names(String word) throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         configured();
 
         bot.runs("replace member " + word);
@@ -54,7 +54,7 @@ final class OtherNamesTest {
     @Test
     void a_run_goes_on_after_a_restart_without_dns_while_its_member_is_removed_and_masked()
             throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         var entry = configured();
         bot.interceptor.before("WriteDropIn", () -> bot.stops("bob"));
         bot.runs("replace member etcd2");
@@ -70,8 +70,8 @@ final class OtherNamesTest {
     @Test
     void a_cluster_in_which_nobody_answers_is_recovered() throws InterruptedException {
         bot.cluster.kill(1);
-        bot.cluster.wipe(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
         configured();
 
         bot.runs("recover cluster from etcd1");

@@ -61,7 +61,7 @@ final class PhrasesTest {
 
     /// docs/reference/commands.md pins the summaries already.
     private static String withoutSummaries(String why) {
-        return GRAMMAR.forms().stream()
+        return GRAMMAR.listCommandForms().stream()
                 .map(CommandForm::summary)
                 .reduce(why, (text, summary) -> text.replace(summary, "[..]"));
     }

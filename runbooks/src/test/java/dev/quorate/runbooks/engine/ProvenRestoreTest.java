@@ -33,13 +33,13 @@ final class ProvenRestoreTest {
     void a_destructive_card_says_it_and_a_mild_one_does_not() throws Exception {
         assertThat(bot.answer("alice", "preview restart member 10.0.1.2")).doesNotContain("Last proven restore: ");
         assertThat(bot.answer("alice", "preview remove member 10.0.1.2")).contains("Last proven restore: never.");
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         assertThat(bot.answer("alice", REPLACE)).contains("Last proven restore: never.");
     }
 
     @Test
     void only_a_restore_counts_and_a_fresh_drill_of_old_data_says_so() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         bot.answer("alice", REPLACE);
         var plan = bot.journal.entries(bot.journal.runs().getFirst()).stream()
                 .flatMap(entry -> entry.event() instanceof RunEvent.Proposed proposed

@@ -52,7 +52,8 @@ class RebootsTest {
         }
     }
 
-    private static final Operation REPLACE = Operation.onThree("replace member 10.0.1.2", bot -> bot.cluster.wipe(2));
+    private static final Operation REPLACE =
+            Operation.onThree("replace member 10.0.1.2", bot -> bot.cluster.wipeMemberData(2));
 
     private static final Operation RECOVER_WITHOUT_RESTART = Operation.onThree("recover cluster from 10.0.1.1", bot -> {
         Story.RECOVER_LONE_SURVIVOR.inject(bot.cluster);
@@ -79,7 +80,7 @@ class RebootsTest {
                         Operation.onThree("restore cluster from latest", bot -> {
                             bot.runs("save snapshot");
                             var _ = bot.outcome();
-                            List.of(1, 2, 3).forEach(bot.cluster::wipe);
+                            List.of(1, 2, 3).forEach(bot.cluster::wipeMemberData);
                         })),
                 Stream.of(
                                 Story.ADD_MEMBER,
@@ -238,7 +239,7 @@ class RebootsTest {
         var recover = Operation.of(Story.RECOVER_LONE_SURVIVOR);
         try (var bot = recover.begin()) {
             bot.interceptor.before("WriteDropIn", () -> {
-                bot.cluster.wipe(1);
+                bot.cluster.wipeMemberData(1);
                 bot.cluster.reboot(1);
             });
 

@@ -85,7 +85,7 @@ class SecondFaultTest {
         stopsWithOneDown("restart members");
         write();
         bot.cluster.kill(3);
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
     }
 
     private void upgrade(int... hosts) {
@@ -138,7 +138,7 @@ class SecondFaultTest {
 
         assertThat(bot.answer("alice", "diagnose")).contains("A restart of etcd on 10.0.1.3 would stop all writes");
         assertThat(bot.refusal("alice", "restart members")).contains("raise quota-backend-bytes");
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(3);
         assertThat(bot.refusal("alice", "replace member 10.0.1.3 because it is wiped"))
                 .contains("raise quota-backend-bytes");
     }
@@ -185,7 +185,7 @@ class SecondFaultTest {
     @Test
     void a_member_is_replaced_in_the_middle_of_an_upgrade_which_then_goes_on() throws InterruptedException {
         upgrade(1);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(3);
         assertThat(preview("replace member 10.0.1.3").finishesUpgrade()).isFalse();
 
         runs("replace member 10.0.1.3", RunState.DONE);
@@ -199,7 +199,7 @@ class SecondFaultTest {
     @Test
     void replacing_the_last_old_member_announces_the_end_of_the_upgrade() throws InterruptedException {
         upgrade(1, 2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(3);
 
         assertThat(preview("replace member 10.0.1.3").remarks())
                 .anyMatch(remark -> remark.contains("The removal of 10.0.1.3 makes the upgrade to 3.6 final"));
@@ -248,7 +248,7 @@ class SecondFaultTest {
         runs("recover cluster from 10.0.1.1", RunState.STOPPED);
         bot.cluster.kill(2);
         bot.cluster.breakEtcd(2);
-        bot.cluster.wipe(1);
+        bot.cluster.wipeMemberData(1);
 
         assertThat(orders("resume", RunState.NEEDS_PERSON)).contains("It could take the place of an earlier voter");
 

@@ -66,7 +66,7 @@ final class SeveralClustersTest {
     /// Starts a run that needs a person immediately, because etcd exits at each start.
     private void standsStill(SimulatedCluster cluster, String thread) throws InterruptedException {
         var name = cluster.inventory(List.of()).name();
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         cluster.breakEtcd(2);
         says(new Account("unix", "alice"), thread, "replace member 10.0.1.2 on " + name);
         var card = (Notice.CardShown) hears(thread, Notice.CardShown.class::isInstance);

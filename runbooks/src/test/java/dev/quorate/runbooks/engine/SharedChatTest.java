@@ -48,7 +48,7 @@ final class SharedChatTest {
 
     @BeforeEach
     void begin() {
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         leading = opened();
     }
 
@@ -78,7 +78,7 @@ final class SharedChatTest {
         here.await(
                 notice -> notice instanceof Notice.CardShown(var shown) && shown.state() == RunState.DONE,
                 Await.DEADLINE);
-        leading.parkRuns(Await.DEADLINE);
+        leading.parkRunsForShutdown(Await.DEADLINE);
         relay.showNewEntries();
         assertThat(there.told()).containsExactlyInAnyOrderElementsOf(here.told());
         assertThat(there.told())

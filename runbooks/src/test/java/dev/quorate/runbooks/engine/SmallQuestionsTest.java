@@ -37,7 +37,7 @@ final class SmallQuestionsTest {
             bot.runs("save snapshot");
             bot.awaits(RunState.DONE);
             bot.clock.advance(Duration.ofHours(5));
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.says("bob", "deny " + bot.plan("replace member 10.0.1.2") + " because not now");
             bot.awaits(RunState.DENIED);
             for (var question :

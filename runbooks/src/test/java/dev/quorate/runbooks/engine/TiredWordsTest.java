@@ -54,7 +54,7 @@ final class TiredWordsTest {
     })
     void other_words_lead_to_what_helps_with_a_wiped_member(String typed, String answer) throws InterruptedException {
         bot.interceptor.showLogs();
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         assertThat(bot.answer("alice", typed)).contains(answer);
         assertThat(bot.cluster.acts()).isEmpty();
     }
@@ -62,7 +62,7 @@ final class TiredWordsTest {
     @ParameterizedTest
     @CsvSource({"yes, approve", "ok, approve", "approve, approve", "cancel, deny", "no, deny", "rollback, deny"})
     void a_bare_word_decides_nothing_and_gets_the_command(String typed, String verb) throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         var plan = bot.plan("replace member 10.0.1.2 because it died");
         assertThat(bot.refusal("bob", typed)).contains("`" + verb + " " + plan);
         assertThat(bot.record()).hasSize(1);
@@ -91,7 +91,7 @@ final class TiredWordsTest {
 
     @Test
     void the_same_ask_leads_to_the_plan_that_waits_and_an_expired_one_can_be_asked_again() throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         var plan = bot.plan("replace member 10.0.1.2 because it died");
         assertThat(bot.answer("alice", "replace member 10.0.1.2 because it died"))
                 .contains(plan);
@@ -123,7 +123,7 @@ final class TiredWordsTest {
 
     @Test
     void the_asker_is_not_told_to_approve_and_is_told_how_to_withdraw() throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         var plan = bot.plan("replace member 10.0.1.2 because it died");
 
         assertThat(bot.refusal("alice", "yes")).contains("not alice").doesNotContain("Say `approve");

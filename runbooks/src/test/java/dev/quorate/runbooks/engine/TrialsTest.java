@@ -39,7 +39,7 @@ final class TrialsTest {
 
     @Test
     void the_card_says_in_one_line_what_was_tried() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
 
         assertThat(bot.answer("alice", REPLACE).lines().filter(line -> line.contains("tried")))
                 .containsExactly("! Ready: I tried directories, disk space, tools, my rights in etcd and the peer port"
@@ -50,7 +50,7 @@ final class TrialsTest {
 
     @Test
     void no_member_is_removed_whose_successor_the_others_cannot_reach() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         hosts.answer(into(2), DROPPED);
 
         assertThat(bot.refusal("alice", REPLACE))
@@ -61,7 +61,7 @@ final class TrialsTest {
 
     @Test
     void nor_one_whose_successor_cannot_reach_the_others() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         hosts.answer(outOf(2), DROPPED);
 
         assertThat(bot.refusal("alice", REPLACE)).contains("10.0.1.2 cannot connect to peer port 2380 on 10.0.1.1");
@@ -69,7 +69,7 @@ final class TrialsTest {
 
     @Test
     void a_reset_is_a_firewall_only_where_a_process_listens() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         hosts.answer(into(2), new Probe.Result.Reset());
         assertThat(bot.refusal("alice", REPLACE)).contains("refused although a process listens there");
 
@@ -79,7 +79,7 @@ final class TrialsTest {
 
     @Test
     void one_lost_packet_refuses_no_plan() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         var first = new AtomicBoolean(true);
         hosts.answer(into(2).and(_ -> first.getAndSet(false)), DROPPED);
 
@@ -99,7 +99,7 @@ final class TrialsTest {
 
     @Test
     void what_could_not_be_tried_is_on_the_card() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         hosts.answer(outOf(3), new Probe.Result.Untried("there is no bash"));
 
         assertThat(bot.answer("alice", REPLACE))
@@ -109,7 +109,7 @@ final class TrialsTest {
 
     @Test
     void a_need_that_is_lost_while_the_plan_waits_voids_it_before_any_change() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         var plan = bot.plan(REPLACE);
         hosts.answer(
                 probe -> probe instanceof Probe.MovableData, new Probe.Result.Unmet("/var/lib/etcd2 is read-only"));
@@ -123,7 +123,7 @@ final class TrialsTest {
 
     @Test
     void a_need_that_is_lost_in_mid_run_halts_it_before_the_point_of_no_return() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         bot.interceptor.before("Fence", () -> {
             hosts.answer(into(2), DROPPED);
             bot.clock.pause(Duration.ofSeconds(4));
@@ -142,8 +142,8 @@ final class TrialsTest {
     @Test
     void a_recovery_is_tried_between_the_survivor_and_all_who_rejoin() throws Exception {
         bot.cluster.kill(1);
-        bot.cluster.wipe(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
         hosts.answer(outOf(2).and(into(3)), DROPPED);
 
         assertThat(bot.refusal("alice", "recover cluster from 10.0.1.1 because two disks are gone"))
@@ -154,7 +154,7 @@ final class TrialsTest {
     void nothing_is_stopped_for_a_snapshot_that_has_rotted() throws Exception {
         bot.runs("save snapshot");
         bot.awaits(RunState.DONE);
-        IntStream.rangeClosed(1, 3).forEach(bot.cluster::wipe);
+        IntStream.rangeClosed(1, 3).forEach(bot.cluster::wipeMemberData);
         bot.interceptor.snapshotsIntact = false;
 
         assertThat(bot.refusal("alice", "restore cluster from latest because all disks are gone"))
@@ -164,7 +164,7 @@ final class TrialsTest {
 
     @Test
     void only_what_failed_is_tried_again() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         hosts.answer(
                 Probe.UnusedData.class::isInstance,
                 new Probe.Result.Unmet("process 7 (bash) holds files in /var/lib/etcd2"));
@@ -178,7 +178,7 @@ final class TrialsTest {
 
     @Test
     void rights_that_etcd_did_not_confirm_are_not_claimed() throws Exception {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         bot.interceptor.rights = new Probe.Result.Untried("it did not answer");
 
         assertThat(bot.answer("alice", REPLACE))

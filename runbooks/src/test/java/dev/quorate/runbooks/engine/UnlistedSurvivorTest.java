@@ -13,8 +13,8 @@ final class UnlistedSurvivorTest {
     void a_recovery_keeps_seeing_it_while_it_works_on_the_other_hosts() throws InterruptedException {
         try (var bot = new TestBot(new SimulatedCluster.Size(3, 0, 1))) {
             finishes(bot, "move member 10.0.1.1 to 10.0.1.4");
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
             bot.cluster.kill(4);
             // Where no time passes, a run reuses its last observation.
             for (var act = 1; act <= 100; act++) {

@@ -15,7 +15,7 @@ final class UpgradeTest {
     void a_repair_on_3_5_16_says_before_and_after_what_it_leaves_for_the_upgrade() throws InterruptedException {
         try (var bot = new TestBot(THREE, "3.5.16")) {
             assertThat(bot.answer("alice", "check upgrade 3.6")).doesNotContain("restart etcd on 10.0.1.2");
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             assertThat(bot.reply("alice", "preview replace member 10.0.1.2").text())
                     .contains("! etcd 3.5.16 leaves a promoted member marked as a learner in its database");
             bot.runs("replace member 10.0.1.2");
@@ -32,7 +32,7 @@ final class UpgradeTest {
     @Test
     void a_repair_on_a_release_without_that_fault_says_nothing_of_it() throws InterruptedException {
         try (var bot = new TestBot(THREE, "3.5.36")) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.runs("replace member 10.0.1.2");
             assertThat(bot.awaits(RunState.DONE).text()).doesNotContain("upgrade");
             assertThat(bot.answer("alice", "check upgrade 3.6 on prod-eu"))

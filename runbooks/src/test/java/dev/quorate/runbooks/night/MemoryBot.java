@@ -47,7 +47,9 @@ final class MemoryBot implements ChatPort.Live {
                 .watch(
                         isWatched
                                 ? new WatchSettings(
-                                        Map.of(inventory.name(), Set.of("etcd-oncall")), false, WatchSettings.EVERY)
+                                        Map.of(inventory.name(), Set.of("etcd-oncall")),
+                                        false,
+                                        WatchSettings.DEFAULT_INTERVAL)
                                 : WatchSettings.OFF)
                 .build();
     }
@@ -72,7 +74,7 @@ final class MemoryBot implements ChatPort.Live {
     }
 
     void tick() {
-        run(engine::tick);
+        run(engine::runPeriodicTasks);
     }
 
     void handle(String person, String words) {

@@ -93,7 +93,7 @@ class MemoryStage implements Stage {
     }
 
     private MemoryBot startBot() {
-        var store = new Store(disk, disk, disk, Disk.ENDLESS, HostOutputSpool.NONE, memory.revisions(), disk);
+        var store = new Store(disk, disk, disk, Disk.UNLIMITED, HostOutputSpool.NONE, memory.revisions(), disk);
         var started = new MemoryBot(cluster, store, clock, isWatched, line -> {
             noteLine(line);
             room.add(line);

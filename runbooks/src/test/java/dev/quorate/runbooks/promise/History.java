@@ -255,7 +255,7 @@ final class History implements AutoCloseable {
 
     /// Runs the tick that the bot runs every second.
     private void ticks() {
-        engine.tick();
+        engine.runPeriodicTasks();
         settles();
     }
 
@@ -299,7 +299,7 @@ final class History implements AutoCloseable {
     }
 
     private void ends() {
-        if (!engine.parkRuns(Await.DEADLINE)) {
+        if (!engine.parkRunsForShutdown(Await.DEADLINE)) {
             throw new IllegalStateException("it does not end");
         }
         engine.close();
@@ -354,7 +354,7 @@ final class History implements AutoCloseable {
             note("the bot goes down");
             down = true;
             // Must return immediately, because the run is waiting for this call.
-            var _ = engine.parkRuns(Duration.ZERO);
+            var _ = engine.parkRunsForShutdown(Duration.ZERO);
         }
         return is(0.15) ? Optional.of(new CallOutcome.Refused("the disk is full")) : Optional.empty();
     }

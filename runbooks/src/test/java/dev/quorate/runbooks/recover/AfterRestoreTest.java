@@ -96,7 +96,7 @@ class AfterRestoreTest {
         try (var bot = withSnapshot("3.6.7")) {
             restores(bot);
             var first = status(bot, 1).revision();
-            ALL.forEach(bot.cluster::wipe);
+            ALL.forEach(bot.cluster::wipeMemberData);
             bot.dieAndReturn();
 
             finishes(bot, RESTORE);
@@ -114,7 +114,7 @@ class AfterRestoreTest {
             restores(bot);
             restores(bot);
             bot.dieAndReturn();
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
 
             finishes(bot, "replace member 10.0.1.2");
 
@@ -249,11 +249,11 @@ class AfterRestoreTest {
         try (var bot = new TestBot(new Size(3, 0, 0), "3.6.7")) {
             bot.cluster.raise(new Alarm(bot.cluster.memberOn(2), kind));
             var _ = bot.cluster.call(new EtcdCall.Save("alarmed.db"), new Url("http", "10.0.1.1", 2379), SOON);
-            ALL.forEach(bot.cluster::wipe);
+            ALL.forEach(bot.cluster::wipeMemberData);
 
             assertThat(bot.answer("alice", "preview " + RESTORE)).contains("The snapshot has a " + kind + " alarm");
             finishes(bot, RESTORE);
-            ALL.forEach(bot.cluster::wipe);
+            ALL.forEach(bot.cluster::wipeMemberData);
             finishes(bot, RESTORE);
 
             assertThat(bot.answer("alice", "health"))

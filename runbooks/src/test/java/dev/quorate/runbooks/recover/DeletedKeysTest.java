@@ -126,7 +126,7 @@ class DeletedKeysTest {
 
     @Test
     void the_snapshot_of_a_repair_does_not_say_that_the_deletion_was_meant() throws InterruptedException {
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         finishes("replace member 10.0.1.2");
 
         assertThat(bot.cluster.listSnapshots()).hasSize(2);

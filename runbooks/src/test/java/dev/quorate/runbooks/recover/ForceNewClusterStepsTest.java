@@ -19,8 +19,8 @@ class ForceNewClusterStepsTest {
     private static TestBot loneSurvivor() {
         var bot = new TestBot(3);
         bot.cluster.kill(1);
-        bot.cluster.wipe(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
         return bot;
     }
 

@@ -76,8 +76,8 @@ class KeptCopiesTest {
         try (var bot = new TestBot(3)) {
             bot.answer("alice", "health");
             bot.cluster.comeBackAt(1, List.of(1, 2, 3));
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
             bot.cluster.kill(1);
             assertThat(bot.answer("alice", "recover cluster from 10.0.1.1"))
                     .containsPattern("up to revision \\d+ at most, but I saw revision \\d+ at 02:11 UTC");
@@ -107,7 +107,7 @@ class KeptCopiesTest {
     @Test
     void the_last_message_names_no_old_data_on_a_wiped_disk() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.runs("replace member 10.0.1.2");
             assertThat(bot.outcome().text()).contains("3 healthy").doesNotContain("old data");
         }

@@ -24,8 +24,8 @@ class RecoverTroubleTest {
     private static TestBot loneSurvivor() {
         var bot = new TestBot(new Size(3, 0, 0));
         bot.cluster.kill(1);
-        bot.cluster.wipe(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
         return bot;
     }
 
@@ -47,7 +47,7 @@ class RecoverTroubleTest {
     @Test
     void a_quorum_that_came_back_after_the_plan_was_posted_makes_it_void() throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 0))) {
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(3);
             bot.cluster.kill(2);
             bot.cluster.breakEtcd(2);
             bot.cluster.kill(1);
@@ -133,7 +133,7 @@ class RecoverTroubleTest {
     void a_lost_host_that_wakes_up_stops_everything_before_the_survivor_starts_alone() throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.kill(1);
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.cluster.powerOff(3);
             bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.powerOn(3));
             bot.runs(ASK + " lost 10.0.1.3");
@@ -147,7 +147,7 @@ class RecoverTroubleTest {
     void a_step_whose_check_before_it_does_not_hold_is_not_done() throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.kill(1);
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.cluster.freeze(3);
             bot.cluster.unreachable(3);
             bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.thaw(3));
@@ -257,9 +257,9 @@ class RecoverTroubleTest {
     @Test
     void a_host_that_turns_out_to_hold_more_stops_everything_before_the_lone_start() throws InterruptedException {
         try (var bot = new TestBot(new Size(5, 0, 0))) {
-            List.of(5, 4).forEach(bot.cluster::wipe);
+            List.of(5, 4).forEach(bot.cluster::wipeMemberData);
             bot.cluster.kill(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(3);
             bot.cluster.kill(1);
             bot.interceptor.before("Fence", () -> bot.cluster.comeBackAt(99, List.of(2)));
             bot.runs(ASK);
@@ -279,7 +279,7 @@ class RecoverTroubleTest {
     void a_wiped_disk_is_left_out_of_the_joint_start_and_replaced_afterwards() throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 0))) {
             var old = bot.cluster.memberOn(3);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(3);
             bot.cluster.kill(2);
             bot.cluster.kill(1);
             bot.runs(ASK);
@@ -302,7 +302,7 @@ class RecoverTroubleTest {
                 bot.outcomeAfter(told);
                 bot.cluster.reboot(number);
             }
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(3);
             bot.cluster.kill(2);
             bot.cluster.kill(1);
             var acts = bot.kinds();
@@ -318,8 +318,8 @@ class RecoverTroubleTest {
     void before_there_were_learners_the_second_voter_joins_the_lone_one_all_the_same() throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 0), "3.3.27")) {
             bot.cluster.kill(1);
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
             bot.runs(ASK);
             assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy");
         }

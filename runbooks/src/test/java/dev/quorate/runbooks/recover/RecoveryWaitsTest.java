@@ -16,8 +16,8 @@ class RecoveryWaitsTest {
 
     private static void loseQuorum(TestBot bot) {
         bot.cluster.kill(1);
-        bot.cluster.wipe(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
         bot.interceptor.logsAreWhole = true;
     }
 

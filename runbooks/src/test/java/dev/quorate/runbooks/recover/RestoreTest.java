@@ -206,12 +206,12 @@ class RestoreTest {
     @Test
     void a_restored_majority_that_serves_is_not_taken_down_again_by_an_abort() throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 0))) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.runs("replace member 10.0.1.2");
             bot.outcome();
-            bot.cluster.wipe(1);
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(1);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
             bot.cluster.breakEtcd(3);
             var told = bot.told();
             bot.runs(LATEST);
@@ -230,13 +230,13 @@ class RestoreTest {
     void three_wiped_hosts_become_a_healthy_cluster_again_from_the_snapshot_that_a_plan_once_saved()
             throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 0))) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.runs("replace member 10.0.1.2");
             bot.outcome();
             var acts = bot.kinds();
-            bot.cluster.wipe(1);
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(1);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
             var told = bot.told();
             bot.runs(LATEST);
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
@@ -253,7 +253,7 @@ class RestoreTest {
             bot.outcome();
             for (var number = 1; number <= 3; number++) {
                 if (number <= left) {
-                    bot.cluster.wipe(number);
+                    bot.cluster.wipeMemberData(number);
                 } else {
                     bot.cluster.powerOff(number);
                 }

@@ -114,8 +114,8 @@ class SurvivorWithoutVoteTest {
         bot.dieAndReturn();
         bot.cluster.write();
         bot.cluster.kill(1);
-        bot.cluster.wipe(2);
-        bot.cluster.wipe(3);
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
         bot.interceptor.before("Promote", () -> {
             bot.stops("bob");
             bot.cluster.powerOff(1);
@@ -169,11 +169,11 @@ class SurvivorWithoutVoteTest {
     @Test
     void a_promoted_member_votes_although_its_database_says_learner() throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 0), "3.5.16")) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             assertThat(runs(bot, "replace member 10.0.1.2")).startsWith("done: ");
             bot.cluster.kill(2);
             bot.cluster.kill(3);
-            bot.cluster.wipe(1);
+            bot.cluster.wipeMemberData(1);
 
             assertThat(bot.answer("bob", "diagnose")).doesNotContain("cannot return by itself");
             assertThat(runs(bot, "recover cluster from 10.0.1.2")).startsWith("done: ");

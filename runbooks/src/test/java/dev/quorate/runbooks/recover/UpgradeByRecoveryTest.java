@@ -91,7 +91,7 @@ final class UpgradeByRecoveryTest {
                 .filter(at -> plan.step(at).effects().runsUnit())
                 .findFirst()
                 .orElseThrow();
-        return StartGate.forecast(new PlannedStarts(plan).foreseen(number), scene.state());
+        return StartGate.judgeForPlanning(new PlannedStarts(plan).foreseen(number), scene.state());
     }
 
     @Test
@@ -101,10 +101,10 @@ final class UpgradeByRecoveryTest {
             host.database = Optional.of(new DatabaseEnd(40, 90).withClusterVersion(Version.parse("3.5.0")));
         });
         var start = StartRequest.toRejoin(Scene.address(1), scene.state());
-        assertThat(StartGate.forecast(start, scene.state())).isInstanceOf(StartVerdict.Unsafe.class);
+        assertThat(StartGate.judgeForPlanning(start, scene.state())).isInstanceOf(StartVerdict.Unsafe.class);
 
         scene.host(1, host -> host.arguments = List.of("/usr/bin/etcd", "--next-cluster-version-compatible"));
 
-        assertThat(StartGate.forecast(start, scene.state())).isEqualTo(new StartVerdict.Safe());
+        assertThat(StartGate.judgeForPlanning(start, scene.state())).isEqualTo(new StartVerdict.Safe());
     }
 }

@@ -20,7 +20,7 @@ class EngineTest {
 
     private static TestBot broken(int size) {
         var bot = new TestBot(size);
-        bot.cluster.wipe(2);
+        bot.cluster.wipeMemberData(2);
         return bot;
     }
 

@@ -50,7 +50,7 @@ class InjectedFailuresTest {
     @Test
     void not_now_nine_times_in_a_row_asks_a_person_and_retry_goes_on() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Add", () -> {
                 for (var i = 0; i < 9; i++) {
                     bot.cluster.inject(Failure.NOT_NOW);
@@ -68,7 +68,7 @@ class InjectedFailuresTest {
     @Test
     void what_never_arrives_is_tried_three_times_and_then_a_person_decides() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Add", () -> {
                 for (var i = 0; i < 3; i++) {
                     bot.cluster.inject(Failure.REQUEST_LOST);
@@ -89,7 +89,7 @@ class InjectedFailuresTest {
     void a_start_without_an_answer_has_happened_once_the_unit_runs_though_its_member_hangs()
             throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Start", () -> {
                 bot.cluster.inject(Failure.ANSWER_LOST);
                 bot.cluster.freeze(2);
@@ -109,7 +109,7 @@ class InjectedFailuresTest {
     void survivors_that_freeze_during_the_removal_leave_it_unknown_until_they_thaw_and_it_happens_once()
             throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             var frozen = follower(bot);
             bot.interceptor.before("Remove", () -> {
                 bot.cluster.freeze(frozen);
@@ -125,7 +125,7 @@ class InjectedFailuresTest {
     @Test
     void survivors_that_stay_frozen_ask_a_person_and_the_removal_still_happens_once() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             var frozen = follower(bot);
             bot.interceptor.before("Remove", () -> bot.cluster.freeze(frozen));
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it is dead"));

@@ -14,7 +14,7 @@ class OtherDataTest {
     @Test
     void a_run_does_not_end_well_while_a_member_holds_other_data() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
@@ -30,7 +30,7 @@ class OtherDataTest {
     @Test
     void an_abort_then_takes_nothing_back() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
             bot.awaits(RunState.NEEDS_PERSON, RunState.DONE);
@@ -46,7 +46,7 @@ class OtherDataTest {
     @Test
     void once_the_data_is_the_same_again_retry_ends_it_well() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
             bot.awaits(RunState.NEEDS_PERSON, RunState.DONE);

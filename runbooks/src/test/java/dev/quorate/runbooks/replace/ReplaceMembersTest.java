@@ -79,8 +79,8 @@ class ReplaceMembersTest {
     @ValueSource(strings = {"", " with 10.0.1.6,10.0.1.7", " with 10.0.1.6, 10.0.1.2"})
     void two_dead_members_of_five_leave_before_anybody_joins(String with) throws InterruptedException {
         try (var bot = new TestBot(new SimulatedCluster.Size(5, 0, 2))) {
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(4);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(4);
 
             finishes(bot, "replace member 10.0.1.2,10.0.1.4" + with);
 
@@ -94,8 +94,8 @@ class ReplaceMembersTest {
     @Test
     void abort_during_the_second_joining_keeps_the_first_new_member() throws InterruptedException {
         try (var bot = new TestBot(new SimulatedCluster.Size(5, 0, 0))) {
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(4);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(4);
             bot.cluster.breakEtcd(4);
             bot.runs("replace member 10.0.1.2,10.0.1.4");
             bot.awaits(RunState.NEEDS_PERSON);

@@ -13,7 +13,7 @@ class ReplaceStoryTest {
     void a_dead_voter_leaves_before_its_successor_joins() throws InterruptedException {
         try (var bot = new TestBot(3)) {
             var old = bot.cluster.memberOn(2);
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             var plan = bot.plan("replace member 10.0.1.2 because its disk died");
             assertThat(bot.refusal("alice", "approve " + plan)).contains("approve their own plan");
             bot.says("bob", "approve " + plan);

@@ -21,7 +21,7 @@ class StopAndDriftTest {
     @Test
     void a_stop_finishes_the_step_that_runs_and_resume_goes_on() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Remove", () -> bot.stops("bob"));
             bot.says("bob", "approve " + bot.plan(ASK));
             assertThat(bot.awaits(AT_REST).text())
@@ -101,7 +101,7 @@ class StopAndDriftTest {
     @Test
     void an_abort_never_starts_etcd_on_an_empty_disk() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             isGivenUp(bot);
             assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload");
         }
@@ -127,7 +127,7 @@ class StopAndDriftTest {
     void somebody_who_adds_a_member_after_the_plan_was_posted_makes_it_void_and_nothing_is_changed()
             throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             var plan = bot.plan(ASK);
             bot.cluster.addExternally(new Url("http", "10.0.1.9", 2380));
             bot.says("bob", "approve " + plan);
@@ -141,7 +141,7 @@ class StopAndDriftTest {
     @Test
     void a_survivor_that_dies_after_the_plan_was_posted_makes_it_void() throws InterruptedException {
         try (var bot = new TestBot(5)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             var plan = bot.plan(ASK);
             bot.cluster.kill(3);
             bot.says("bob", "approve " + plan);
@@ -166,7 +166,7 @@ class StopAndDriftTest {
     void a_survivor_that_dies_in_the_middle_stops_the_run_and_retry_goes_on_only_when_it_is_back()
             throws InterruptedException {
         try (var bot = new TestBot(5)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("WriteDropIn", () -> bot.cluster.kill(4));
             bot.says("bob", "approve " + bot.plan(ASK));
             assertThat(bot.awaits(AT_REST).text())
@@ -193,7 +193,7 @@ class StopAndDriftTest {
     void a_second_member_that_dies_between_the_removal_and_the_add_costs_quorum_and_the_run_waits_for_it()
             throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Add", () -> bot.cluster.kill(3));
             bot.says("bob", "approve " + bot.plan(ASK));
             assertThat(bot.outcome().text()).startsWith("needs a person: ");
@@ -228,7 +228,7 @@ class StopAndDriftTest {
     @Test
     void a_stop_is_handled_while_a_step_waits_until_it_can_begin() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("UnmaskAndReload", () -> {
                 bot.cluster.swapDisk(2, bot.cluster.leader());
                 bot.interceptor.afterLooks(12, () -> bot.stops("bob"));
@@ -242,11 +242,11 @@ class StopAndDriftTest {
     @Test
     void a_step_that_waited_does_not_begin_in_a_world_that_changed_meanwhile() throws InterruptedException {
         try (var bot = new TestBot(5)) {
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("UnmaskAndReload", () -> {
                 bot.cluster.swapDisk(2, bot.cluster.leader());
                 bot.interceptor.afterLooks(20, () -> {
-                    bot.cluster.wipe(2);
+                    bot.cluster.wipeMemberData(2);
                     bot.cluster.kill(4);
                 });
             });
@@ -261,7 +261,7 @@ class StopAndDriftTest {
     void orders_that_do_not_fit_are_refused_with_those_that_do() throws InterruptedException {
         try (var bot = new TestBot(3)) {
             assertThat(bot.refusal("bob", "stop")).contains("No run is under way in prod-eu.");
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             bot.interceptor.before("Fence", () -> bot.stops("bob"));
             bot.says("bob", "approve " + bot.plan(ASK));
             bot.awaits(RunState.STOPPED);

@@ -31,7 +31,7 @@ class ShrinkTroubleTest {
             bot.runs(ASK);
             assertThat(bot.outcome().text())
                     .contains("`endpoints` in my configuration to these hosts: 10.0.1.1, 10.0.1.3,");
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(3);
             var told = bot.told();
             bot.runs("replace member 10.0.1.3");
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").doesNotContain("`endpoints`");

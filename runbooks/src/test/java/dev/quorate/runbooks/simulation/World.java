@@ -166,7 +166,7 @@ final class World {
     private void tick() {
         if (process.listens()) {
             process.handle("tick", engine -> {
-                var _ = unlessTheStoreFails(engine::tick);
+                var _ = unlessTheStoreFails(engine::runPeriodicTasks);
             });
         }
         time.in(TICK, this::tick);
@@ -204,7 +204,7 @@ final class World {
         note("the bot is told to stop");
         var late = time.elapsed().plus(GRACE).plusSeconds(1);
         process.handle("stop", engine -> {
-            var _ = unlessTheStoreFails(() -> engine.parkRuns(GRACE));
+            var _ = unlessTheStoreFails(() -> engine.parkRunsForShutdown(GRACE));
             keeps(() -> {
                 if (time.elapsed().compareTo(late) > 0) {
                     throw new InvariantViolation("a stop took until " + time.elapsed());

@@ -96,7 +96,7 @@ final class SnapshottingBot {
                 .filter(url -> !cluster.odd.contains(url))
                 .findFirst()
                 .orElseThrow();
-        var _ = cluster.save(new EtcdCall.Save(name), via, EVERY, SnapshotReader.TransferListener.TO_THE_END);
+        var _ = cluster.save(new EtcdCall.Save(name), via, EVERY, SnapshotReader.TransferListener.ALWAYS_CONTINUE);
         var saved = new HashMap<>(lineage.snapshots().saved());
         saved.put(name, purpose);
         record(

@@ -67,7 +67,7 @@ public final class OutboxBot extends TestBot implements ChatPort.Queued, People 
         rooms = List.of(CONSOLE_ROOM, ROOM);
         entries = entry -> watches ? List.of(entry) : List.of();
         configuration.store(store).people(this).rule(rule);
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         connect();
     }
 
@@ -93,7 +93,7 @@ public final class OutboxBot extends TestBot implements ChatPort.Queued, People 
 
     /// Shuts down cleanly, and waits until no run is executing.
     public void parks() {
-        engine().parkRuns(Await.DEADLINE);
+        engine().parkRunsForShutdown(Await.DEADLINE);
     }
 
     public void returns() {

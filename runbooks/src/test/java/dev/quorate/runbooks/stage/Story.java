@@ -280,7 +280,7 @@ public enum Story {
         var number = Integer.parseInt(words[1]);
         switch (words[0]) {
             case "kill" -> cluster.kill(number);
-            case "wipe" -> cluster.wipe(number);
+            case "wipe" -> cluster.wipeMemberData(number);
             case "lose" -> cluster.powerOff(number);
             default -> throw new IllegalArgumentException(blow);
         }

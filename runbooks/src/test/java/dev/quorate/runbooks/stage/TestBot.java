@@ -418,7 +418,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
     }
 
     public void tick() {
-        engine().tick();
+        engine().runPeriodicTasks();
     }
 
     public RunProgress newestRun() {

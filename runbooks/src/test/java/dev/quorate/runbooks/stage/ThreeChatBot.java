@@ -47,7 +47,7 @@ public final class ThreeChatBot extends TestBot {
         configuration
                 .rule(approvals(approvals))
                 .people(roster(List.of("slack", "discord", "unix"), "alice", "bob", "carol"));
-        cluster.wipe(2);
+        cluster.wipeMemberData(2);
         connect();
     }
 

@@ -57,7 +57,7 @@ class QuotaOverrideTest {
     void the_advice_for_a_full_cluster_with_a_lost_disk_ends_in_health(String version) throws InterruptedException {
         try (var bot = withLongLog(new Size(3, 0, 0), version)) {
             bot.cluster.databases().fill(1 << 20, 2 * GIB, 0, 2 * GIB);
-            bot.cluster.wipe(2);
+            bot.cluster.wipeMemberData(2);
             assertThat(bot.refusal("alice", REPLACE)).contains("free space");
             assertThat(run(bot, "free space")).startsWith("done: ");
             assertThat(bot.answer("bob", "diagnose")).contains(REPLACE);
@@ -88,8 +88,8 @@ class QuotaOverrideTest {
         try (var bot = withLongLog(new Size(3, 0, 0), "3.4.23")) {
             bot.interceptor.logsAreWhole = sendsLog;
             bot.cluster.kill(1);
-            bot.cluster.wipe(2);
-            bot.cluster.wipe(3);
+            bot.cluster.wipeMemberData(2);
+            bot.cluster.wipeMemberData(3);
             assertThat(run(bot, "recover cluster from 10.0.1.1")).startsWith("done: ");
             assertThat(bot.cluster.acts()).filteredOn("Start 10.0.1.2"::equals).hasSize(sendsLog ? 3 : 1);
             assertThat(bot.answer("bob", "diagnose")).doesNotContain("NOSPACE");

@@ -130,7 +130,7 @@ final class AlertsTest {
     void without_the_watch_only_an_alert_makes_a_message() throws InterruptedException {
         bot.close();
         bot = new WatchingBot(false, "prod");
-        bot.cluster().wipe(2);
+        bot.cluster().wipeMemberData(2);
         bot.seconds(600);
         assertThat(bot.told()).isEmpty();
 

@@ -39,7 +39,7 @@ final class IncidentRecordTest {
 
     @Test
     void history_and_brief_tell_cause_start_owner_plans_and_end() throws InterruptedException {
-        bot.cluster().wipe(2);
+        bot.cluster().wipeMemberData(2);
         bot.seconds(20);
         var _ = bot.reply("alice", "ack");
         var denied = ((Notice.CardShown) bot.reply("alice", "save snapshot")).card();
@@ -60,7 +60,7 @@ final class IncidentRecordTest {
         var card = ((Notice.CardShown) bot.reply("alice", "restart member 10.0.1.1")).card();
         bot.cluster().kill(2);
         bot.seconds(60);
-        assertThat(recorded().getFirst().plans())
+        assertThat(recorded().getFirst().requestedPlans())
                 .extracting(IncidentEvent.PlanAsked::run)
                 .containsExactly(card.run());
     }

@@ -198,8 +198,8 @@ final class OutagesTest {
         machines.copyDisks();
         write(50);
         bot.seconds(60);
-        bot.cluster().wipe(2);
-        bot.cluster().wipe(3);
+        bot.cluster().wipeMemberData(2);
+        bot.cluster().wipeMemberData(3);
         rollBack(1);
         bot.seconds(20);
         IntStream.range(1, 60).forEach(act -> bot.site().hosts().beforeAct(act, () -> bot.seconds(30)));

@@ -68,7 +68,7 @@ final class OwnNetworkTest {
 
     @Test
     void in_a_room_of_several_clusters_the_button_names_its_cluster() throws InterruptedException {
-        bot.sites.get(1).cluster().wipe(2);
+        bot.sites.get(1).cluster().wipeMemberData(2);
         bot.seconds(20);
 
         var button = bot.message().report().buttons().getFirst();

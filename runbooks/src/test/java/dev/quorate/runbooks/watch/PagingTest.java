@@ -31,7 +31,7 @@ final class PagingTest {
     @Test
     void one_alert_has_the_cause_and_the_cure_lasts_through_restarts_and_ends_with_the_repair()
             throws InterruptedException {
-        bot.cluster().wipe(2);
+        bot.cluster().wipeMemberData(2);
         bot.seconds(20);
         assertThat(alert().labels())
                 .isEqualTo(Map.of(

@@ -167,7 +167,7 @@ final class SnapshotWatchTest {
 
     private void looks(int count) throws InterruptedException {
         for (var look = 0; look < count; look++) {
-            clock.advance(WatchSettings.EVERY);
+            clock.advance(WatchSettings.DEFAULT_INTERVAL);
             watch.runOneRound();
         }
     }
@@ -178,7 +178,7 @@ final class SnapshotWatchTest {
                 new MemoryPeople(Map.of(new People.Account("unix", "alice"), new Person("alice", Set.of("oncall"))));
         return new Watch(
                 List.of(new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, hosts)),
-                new WatchSettings(onCall, true, WatchSettings.EVERY),
+                new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL),
                 new WatchEnvironment(
                         seen -> seen,
                         _ -> schedule,

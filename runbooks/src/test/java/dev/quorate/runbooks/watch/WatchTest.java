@@ -30,7 +30,7 @@ final class WatchTest {
 
     @Test
     void a_dead_member_is_told_once_with_cause_cure_and_whom_it_calls() throws InterruptedException {
-        bot.cluster().wipe(2);
+        bot.cluster().wipeMemberData(2);
         bot.seconds(20);
 
         var message = bot.message();
@@ -77,7 +77,7 @@ final class WatchTest {
 
     @Test
     void the_same_message_says_that_it_is_over_and_not_before_the_repair_has_ended() throws InterruptedException {
-        bot.cluster().wipe(2);
+        bot.cluster().wipeMemberData(2);
         bot.seconds(20);
         // The two members that are left after the removal are both healthy.
         bot.site().hosts().before("Add", () -> bot.seconds(60));
@@ -177,7 +177,7 @@ final class WatchTest {
 
     @Test
     void a_restart_of_the_bot_repeats_nothing_and_ends_the_old_message() throws InterruptedException {
-        bot.cluster().wipe(2);
+        bot.cluster().wipeMemberData(2);
         bot.seconds(20);
         bot.restarts();
         bot.seconds(120);
@@ -248,7 +248,7 @@ final class WatchTest {
         assertThat(bot.reply("dave", "quiet prod 2h because we move racks").text())
                 .startsWith("dave has asked me to keep quiet about prod until 2026-11-22 04:12:40 UTC.");
         bot.restarts();
-        bot.cluster().wipe(2);
+        bot.cluster().wipeMemberData(2);
         bot.passes(Duration.ofMinutes(119));
         assertThat(bot.told()).isEmpty();
         assertThat(bot.watch().clusters().getFirst().findings())

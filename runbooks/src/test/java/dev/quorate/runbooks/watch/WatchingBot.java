@@ -80,13 +80,13 @@ final class WatchingBot implements AutoCloseable {
                         disk,
                         disk,
                         disk,
-                        Disk.ENDLESS,
+                        Disk.UNLIMITED,
                         HostOutputSpool.NONE,
                         journal.toStore().revisions(),
                         disk))
                 .rule(TestBot.approvals(1))
                 .people(people)
-                .watch(new WatchSettings(onCall, true, WatchSettings.EVERY))
+                .watch(new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL))
                 .paging(new PagingTargets(
                         List.of(pager),
                         Optional.of(new WebPageAddress("https://quorate.example.com")),
@@ -120,8 +120,8 @@ final class WatchingBot implements AutoCloseable {
 
     /// Each look comes at the end of its ten seconds.
     void passes(Duration time) throws InterruptedException {
-        for (var left = time; left.isPositive(); left = left.minus(WatchSettings.EVERY)) {
-            clock.advance(WatchSettings.EVERY);
+        for (var left = time; left.isPositive(); left = left.minus(WatchSettings.DEFAULT_INTERVAL)) {
+            clock.advance(WatchSettings.DEFAULT_INTERVAL);
             bot.engine().watch().runOneRound();
         }
     }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 
 /// Reads lines from a channel. A line that is too long is skipped to its end and never held in memory.
 public final class BoundedLineReader {
-    private static final int CHUNK = 8192;
+    private static final int CHUNK_BYTES = 8192;
 
     /// The result of one read.
     public sealed interface ReadResult {}
@@ -21,12 +21,12 @@ public final class BoundedLineReader {
     public record End() implements ReadResult {}
 
     private final ReadableByteChannel channel;
-    private final int longest;
-    private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK).limit(0);
+    private final int maxLineBytes;
+    private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES).limit(0);
 
     public BoundedLineReader(ReadableByteChannel channel, int longestBytes) {
         this.channel = channel;
-        this.longest = longestBytes;
+        this.maxLineBytes = longestBytes;
     }
 
     public ReadResult next() throws IOException {
@@ -38,10 +38,10 @@ public final class BoundedLineReader {
             }
             var next = chunk.get();
             if (next == '\n') {
-                return length > longest ? new TooLong() : new Line(line.toString(StandardCharsets.UTF_8));
+                return length > maxLineBytes ? new TooLong() : new Line(line.toString(StandardCharsets.UTF_8));
             }
             length++;
-            if (length <= longest) {
+            if (length <= maxLineBytes) {
                 line.write(next);
             }
         }

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /// One client connection. Its own thread reads lines until the connection ends.
 final class ClientConnection {
-    private static final int LONGEST_SAID = 4000;
-    private static final int MOST_THREADS = 100;
+    private static final int MAX_TEXT_LENGTH = 4000;
+    private static final int MAX_THREADS = 100;
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
     private final SocketChannel channel;
@@ -26,7 +26,7 @@ final class ClientConnection {
     private final ServerState server;
     private final MessageHandler handler;
     private final SendQueue sendQueue;
-    private final Deque<String> threads = new ArrayDeque<>();
+    private final Deque<String> threadIds = new ArrayDeque<>();
     private @Nullable Membership membership;
 
     /// The client's room and identity, known after its hello.
@@ -39,21 +39,21 @@ final class ClientConnection {
         this.handler = handler;
         this.sendQueue = new SendQueue(
                 channel,
-                server.errorLine("You read too slowly: " + SendQueue.MOST_WAITING
+                server.errorLine("You read too slowly: " + SendQueue.MAX_QUEUED_LINES
                         + " lines were waiting for you. Connect again to go on."));
     }
 
     void serve() {
         sendQueue.start();
         try {
-            handleAll(new BoundedLineReader(channel, ConsoleProtocol.LONGEST_REQUEST));
+            handleRequests(new BoundedLineReader(channel, ConsoleProtocol.MAX_REQUEST_BYTES));
         } catch (IOException e) {
             LOG.debug("a client went away", e);
         } finally {
             if (membership != null) {
                 membership.room().leave(sendQueue);
             }
-            sendQueue.finish();
+            sendQueue.closeAfterQueued();
         }
     }
 
@@ -63,24 +63,24 @@ final class ClientConnection {
 
     /// Whether one of this client's latest messages began this thread.
     synchronized boolean ownsThread(String thread) {
-        return threads.contains(thread);
+        return threadIds.contains(thread);
     }
 
-    private synchronized String newThread() {
-        threads.addLast(server.newThread());
-        if (threads.size() > MOST_THREADS) {
-            threads.removeFirst();
+    private synchronized String newThreadId() {
+        threadIds.addLast(server.newThreadId());
+        if (threadIds.size() > MAX_THREADS) {
+            threadIds.removeFirst();
         }
-        return threads.getLast();
+        return threadIds.getLast();
     }
 
-    private void handleAll(BoundedLineReader input) throws IOException {
+    private void handleRequests(BoundedLineReader input) throws IOException {
         while (true) {
             switch (input.next()) {
                 case BoundedLineReader.Line(var text) -> handle(ClientRequest.parse(text));
                 case BoundedLineReader.TooLong _ ->
-                    sendError(
-                            "That line is longer than " + ConsoleProtocol.LONGEST_REQUEST + " bytes; say it shorter.");
+                    sendError("That line is longer than " + ConsoleProtocol.MAX_REQUEST_BYTES
+                            + " bytes; say it shorter.");
                 case BoundedLineReader.End _ -> {
                     return;
                 }
@@ -124,8 +124,8 @@ final class ClientConnection {
         var at = membership;
         if (at == null) {
             sendError("Say hello first: {\"room\": \"ops\"}.");
-        } else if (text.isBlank() || text.length() > LONGEST_SAID) {
-            sendError("I accept 1 to " + LONGEST_SAID + " characters at a time, and this was "
+        } else if (text.isBlank() || text.length() > MAX_TEXT_LENGTH) {
+            sendError("I accept 1 to " + MAX_TEXT_LENGTH + " characters at a time, and this was "
                     + (text.isBlank() ? "nothing" : text.length()) + ".");
         } else {
             forwardToHandler(at, text);
@@ -134,9 +134,9 @@ final class ClientConnection {
 
     /// Passes a message to the handler. Sends its thread to the client first, before any reply can arrive.
     private void forwardToHandler(Membership at, String text) {
-        var place = new Place(at.name(), newThread());
+        var place = new Place(at.name(), newThreadId());
         sendQueue.put(server.ackLine(place.thread()));
-        at.room().relay(sendQueue, server.relayedLine(place, displayName(at), PasswordMasker.mask(text)));
+        at.room().relayToOthers(sendQueue, server.relayedLine(place, displayName(at), PasswordMasker.mask(text)));
         try {
             handler.handle(new IncomingMessage(accountOf(at), place, text));
         } catch (RuntimeException e) {

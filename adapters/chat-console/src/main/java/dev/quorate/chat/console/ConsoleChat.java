@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Notices posted before `listen` are kept for later clients. `close` gives clients two seconds to read the rest.
 public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
-    private static final int MOST_CLIENTS = 200;
+    private static final int MAX_CLIENTS = 200;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleChat.class);
 
@@ -63,7 +63,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     }
 
     private final Settings settings;
-    private final SocketPeer.Source peers;
+    private final SocketPeer.Source peerSource;
     private final Clock clock;
     private final ServerState server;
     private final Set<ClientConnection> clients = ConcurrentHashMap.newKeySet();
@@ -74,9 +74,10 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         this(settings, completion, clock, kernelPeerSource(new PeerProcessFinder(settings.socket())));
     }
 
-    ConsoleChat(Settings settings, Function<String, List<String>> completion, Clock clock, SocketPeer.Source peers) {
+    ConsoleChat(
+            Settings settings, Function<String, List<String>> completion, Clock clock, SocketPeer.Source peerSource) {
         this.settings = settings;
-        this.peers = peers;
+        this.peerSource = peerSource;
         this.clock = clock;
         this.server = new ServerState(settings, completion, clock);
     }
@@ -137,7 +138,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
                 Files.deleteIfExists(settings.socket());
             }
             for (var client : clients) {
-                client.sendQueue().finish();
+                client.sendQueue().closeAfterQueued();
             }
             for (var client : clients) {
                 client.sendQueue().awaitWritten(CLOSE_TIMEOUT);
@@ -163,9 +164,9 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     private void acceptClient(SocketChannel channel, MessageHandler handler) throws IOException {
         try {
-            var client = new ClientConnection(channel, peers.of(channel), server, handler);
-            if (clients.size() >= MOST_CLIENTS) {
-                LOG.warn("{} clients are connected; one more was sent away", MOST_CLIENTS);
+            var client = new ClientConnection(channel, peerSource.of(channel), server, handler);
+            if (clients.size() >= MAX_CLIENTS) {
+                LOG.warn("{} clients are connected; one more was sent away", MAX_CLIENTS);
                 channel.close();
                 return;
             }

@@ -24,20 +24,20 @@ import java.nio.charset.StandardCharsets;
 ///   everything else with a `kind`; see NoticeJson. `heard` names the thread for replies, but does not promise one
 public final class ConsoleProtocol {
     /// Enough for anything that a person types.
-    static final int LONGEST_REQUEST = 64 * 1024;
+    static final int MAX_REQUEST_BYTES = 64 * 1024;
 
     /// Ten times the size of a plan with its files.
-    public static final int LONGEST_ANSWER = 4 * 1024 * 1024;
+    public static final int MAX_ANSWER_BYTES = 4 * 1024 * 1024;
 
     /// The field with what a thread shows in place of a line. It is part of the protocol only, not of `--json`.
-    public static final String BRIEF = "brief";
+    public static final String BRIEF_FIELD = "brief";
 
-    private static final int DEEPEST = 16;
+    private static final int MAX_JSON_DEPTH = 16;
 
     /// Everything but ASCII is escaped, so that a line can be read in any terminal.
     public static final JsonMapper JSON = JsonMapper.builder(new JsonFactoryBuilder()
                     .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(DEEPEST)
+                            .maxNestingDepth(MAX_JSON_DEPTH)
                             .build())
                     .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

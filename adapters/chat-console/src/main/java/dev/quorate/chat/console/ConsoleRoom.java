@@ -22,17 +22,17 @@ import java.util.function.LongSupplier;
 /// one order.
 final class ConsoleRoom {
     /// The number of recent lines that a client gets when it joins.
-    static final int BACKLOG = 500;
+    static final int BACKLOG_LINES = 500;
 
-    private static final int MOST_OPEN = 100;
-    private static final int MOST_SHOWN = 1000;
+    private static final int MAX_OPEN_CARDS = 100;
+    private static final int MAX_SHOWN_RUNS = 1000;
 
-    private final LongSupplier numbers;
+    private final LongSupplier lineNumbers;
     private final Optional<WebPageAddress> page;
     private final Deque<RoomLine> backlog = new ArrayDeque<>();
     private final SequencedMap<RunId, OpenCard> open = new LinkedHashMap<>();
-    private final SequencedSet<RunId> shown = new LinkedHashSet<>();
-    private final List<SendQueue> inside = new ArrayList<>();
+    private final SequencedSet<RunId> shownRuns = new LinkedHashSet<>();
+    private final List<SendQueue> clientQueues = new ArrayList<>();
 
     /// An open card and the line number of its first copy. It is serialized only for clients that join, because nobody
     /// else reads it and a whole plan is long.
@@ -42,9 +42,9 @@ final class ConsoleRoom {
         }
     }
 
-    ConsoleRoom(LongSupplier numbers, Optional<WebPageAddress> page) {
+    ConsoleRoom(LongSupplier lineNumbers, Optional<WebPageAddress> page) {
         this.page = page;
-        this.numbers = numbers;
+        this.lineNumbers = lineNumbers;
     }
 
     synchronized void postNotice(Place place, Notice notice, Instant at) {
@@ -58,9 +58,9 @@ final class ConsoleRoom {
     }
 
     /// Relays a client's message to the other clients. It is not kept: what matters comes back as a notice.
-    synchronized void relay(SendQueue speaker, ObjectNode line) {
-        var roomLine = RoomLine.of(numbers.getAsLong(), line);
-        inside.stream().filter(other -> other != speaker).forEach(other -> other.put(roomLine.json()));
+    synchronized void relayToOthers(SendQueue speaker, ObjectNode line) {
+        var roomLine = RoomLine.of(lineNumbers.getAsLong(), line);
+        clientQueues.stream().filter(other -> other != speaker).forEach(other -> other.put(roomLine.json()));
     }
 
     /// Sends the welcome, the lines missed since the line `after`, and from then on every line.
@@ -72,26 +72,26 @@ final class ConsoleRoom {
         }
         var seen = after.orElse(0L);
         backlog.stream().filter(line -> line.number() > seen).forEach(line -> sendQueue.put(line.json()));
-        inside.add(sendQueue);
+        clientQueues.add(sendQueue);
     }
 
     synchronized void leave(SendQueue sendQueue) {
-        inside.remove(sendQueue);
+        clientQueues.remove(sendQueue);
     }
 
     private void broadcast(ObjectNode line) {
-        var roomLine = RoomLine.of(numbers.getAsLong(), line);
+        var roomLine = RoomLine.of(lineNumbers.getAsLong(), line);
         backlog.addLast(roomLine);
-        if (backlog.size() > BACKLOG) {
+        if (backlog.size() > BACKLOG_LINES) {
             backlog.removeFirst();
         }
-        inside.forEach(sendQueue -> sendQueue.put(roomLine.json()));
+        clientQueues.forEach(sendQueue -> sendQueue.put(roomLine.json()));
     }
 
     private boolean markShown(RunId run) {
-        var isNew = shown.add(run);
-        if (shown.size() > MOST_SHOWN) {
-            shown.removeFirst();
+        var isNew = shownRuns.add(run);
+        if (shownRuns.size() > MAX_SHOWN_RUNS) {
+            shownRuns.removeFirst();
         }
         return isNew;
     }
@@ -105,7 +105,7 @@ final class ConsoleRoom {
         var known = open.get(card.run());
         var number = known == null ? backlog.getLast().number() : known.number();
         open.put(card.run(), new OpenCard(number, json));
-        if (open.size() > MOST_OPEN) {
+        if (open.size() > MAX_OPEN_CARDS) {
             open.pollFirstEntry();
         }
     }

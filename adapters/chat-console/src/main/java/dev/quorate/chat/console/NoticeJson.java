@@ -15,7 +15,7 @@ import java.util.Optional;
 /// A notice is one object, except that each line of a host's journal is its own object.
 public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
     /// Digests are shortened to their first characters, as people type them.
-    private static final int BRIEF = 8;
+    private static final int SHORT_DIGEST_LENGTH = 8;
 
     public NoticeJson(Instant at, Place place) {
         this(at, place, Optional.empty());
@@ -47,7 +47,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
             case Notice.Offered(var text, _) -> render(new Notice.Answered(text), first);
             case Notice.Abridged(var whole, var brief) ->
                 render(whole, first).stream()
-                        .map(line -> line.put(ConsoleProtocol.BRIEF, brief))
+                        .map(line -> line.put(ConsoleProtocol.BRIEF_FIELD, brief))
                         .toList();
             case Notice.Timed(var answer, _) -> render(answer, first);
             case Notice.AlreadyAsked(var card) ->
@@ -92,8 +92,8 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
         switch (incident.stage()) {
             case BEGUN, OVER -> {}
             case CHANGED ->
-                line.put(ConsoleProtocol.BRIEF, report.rows().getFirst().text());
-            case REPLACED -> line.put(ConsoleProtocol.BRIEF, "");
+                line.put(ConsoleProtocol.BRIEF_FIELD, report.rows().getFirst().text());
+            case REPLACED -> line.put(ConsoleProtocol.BRIEF_FIELD, "");
         }
         return FindingsJson.add(line, report);
     }
@@ -151,7 +151,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
                 .with("kind", kind)
                 .with("room", place.room())
                 .with("thread", place.thread())
-                .with("plan", plan.substring(0, Math.min(BRIEF, plan.length())))
+                .with("plan", plan.substring(0, Math.min(SHORT_DIGEST_LENGTH, plan.length())))
                 .with("run", run)
                 .withStep(step)
                 .with("state", state)

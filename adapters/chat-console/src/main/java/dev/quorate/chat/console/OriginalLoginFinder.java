@@ -18,21 +18,21 @@ import java.util.stream.Stream;
 ///
 /// - `processes`: `/proc`
 record OriginalLoginFinder(Path processes) {
-    private static final String NOBODY = "4294967295";
-    private static final String ROOT = "0";
-    private static final int MOST_ANCESTORS = 100;
-    private static final String SUDO = "SUDO_UID=";
+    private static final String UNSET_UID = "4294967295";
+    private static final String ROOT_UID = "0";
+    private static final int MAX_ANCESTORS = 100;
+    private static final String SUDO_UID_PREFIX = "SUDO_UID=";
 
     /// Returns the login name, or the user ID if the user has no name.
     Optional<String> find(long process) {
         var folder = processes.resolve(String.valueOf(process));
         return read(folder.resolve("loginuid"))
                 .map(String::strip)
-                .filter(user -> !user.equals(NOBODY))
+                .filter(user -> !user.equals(UNSET_UID))
                 .or(() -> Stream.concat(
                                 ancestorUids(folder).reversed().stream(),
                                 read(folder.resolve("environ")).flatMap(OriginalLoginFinder::findSudoUid).stream())
-                        .filter(user -> !user.equals(ROOT))
+                        .filter(user -> !user.equals(ROOT_UID))
                         .findFirst())
                 .filter(user -> user.matches("[0-9]{1,10}"))
                 .map(user -> SystemCalls.userName(Long.parseLong(user)).orElse(user));
@@ -42,8 +42,8 @@ record OriginalLoginFinder(Path processes) {
     private List<String> ancestorUids(Path process) {
         var users = new ArrayList<String>();
         var parent = readStatusField(process, "PPid").map(processes::resolve);
-        while (parent.isPresent() && users.size() < MOST_ANCESTORS) {
-            users.add(readStatusField(parent.get(), "Uid").orElse(ROOT));
+        while (parent.isPresent() && users.size() < MAX_ANCESTORS) {
+            users.add(readStatusField(parent.get(), "Uid").orElse(ROOT_UID));
             parent = readStatusField(parent.get(), "PPid").map(processes::resolve);
         }
         return users;
@@ -59,8 +59,8 @@ record OriginalLoginFinder(Path processes) {
 
     private static Optional<String> findSudoUid(String environment) {
         return Arrays.stream(environment.split("\0", -1))
-                .filter(line -> line.startsWith(SUDO))
-                .map(line -> line.substring(SUDO.length()))
+                .filter(line -> line.startsWith(SUDO_UID_PREFIX))
+                .map(line -> line.substring(SUDO_UID_PREFIX.length()))
                 .findFirst();
     }
 

@@ -15,16 +15,16 @@ import org.slf4j.LoggerFactory;
 /// the new one.
 final class PeerProcessFinder {
     private static final Logger LOG = LoggerFactory.getLogger(PeerProcessFinder.class);
-    private static final Path OUR_FILES = Path.of("/proc/self/fd");
+    private static final Path OWN_DESCRIPTORS = Path.of("/proc/self/fd");
     private static final Path UNIX_SOCKETS = Path.of("/proc/net/unix");
 
     /// Values of the columns Flags and Inode.
-    private static final String LISTENING = "00010000";
+    private static final String LISTENING_FLAGS = "00010000";
 
-    private static final String NOT_ACCEPTED = "0";
+    private static final String UNACCEPTED_INODE = "0";
 
     private final Path socket;
-    private Set<String> known = Set.of();
+    private Set<String> knownInodes = Set.of();
 
     PeerProcessFinder(Path socket) {
         this.socket = socket;
@@ -34,8 +34,8 @@ final class PeerProcessFinder {
     synchronized OptionalLong findLastAccepted() {
         try {
             var now = readInodes();
-            var before = known;
-            known = now;
+            var before = knownInodes;
+            knownInodes = now;
             var added = now.stream().filter(inode -> !before.contains(inode)).toList();
             var file =
                     added.size() == 1 ? findDescriptor("socket:[" + added.getFirst() + "]") : Optional.<Integer>empty();
@@ -53,8 +53,8 @@ final class PeerProcessFinder {
             var columns = line.strip().split(" +", 8);
             if (columns.length == 8
                     && columns[7].equals(socket.toString())
-                    && !columns[3].equals(LISTENING)
-                    && !columns[6].equals(NOT_ACCEPTED)) {
+                    && !columns[3].equals(LISTENING_FLAGS)
+                    && !columns[6].equals(UNACCEPTED_INODE)) {
                 inodes.add(columns[6]);
             }
         }
@@ -62,7 +62,7 @@ final class PeerProcessFinder {
     }
 
     private static Optional<Integer> findDescriptor(String target) throws IOException {
-        try (var files = Files.newDirectoryStream(OUR_FILES)) {
+        try (var files = Files.newDirectoryStream(OWN_DESCRIPTORS)) {
             for (var file : files) {
                 if (Files.isSymbolicLink(file) && isLinkTo(file, target)) {
                     return Optional.of(Integer.valueOf(file.getFileName().toString()));

@@ -11,22 +11,22 @@ import org.slf4j.LoggerFactory;
 /// The queue of lines for one client. `put` never blocks: a client that reads too slowly gets a last line that says
 /// so, and is disconnected.
 final class SendQueue {
-    static final int MOST_WAITING = 10_000;
+    static final int MAX_QUEUED_LINES = 10_000;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
-    private static final String END = "";
+    private static final String END_MARKER = "";
     private static final Logger LOG = LoggerFactory.getLogger(SendQueue.class);
 
     private final SocketChannel channel;
-    private final String tooSlow;
-    private final BlockingQueue<String> waiting = new LinkedBlockingQueue<>(MOST_WAITING + 2);
+    private final String overflowLine;
+    private final BlockingQueue<String> queuedLines = new LinkedBlockingQueue<>(MAX_QUEUED_LINES + 2);
     private final Thread writer;
     private boolean closed;
 
-    /// `tooSlow` is the last line of a client that is dropped.
-    SendQueue(SocketChannel channel, String tooSlow) {
+    /// `overflowLine` is the last line of a client that is dropped.
+    SendQueue(SocketChannel channel, String overflowLine) {
         this.channel = channel;
-        this.tooSlow = tooSlow;
+        this.overflowLine = overflowLine;
         this.writer = Thread.ofVirtual().name("console-writer").unstarted(this::writeLoop);
     }
 
@@ -38,23 +38,23 @@ final class SendQueue {
         if (closed) {
             return;
         }
-        if (waiting.size() >= MOST_WAITING) {
-            LOG.info("a client that left {} lines unread was dropped", MOST_WAITING);
-            waiting.clear();
-            waiting.add(tooSlow);
-            finish();
+        if (queuedLines.size() >= MAX_QUEUED_LINES) {
+            LOG.info("a client that left {} lines unread was dropped", MAX_QUEUED_LINES);
+            queuedLines.clear();
+            queuedLines.add(overflowLine);
+            closeAfterQueued();
             return;
         }
-        waiting.add(line);
+        queuedLines.add(line);
     }
 
     /// Writes what is waiting, then closes the connection; cuts it off if that takes too long.
-    synchronized void finish() {
+    synchronized void closeAfterQueued() {
         if (closed) {
             return;
         }
         closed = true;
-        waiting.add(END);
+        queuedLines.add(END_MARKER);
         Thread.ofVirtual().name("console-farewell").start(this::closeAfterTimeout);
     }
 
@@ -67,7 +67,7 @@ final class SendQueue {
 
     private void writeLoop() {
         try (channel) {
-            for (var line = waiting.take(); !line.equals(END); line = waiting.take()) {
+            for (var line = queuedLines.take(); !line.equals(END_MARKER); line = queuedLines.take()) {
                 ConsoleProtocol.writeLine(channel, line);
             }
         } catch (IOException e) {

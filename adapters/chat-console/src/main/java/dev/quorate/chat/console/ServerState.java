@@ -21,18 +21,18 @@ import java.util.function.Function;
 
 /// What all clients share: the rooms, the counters for lines and threads, and the bot's protocol messages.
 final class ServerState {
-    private static final DateTimeFormatter SECOND =
+    private static final DateTimeFormatter THREAD_ID_TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final ConsoleChat.Settings settings;
     private final Function<String, List<String>> completion;
     private final Clock clock;
     private final Map<String, ConsoleRoom> rooms = new ConcurrentHashMap<>();
-    private final long boot;
-    private final AtomicLong lines;
-    private final AtomicLong threads = new AtomicLong();
+    private final long bootMicros;
+    private final AtomicLong lineCounter;
+    private final AtomicLong threadCounter = new AtomicLong();
     /// Keeps thread IDs unique when bots that share a store start threads in the same second.
-    private final String mark =
+    private final String instanceId =
             HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
 
     ServerState(ConsoleChat.Settings settings, Function<String, List<String>> completion, Clock clock) {
@@ -40,30 +40,31 @@ final class ServerState {
         this.completion = completion;
         this.clock = clock;
         // Microseconds: no bot posts a million lines a second, so line numbers keep growing across a restart.
-        this.boot = ChronoUnit.MICROS.between(Instant.EPOCH, clock.now());
-        this.lines = new AtomicLong(boot);
+        this.bootMicros = ChronoUnit.MICROS.between(Instant.EPOCH, clock.now());
+        this.lineCounter = new AtomicLong(bootMicros);
     }
 
     ConsoleRoom room(String name) {
-        return rooms.computeIfAbsent(name, _ -> new ConsoleRoom(lines::incrementAndGet, settings.page()));
+        return rooms.computeIfAbsent(name, _ -> new ConsoleRoom(lineCounter::incrementAndGet, settings.page()));
     }
 
     /// Resolves a room name. `ops` means `console:ops`. The name is optional if there is only one room.
-    Optional<String> resolveRoom(Optional<String> said) {
-        return said.map(name -> name.startsWith("console:") ? name : "console:" + name)
+    Optional<String> resolveRoom(Optional<String> requested) {
+        return requested
+                .map(name -> name.startsWith("console:") ? name : "console:" + name)
                 .or(() -> settings.rooms().size() == 1
                         ? Optional.of(settings.rooms().getFirst())
                         : Optional.empty())
                 .filter(settings.rooms()::contains);
     }
 
-    String roomChoiceHint(Optional<String> said) {
+    String roomChoiceHint(Optional<String> requested) {
         var names = String.join(", ", settings.rooms());
         if (settings.rooms().isEmpty()) {
             return "No cluster's `rooms` in the configuration name a console room; add one, for example console:ops.";
         }
-        return said.map(name -> "There is no room " + name + ". ").orElse("Say which room. ") + "Choose one of " + names
-                + ".";
+        return requested.map(name -> "There is no room " + name + ". ").orElse("Say which room. ") + "Choose one of "
+                + names + ".";
     }
 
     boolean allowsImpersonation() {
@@ -92,13 +93,13 @@ final class ServerState {
     }
 
     /// Returns a thread ID that is unique, also across restarts and bots.
-    String newThread() {
-        return SECOND.format(clock.now()) + "-" + mark + "-" + threads.incrementAndGet();
+    String newThreadId() {
+        return THREAD_ID_TIME.format(clock.now()) + "-" + instanceId + "-" + threadCounter.incrementAndGet();
     }
 
     String welcomeLine(String room, String who) {
         var welcome =
-                ConsoleProtocol.newObject().put("room", room).put("who", who).put("boot", boot);
+                ConsoleProtocol.newObject().put("room", room).put("who", who).put("boot", bootMicros);
         return ConsoleProtocol.toLine(ConsoleProtocol.newObject().set("welcome", welcome));
     }
 

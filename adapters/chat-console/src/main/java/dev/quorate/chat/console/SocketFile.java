@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
 /// client.
 final class SocketFile {
     /// sockaddr_un holds 108 bytes with the closing zero.
-    private static final int LONGEST_PATH_BYTES = 107;
+    private static final int MAX_PATH_BYTES = 107;
 
     /// The type of a file among the bits of its mode, and that of a socket (stat(2)).
-    private static final int FILE_TYPE = 0170000;
+    private static final int FILE_TYPE_MASK = 0170000;
 
     private static final int TYPE_SOCKET = 0140000;
     private static final Logger LOG = LoggerFactory.getLogger(SocketFile.class);
@@ -35,8 +35,8 @@ final class SocketFile {
 
     /// Listens at the path. Replaces a dead bot's socket, but never a live bot's or a file that is not a socket.
     static ServerSocketChannel listen(Path socket) throws ListenException {
-        if (socket.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_PATH_BYTES) {
-            throw new ListenException("The path " + socket + " is too long for a socket; " + LONGEST_PATH_BYTES
+        if (socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
+            throw new ListenException("The path " + socket + " is too long for a socket; " + MAX_PATH_BYTES
                     + " bytes is the most, so choose a shorter one.");
         }
         try {
@@ -73,7 +73,7 @@ final class SocketFile {
 
     private static boolean isSocket(Path socket) throws IOException {
         var mode = (int) Files.getAttribute(socket, "unix:mode", LinkOption.NOFOLLOW_LINKS);
-        return (mode & FILE_TYPE) == TYPE_SOCKET;
+        return (mode & FILE_TYPE_MASK) == TYPE_SOCKET;
     }
 
     /// Checks whether a bot listens. Only a refused connection proves that none does; a permission error does not.

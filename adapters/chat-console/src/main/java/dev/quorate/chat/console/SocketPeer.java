@@ -43,6 +43,6 @@ public record SocketPeer(String user, boolean root, Optional<String> login) {
 
     /// Returns the display name: `bob`, or `bob, logged in as alice`.
     String displayName() {
-        return user + login.map(SudoLogins.BEHIND::concat).orElse("");
+        return user + login.map(SudoLogins.LOGIN_SEPARATOR::concat).orElse("");
     }
 }

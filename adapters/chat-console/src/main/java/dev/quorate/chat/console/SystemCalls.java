@@ -22,10 +22,10 @@ final class SystemCalls {
     private static final int UCRED_BYTES = 12;
 
     /// A C string, and a struct that begins with one, as struct passwd does.
-    private static final AddressLayout TEXT =
+    private static final AddressLayout C_STRING =
             ValueLayout.ADDRESS.withTargetLayout(MemoryLayout.sequenceLayout(Long.MAX_VALUE, ValueLayout.JAVA_BYTE));
 
-    private static final AddressLayout BEGINS_WITH_TEXT = ValueLayout.ADDRESS.withTargetLayout(TEXT);
+    private static final AddressLayout PASSWD_POINTER = ValueLayout.ADDRESS.withTargetLayout(C_STRING);
 
     private static final MethodHandle GETSOCKOPT = findFunction(
             "getsockopt",
@@ -37,7 +37,7 @@ final class SystemCalls {
                     ValueLayout.ADDRESS,
                     ValueLayout.ADDRESS));
     private static final MethodHandle GETPWUID =
-            findFunction("getpwuid", FunctionDescriptor.of(BEGINS_WITH_TEXT, ValueLayout.JAVA_INT));
+            findFunction("getpwuid", FunctionDescriptor.of(PASSWD_POINTER, ValueLayout.JAVA_INT));
 
     private SystemCalls() {}
 
@@ -65,7 +65,7 @@ final class SystemCalls {
             var found = (MemorySegment) GETPWUID.invokeExact((int) number);
             return found.equals(MemorySegment.NULL)
                     ? Optional.empty()
-                    : Optional.of(found.get(TEXT, 0).getString(0));
+                    : Optional.of(found.get(C_STRING, 0).getString(0));
         } catch (Throwable e) {
             throw new IllegalStateException("getpwuid could not be called", e);
         }

@@ -220,7 +220,7 @@ final class ConsoleChatTest {
     @Test
     void a_line_that_is_too_long_is_skipped_and_the_next_one_handled() throws Exception {
         try (var rawClient = fixture.rawClient().in("ops")) {
-            rawClient.send("{\"say\":\"" + "x".repeat(ConsoleProtocol.LONGEST_REQUEST) + "\"}");
+            rawClient.send("{\"say\":\"" + "x".repeat(ConsoleProtocol.MAX_REQUEST_BYTES) + "\"}");
             assertThat(rawClient.text()).contains("longer than 65536 bytes");
             rawClient.send("{\"say\":\"" + "x".repeat(5000) + "\"}");
             assertThat(rawClient.text()).contains("1 to 4000 characters").contains("5000");
@@ -232,14 +232,14 @@ final class ConsoleChatTest {
     @Test
     void whoever_comes_later_reads_the_last_lines_and_every_open_card() throws Exception {
         fixture.tell("console:ops", Samples.card(RunState.WAITING));
-        for (var number = 0; number < 2 * ConsoleRoom.BACKLOG; number++) {
+        for (var number = 0; number < 2 * ConsoleRoom.BACKLOG_LINES; number++) {
             fixture.tell("console:ops", new Notice.Answered("line " + number));
         }
         fixture.tell("console:ops", new Notice.Answered("mark"));
         try (var rawClient = fixture.rawClient().in("ops")) {
             assertThat(rawClient.next().path("kind").asText()).isEqualTo("plan");
             assertThat(rawClient.textsUpTo("mark"))
-                    .hasSize(ConsoleRoom.BACKLOG - 1)
+                    .hasSize(ConsoleRoom.BACKLOG_LINES - 1)
                     .startsWith("line 501");
         }
     }
@@ -248,7 +248,7 @@ final class ConsoleChatTest {
     void a_card_that_is_over_is_not_shown_to_those_who_come_later() throws Exception {
         fixture.tell("console:ops", Samples.card(RunState.WAITING));
         fixture.tell("console:ops", Samples.card(RunState.DENIED));
-        for (var number = 0; number < ConsoleRoom.BACKLOG; number++) {
+        for (var number = 0; number < ConsoleRoom.BACKLOG_LINES; number++) {
             fixture.tell("console:ops", new Notice.Answered("line " + number));
         }
         try (var rawClient = fixture.rawClient().in("ops")) {
@@ -283,7 +283,7 @@ final class ConsoleChatTest {
     void a_client_that_reads_too_slowly_is_told_so_and_dropped_and_nobody_waits_for_it() throws Exception {
         try (var slow = fixture.rawClient().in("ops");
                 var quick = fixture.rawClient().in("dev")) {
-            for (var number = 0; number < 3 * SendQueue.MOST_WAITING; number++) {
+            for (var number = 0; number < 3 * SendQueue.MAX_QUEUED_LINES; number++) {
                 fixture.tell("console:ops", new Notice.Answered("line " + number));
             }
             fixture.tell("console:dev", new Notice.Answered("meanwhile"));

@@ -22,7 +22,7 @@ public final class RawClient implements AutoCloseable {
 
     RawClient(Path socket) throws IOException {
         channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-        input = new BoundedLineReader(channel, ConsoleProtocol.LONGEST_ANSWER);
+        input = new BoundedLineReader(channel, ConsoleProtocol.MAX_ANSWER_BYTES);
     }
 
     public RawClient send(String line) throws IOException {

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /// Sends posts, edits and files. A post's key is stored in its `props`, which people do not see.
 record MattermostClient(MattermostRest rest, String url) implements ChatClient<MattermostMessage> {
-    private static final int PAGE = 200;
-    private static final int PAGES = 25;
+    private static final int PAGE_SIZE = 200;
+    private static final int MAX_PAGES = 25;
 
     @Override
     public Result<String> post(Post<MattermostMessage> post) {
@@ -26,7 +26,7 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
             var body = newPost(post.channel(), post.thread(), markdown);
             body.withObjectProperty("props").putPOJO("quorate_key", post.key());
             var ack = post.message().ack();
-            ack.ifPresent(command -> body.withObjectProperty("props").put(ReactionHandler.COMMAND, command));
+            ack.ifPresent(command -> body.withObjectProperty("props").put(ReactionHandler.COMMAND_PROP, command));
             var posted = rest.send("POST", "posts", body);
             if (ack.isPresent() && posted instanceof Result.Done<JsonNode>(var made)) {
                 ReactionHandler.addAckReaction(rest, made);
@@ -87,8 +87,8 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
     public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
         return idOf(rest.get("users/me")).flatMap(me -> {
             var ours = new ArrayList<OwnMessage>();
-            for (var page = 0; page < PAGES; page++) {
-                var read = rest.get("channels/" + channel + "/posts?per_page=" + PAGE + "&page=" + page);
+            for (var page = 0; page < MAX_PAGES; page++) {
+                var read = rest.get("channels/" + channel + "/posts?per_page=" + PAGE_SIZE + "&page=" + page);
                 if (!(read instanceof Result.Done<JsonNode>(var list))) {
                     return read.map(_ -> List.of());
                 }
@@ -102,7 +102,7 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
                         .filter(post -> post.path("root_id").asText().equals(thread.orElse("")))
                         .map(MattermostClient::toOwnMessage)
                         .forEach(ours::add);
-                if (recent.size() < PAGE) {
+                if (recent.size() < PAGE_SIZE) {
                     break;
                 }
             }

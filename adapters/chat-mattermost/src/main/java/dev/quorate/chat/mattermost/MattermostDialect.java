@@ -8,17 +8,17 @@ import java.util.Optional;
 
 /// Mattermost's limits and conventions. The thread of a place is `USER POST ROOT`; a top-level post is its own root.
 final class MattermostDialect implements ChatDialect {
-    static final String CHAT = "mattermost";
+    static final String CHAT_NAME = "mattermost";
     /// A server that limits calls allows 10 a second by default. Files may have 50 MB on old servers.
     private static final ChatLimits.Rate RATE = new ChatLimits.Rate(Duration.ofMillis(700), 5);
 
     static Place toPlace(String channel, String user, String post, String root) {
-        return new Place(CHAT + ":" + channel, user + " " + post + " " + (root.isEmpty() ? post : root));
+        return new Place(CHAT_NAME + ":" + channel, user + " " + post + " " + (root.isEmpty() ? post : root));
     }
 
     @Override
     public String chat() {
-        return CHAT;
+        return CHAT_NAME;
     }
 
     @Override
@@ -34,7 +34,7 @@ final class MattermostDialect implements ChatDialect {
     @Override
     public Optional<CommandOrigin> originOf(Place place) {
         var parts = place.thread().split(" ", -1);
-        if (!place.chat().equals(CHAT) || parts.length != 3) {
+        if (!place.chat().equals(CHAT_NAME) || parts.length != 3) {
             return Optional.empty();
         }
         var root = Optional.of(parts[2]);

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 /// Renders notices as Mattermost Markdown. A card lists the commands to type, because Mattermost does not sign clicks.
 final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
     /// A post holds 16,383 characters. The rest is for 30 mentions.
-    private static final int LONGEST = 14_000;
+    private static final int MAX_POST_CHARS = 14_000;
     /// Reserved for the title, the commands to type and the small print.
-    private static final int RESERVED = 2_000;
+    private static final int RESERVED_CHARS = 2_000;
 
     /// The signs that every client of Mattermost shows without the backslash before them.
     private static final Pattern ESCAPABLE = Pattern.compile("[`*_\\[\\]>#|~]|^[-+]|(?<=^\\d{1,9})\\.(?= )");
@@ -66,12 +66,12 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
     }
 
     @Override
-    public boolean showsAll(Card card) {
+    public boolean showsWholePlan(Card card) {
         return layOut(card).showsAll();
     }
 
     private static CardView layOut(Card card) {
-        var room = LONGEST - RESERVED;
+        var room = MAX_POST_CHARS - RESERVED_CHARS;
         return CardView.of(
                 card,
                 new CardView.SizeLimits(room, room, line -> toMarkdown(line).length()));
@@ -82,7 +82,7 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
             Function<MessageSizeLimits, MessageLayout> within, boolean silent) {
         var roomy = render(within.apply(new MessageSizeLimits(10_000, 2_800, 2_600)));
         // Markup makes a text up to five times as long, and a sheet has up to four lines.
-        return roomy.message().markdown().length() < LONGEST
+        return roomy.message().markdown().length() < MAX_POST_CHARS
                 ? roomy
                 : render(within.apply(new MessageSizeLimits(2_600, 650, 2_600)));
     }
@@ -96,7 +96,7 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
         var link = layout.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + toMarkdown(to));
         var acks = layout.buttons().stream().filter(CommandButton::isAck).toList();
         var ack = acks.stream().map(CommandButton::command).findFirst().filter(_ -> acks.size() == 1);
-        var hint = ack.map(_ -> "\nA click on :" + ReactionHandler.EMOJI + ": below says `ack`.");
+        var hint = ack.map(_ -> "\nA click on :" + ReactionHandler.ACK_EMOJI + ": below says `ack`.");
         return new RenderedNotice<>(
                 new MattermostMessage(markdown + hint.orElse("") + link.orElse(""), layout.calls(), ack),
                 layout.file());
@@ -105,7 +105,8 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
     @Override
     public Optional<MattermostMessage> tryJoin(MattermostMessage first, MattermostMessage next) {
         return Optional.of(first.markdown() + "\n" + next.markdown())
-                .filter(both -> both.length() < LONGEST / 4 && first.calls().isEmpty())
+                .filter(both ->
+                        both.length() < MAX_POST_CHARS / 4 && first.calls().isEmpty())
                 .filter(_ -> first.ack().isEmpty() && next.ack().isEmpty())
                 .map(both -> new MattermostMessage(both, next.calls()));
     }

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLHandshakeException;
 final class MattermostRest implements AutoCloseable {
     static final ObjectMapper JSON = new ObjectMapper();
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final int LONGEST_ANSWER = 16 << 20;
+    private static final int MAX_ANSWER_BYTES = 16 << 20;
 
     private final HttpClient http;
     private final MattermostSettings settings;
@@ -82,7 +82,7 @@ final class MattermostRest implements AutoCloseable {
     private Result<JsonNode> call(HttpRequest.Builder request, Duration timeout) {
         var answer = http.sendAsync(
                 request.build(),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), LONGEST_ANSWER));
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_ANSWER_BYTES));
         try {
             return toResult(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException e) {

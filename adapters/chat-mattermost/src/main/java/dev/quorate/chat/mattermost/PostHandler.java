@@ -13,14 +13,15 @@ import java.util.regex.Pattern;
 /// Passes on the posts that are meant for the bot. Edits are ignored.
 record PostHandler(MessageHandler handler, MessageIndex index) {
     /// A webhook posts with its creator's id. Anybody who knows its URL could approve in that person's name.
-    private static final List<String> PROGRAMS = List.of("from_webhook", "from_bot", "from_oauth_app", "from_plugin");
+    private static final List<String> AUTOMATION_PROPS =
+            List.of("from_webhook", "from_bot", "from_oauth_app", "from_plugin");
 
     void onPost(JsonNode self, JsonNode data) {
         var post = MattermostRest.parseJson(data.path("post").asText());
         var user = post.path("user_id").asText();
         if (user.equals(self.path("id").asText())
                 || !post.path("type").asText().isEmpty()
-                || PROGRAMS.stream().anyMatch(post.path("props")::has)) {
+                || AUTOMATION_PROPS.stream().anyMatch(post.path("props")::has)) {
             return;
         }
         var channel = post.path("channel_id").asText();
@@ -36,7 +37,7 @@ record PostHandler(MessageHandler handler, MessageIndex index) {
         if (addressing != IncomingMessage.Addressing.OVERHEARD
                 || (!root.isEmpty() && index.isOurThread(channel, root))) {
             handler.handle(new IncomingMessage(
-                    new People.Account(MattermostDialect.CHAT, user),
+                    new People.Account(MattermostDialect.CHAT_NAME, user),
                     MattermostDialect.toPlace(channel, user, id, root),
                     ChatInputNormalizer.unquote(mention.replaceFirst("").strip()),
                     addressing,

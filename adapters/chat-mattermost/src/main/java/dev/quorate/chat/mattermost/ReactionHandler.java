@@ -12,10 +12,10 @@ import org.slf4j.LoggerFactory;
 /// The button for `ack`. Mattermost sends the click on a real button unsigned, but a reaction arrives over the bot's
 /// own WebSocket, like a post.
 record ReactionHandler(MattermostRest rest, MessageHandler handler) {
-    static final String EMOJI = "eyes";
+    static final String ACK_EMOJI = "eyes";
 
     /// The property of a post that holds the command.
-    static final String COMMAND = "quorate_ack";
+    static final String COMMAND_PROP = "quorate_ack";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReactionHandler.class);
 
@@ -25,7 +25,7 @@ record ReactionHandler(MattermostRest rest, MessageHandler handler) {
                 .createObjectNode()
                 .put("user_id", post.path("user_id").asText())
                 .put("post_id", post.path("id").asText())
-                .put("emoji_name", EMOJI);
+                .put("emoji_name", ACK_EMOJI);
         if (rest.send("POST", "reactions", reaction) instanceof Result.Refused<JsonNode> no) {
             LOG.warn("Mattermost refuses the reaction that stands for `ack`: {}", no.error());
         }
@@ -36,19 +36,19 @@ record ReactionHandler(MattermostRest rest, MessageHandler handler) {
         var reaction = MattermostRest.parseJson(data.path("reaction").asText());
         var user = reaction.path("user_id").asText();
         var id = reaction.path("post_id").asText();
-        if (reaction.path("emoji_name").asText().equals(EMOJI)
+        if (reaction.path("emoji_name").asText().equals(ACK_EMOJI)
                 && !user.equals(self.path("id").asText())
                 && id.matches("\\w+")
                 && rest.get("posts/" + id) instanceof Result.Done<JsonNode>(var post)
                 && post.path("user_id").equals(self.path("id"))
-                && post.path("props").has(COMMAND)) {
+                && post.path("props").has(COMMAND_PROP)) {
             var channel = post.path("channel_id").asText();
             var root = post.path("root_id").asText();
             var at = reaction.path("create_at").asLong();
             handler.handle(new IncomingMessage(
-                    new People.Account(MattermostDialect.CHAT, user),
+                    new People.Account(MattermostDialect.CHAT_NAME, user),
                     MattermostDialect.toPlace(channel, user, id, root),
-                    post.path("props").path(COMMAND).asText(),
+                    post.path("props").path(COMMAND_PROP).asText(),
                     IncomingMessage.Addressing.ADDRESSED,
                     Optional.of("click/" + id + "/" + user + "/" + at)));
         }

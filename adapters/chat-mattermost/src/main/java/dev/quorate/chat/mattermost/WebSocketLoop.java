@@ -23,21 +23,21 @@ import org.slf4j.LoggerFactory;
 final class WebSocketLoop implements Reconnector.Loop {
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketLoop.class);
     /// After this much silence a ping tests the connection, because not every disconnect is reported.
-    private static final Duration SILENCE = Duration.ofSeconds(10);
-    private static final int LONGEST = 4 << 20;
+    private static final Duration PING_AFTER = Duration.ofSeconds(10);
+    private static final int MAX_MESSAGE_CHARS = 4 << 20;
 
     private final MattermostRest rest;
-    private final PostHandler posts;
-    private final ReactionHandler reactions;
+    private final PostHandler postHandler;
+    private final ReactionHandler reactionHandler;
     private final Reconnector reconnector;
-    private String connection = "";
-    private long next;
+    private String connectionId = "";
+    private long nextSequence;
     private int failures;
 
-    WebSocketLoop(MattermostRest rest, PostHandler posts, Reconnector reconnector) {
+    WebSocketLoop(MattermostRest rest, PostHandler postHandler, Reconnector reconnector) {
         this.rest = rest;
-        this.posts = posts;
-        reactions = new ReactionHandler(rest, posts.handler());
+        this.postHandler = postHandler;
+        reactionHandler = new ReactionHandler(rest, postHandler.handler());
         this.reconnector = reconnector;
     }
 
@@ -54,11 +54,11 @@ final class WebSocketLoop implements Reconnector.Loop {
     /// Listens until the connection ends, and returns why it ended.
     private String listen(JsonNode self) throws InterruptedException {
         var frames = new FrameQueue();
-        var resume =
-                "?connection_id=" + URLEncoder.encode(connection, StandardCharsets.UTF_8) + "&sequence_number=" + next;
+        var resume = "?connection_id=" + URLEncoder.encode(connectionId, StandardCharsets.UTF_8) + "&sequence_number="
+                + nextSequence;
         WebSocket socket;
         try {
-            socket = rest.openWebSocket(connection.isEmpty() ? "" : resume, frames)
+            socket = rest.openWebSocket(connectionId.isEmpty() ? "" : resume, frames)
                     .get();
         } catch (ExecutionException e) {
             return "does not open (" + e.getCause() + ")";
@@ -66,10 +66,10 @@ final class WebSocketLoop implements Reconnector.Loop {
         try {
             reconnector.setState(new ConnectionState.Ready("connected"));
             while (true) {
-                var frame = frames.whole.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
+                var frame = frames.messages.poll(PING_AFTER.toSeconds(), TimeUnit.SECONDS);
                 if (frame == null) {
                     var _ = socket.sendPing(ByteBuffer.allocate(0));
-                    frame = frames.whole.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
+                    frame = frames.messages.poll(PING_AFTER.toSeconds(), TimeUnit.SECONDS);
                 }
                 if (frame == null || frame.isEmpty()) {
                     return frame == null ? "fell silent" : "was closed";
@@ -86,27 +86,27 @@ final class WebSocketLoop implements Reconnector.Loop {
     }
 
     private void onEvent(JsonNode self, JsonNode event) {
-        next = event.path("seq").asLong(next - 1) + 1;
+        nextSequence = event.path("seq").asLong(nextSequence - 1) + 1;
         switch (event.path("event").asText()) {
-            case "hello" -> connection = event.at("/data/connection_id").asText();
-            case "posted" -> posts.onPost(self, event.path("data"));
-            case "reaction_added" -> reactions.onReaction(self, event.path("data"));
+            case "hello" -> connectionId = event.at("/data/connection_id").asText();
+            case "posted" -> postHandler.onPost(self, event.path("data"));
+            case "reaction_added" -> reactionHandler.onReaction(self, event.path("data"));
             default -> {}
         }
     }
 
     /// Hands over one message at a time. An empty Optional marks the end, which may come while a message waits.
     private static final class FrameQueue implements WebSocket.Listener {
-        private final BlockingQueue<Optional<String>> whole = new LinkedBlockingQueue<>(2);
+        private final BlockingQueue<Optional<String>> messages = new LinkedBlockingQueue<>(2);
         private final StringBuilder text = new StringBuilder();
 
         @Override
         public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
-            if (text.length() < LONGEST) {
+            if (text.length() < MAX_MESSAGE_CHARS) {
                 text.append(part);
             }
             if (last) {
-                whole.add(Optional.of(text.toString()));
+                messages.add(Optional.of(text.toString()));
                 text.setLength(0);
             } else {
                 socket.request(1);
@@ -116,19 +116,19 @@ final class WebSocketLoop implements Reconnector.Loop {
 
         @Override
         public @Nullable CompletionStage<?> onPong(WebSocket socket, ByteBuffer message) {
-            whole.add(Optional.of("{}"));
+            messages.add(Optional.of("{}"));
             return null;
         }
 
         @Override
         public @Nullable CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
-            whole.add(Optional.empty());
+            messages.add(Optional.empty());
             return null;
         }
 
         @Override
         public void onError(WebSocket socket, Throwable error) {
-            whole.add(Optional.empty());
+            messages.add(Optional.empty());
         }
     }
 }

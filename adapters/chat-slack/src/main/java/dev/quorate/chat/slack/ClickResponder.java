@@ -27,12 +27,12 @@ record ClickResponder(PostedCards cards) implements ModalForms, ClickReplies {
     @Override
     public Optional<View> approvalForm(String digest) {
         return cards.findCard(digest)
-                .filter(card -> !isClickEnough(card))
+                .filter(card -> !approvesWithoutForm(card))
                 .map(card -> SlackModals.approvalForm(card, ""));
     }
 
-    private static boolean isClickEnough(Card card) {
-        return SlackCard.showsAll(card) && !CardButtons.needsConfirmation(card);
+    private static boolean approvesWithoutForm(Card card) {
+        return SlackCard.showsWholePlan(card) && !CardButtons.needsConfirmation(card);
     }
 
     @Override

@@ -34,24 +34,24 @@ public final class AuthTokens {
     /// The key is arbitrary and never written. It only matters that a read of it returns.
     public static final String PROBE_KEY = "quorate/probe";
 
-    public static final int WRITES_AT_ONCE = 32;
+    public static final int FILLER_WRITES = 32;
 
-    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> TOKEN_HEADER = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     /// With this header a member without a leader says so at once.
-    private static final Metadata.Key<String> HAS_LEADER =
+    private static final Metadata.Key<String> REQUIRE_LEADER_HEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
     /// How long a member may take to check a token. A simple token names an index of the log, and a member that has
     /// not reached it waits for it. After a restore the log begins anew, and that wait has no end.
-    private static final Duration CHECK = Duration.ofMillis(500);
+    private static final Duration TOKEN_CHECK_TIMEOUT = Duration.ofMillis(500);
     /// A login may outlast the observation that began it. Then the next one has its token.
-    private static final Duration LOGIN = Duration.ofSeconds(5);
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
 
     private final Optional<EtcdAccess.Login> login;
     private final GrpcDialer dialer;
     private final Executor threads;
-    private final Set<Url> asked = ConcurrentHashMap.newKeySet();
-    private final Set<Url> unanswered = ConcurrentHashMap.newKeySet();
+    private final Set<Url> knownEndpoints = ConcurrentHashMap.newKeySet();
+    private final Set<Url> unansweredLogins = ConcurrentHashMap.newKeySet();
     private final Map<Url, Token> tokens = new ConcurrentHashMap<>();
     private final Map<Url, CompletableFuture<Token>> pendingLogins = new ConcurrentHashMap<>();
 
@@ -67,7 +67,7 @@ public final class AuthTokens {
 
         ClientInterceptor toInterceptor() {
             var headers = new Metadata();
-            value.ifPresent(text -> headers.put(TOKEN, text));
+            value.ifPresent(text -> headers.put(TOKEN_HEADER, text));
             return MetadataUtils.newAttachHeadersInterceptor(headers);
         }
 
@@ -91,9 +91,9 @@ public final class AuthTokens {
         return authenticate(channel, endpoint, deadline, Duration.ZERO);
     }
 
-    /// Gives up waiting for a login when only `spare` is left of the deadline.
-    public Channel authenticate(ManagedChannel channel, Url endpoint, Deadline deadline, Duration spare) {
-        var token = obtainToken(channel, endpoint, deadline, spare);
+    /// Gives up waiting for a login when only `reservedTime` is left of the deadline.
+    public Channel authenticate(ManagedChannel channel, Url endpoint, Deadline deadline, Duration reservedTime) {
+        var token = obtainToken(channel, endpoint, deadline, reservedTime);
         return ClientInterceptors.intercept(channel, token.toInterceptor());
     }
 
@@ -116,18 +116,18 @@ public final class AuthTokens {
         });
     }
 
-    private Token obtainToken(ManagedChannel channel, Url endpoint, Deadline deadline, Duration spare) {
+    private Token obtainToken(ManagedChannel channel, Url endpoint, Deadline deadline, Duration reservedTime) {
         if (login.isEmpty()) {
             return Token.NONE;
         }
-        asked.add(endpoint);
+        knownEndpoints.add(endpoint);
         if (!GrpcDialer.awaitConnection(channel, deadline)) {
             // The caller's own call tells why.
             return tokens.getOrDefault(endpoint, Token.NONE);
         }
         return Optional.ofNullable(tokens.get(endpoint))
                 .filter(kept -> isAccepted(kept, channel, deadline))
-                .orElseGet(() -> renewToken(endpoint, GrpcDeadlines.shorten(deadline, spare)));
+                .orElseGet(() -> renewToken(endpoint, GrpcDeadlines.shorten(deadline, reservedTime)));
     }
 
     /// Logs in for a call that changes the cluster, which must not meet a token in its last second.
@@ -139,7 +139,7 @@ public final class AuthTokens {
         return tokens.values().stream().anyMatch(token -> token.value().isPresent());
     }
 
-    public boolean isConfigured() {
+    public boolean hasLogin() {
         return login.isPresent();
     }
 
@@ -151,7 +151,7 @@ public final class AuthTokens {
         try {
             KVGrpc.newBlockingStub(channel)
                     .withInterceptors(token.toInterceptor())
-                    .withDeadline(deadline.minimum(GrpcDeadlines.after(CHECK)))
+                    .withDeadline(deadline.minimum(GrpcDeadlines.after(TOKEN_CHECK_TIMEOUT)))
                     .range(request.build());
             return true;
         } catch (StatusRuntimeException e) {
@@ -175,7 +175,7 @@ public final class AuthTokens {
     /// A learner takes no login, but it learns of a voter's from the log. The login has to be a new one, because the
     /// snapshot with which a learner starts holds no tokens.
     private Token borrowVoterToken(Url learner, Deadline deadline, StatusRuntimeException refused) {
-        var others = asked.stream()
+        var others = knownEndpoints.stream()
                 .filter(other -> !other.equals(learner))
                 .map(this::joinOrStartLogin)
                 .toList();
@@ -193,7 +193,7 @@ public final class AuthTokens {
     private synchronized CompletableFuture<Token> joinOrStartLogin(Url endpoint) {
         var begun = pendingLogins.get(endpoint);
         if (begun == null || begun.isDone()) {
-            begun = CompletableFuture.supplyAsync(() -> logIn(endpoint, LOGIN), threads);
+            begun = CompletableFuture.supplyAsync(() -> logIn(endpoint, LOGIN_TIMEOUT), threads);
             pendingLogins.put(endpoint, begun);
         }
         return begun;
@@ -203,15 +203,15 @@ public final class AuthTokens {
         var channel = dialer.openChannel(endpoint, within);
         try {
             var deadline = GrpcDeadlines.after(within);
-            if (unanswered.remove(endpoint)) {
-                fillSkippedWrites(channel, deadline);
+            if (unansweredLogins.remove(endpoint)) {
+                sendFillerWrites(channel, deadline);
             }
             var token = requestToken(login.orElseThrow(), channel, deadline);
             tokens.put(endpoint, token);
             return token;
         } catch (StatusRuntimeException e) {
             if (CallFailure.of(e).code() == Status.Code.DEADLINE_EXCEEDED) {
-                unanswered.add(endpoint);
+                unansweredLogins.add(endpoint);
             }
             throw e;
         } finally {
@@ -221,10 +221,10 @@ public final class AuthTokens {
 
     /// After a lone start, etcd skips as many writes as its database was ahead of its log, and a login is a write.
     /// Requests for the list of roles take their place: they enter the log without a token.
-    private static void fillSkippedWrites(Channel channel, Deadline deadline) {
+    private static void sendFillerWrites(Channel channel, Deadline deadline) {
         var auth = AuthGrpc.newFutureStub(channel).withDeadline(deadline);
         var ended = new CompletableFuture<Boolean>();
-        for (var count = 0; count < WRITES_AT_ONCE; count++) {
+        for (var count = 0; count < FILLER_WRITES; count++) {
             auth.roleList(AuthRoleListRequest.getDefaultInstance())
                     .addListener(() -> ended.complete(true), Runnable::run);
         }
@@ -233,7 +233,7 @@ public final class AuthTokens {
 
     private static Token requestToken(EtcdAccess.Login user, Channel channel, Deadline deadline) {
         var headers = new Metadata();
-        headers.put(HAS_LEADER, "true");
+        headers.put(REQUIRE_LEADER_HEADER, "true");
         var auth = AuthGrpc.newBlockingStub(channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .withDeadline(deadline);

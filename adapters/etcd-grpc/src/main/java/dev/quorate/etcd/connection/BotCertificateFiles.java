@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 
 /// The bot's certificate files as they are now. `key` is there if it belongs to the client certificate.
 public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> key) {
-    private static final int LONGEST_FILE = 1 << 20;
-    private static final Pattern KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
+    private static final int MAX_FILE_BYTES = 1 << 20;
+    private static final Pattern PRIVATE_KEY_PEM =
+            Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
 
     public static BotCertificateFiles read(EtcdAccess access) {
         var authority = access.tls().map(tls -> readPem(tls.ca()));
@@ -48,21 +49,22 @@ public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> 
 
     private static Credentials.Pem readPem(Path file) {
         try (var in = Files.newInputStream(file)) {
-            var text = new String(in.readNBytes(LONGEST_FILE), StandardCharsets.ISO_8859_1);
+            var text = new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.ISO_8859_1);
             return new Credentials.Pem(file.toString(), CertificateChain.parse(text));
         } catch (IOException _) {
             return new Credentials.Pem(file.toString(), Optional.empty());
         }
     }
 
-    private static Optional<PrivateKey> readPrivateKey(EtcdAccess.ClientCertificate client, PublicKey like) {
+    private static Optional<PrivateKey> readPrivateKey(EtcdAccess.ClientCertificate client, PublicKey certificateKey) {
         try (var in = PrivateKeyFile.readAsPkcs8(client)) {
-            var block = KEY.matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
+            var block = PRIVATE_KEY_PEM.matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
             if (!block.find()) {
                 return Optional.empty();
             }
             var encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(block.group(1)));
-            return Optional.of(KeyFactory.getInstance(like.getAlgorithm()).generatePrivate(encoded));
+            return Optional.of(
+                    KeyFactory.getInstance(certificateKey.getAlgorithm()).generatePrivate(encoded));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
             return Optional.empty();
         }

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLHandshakeException;
 /// A failed gRPC call: its code, etcd's message (empty if none), and the chain of causes, outermost first. Decisions
 /// go by the code, and by the message only where etcd uses one code for two meanings.
 public record CallFailure(Status.Code code, String text, List<Throwable> causes) {
-    private static final int DEEPEST = 20;
+    private static final int MAX_CAUSES = 20;
 
     public CallFailure {
         causes = List.copyOf(causes);
@@ -100,7 +100,7 @@ public record CallFailure(Status.Code code, String text, List<Throwable> causes)
 
     private static List<Throwable> listCauses(Throwable thrown) {
         var causes = new ArrayList<Throwable>();
-        for (var cause = thrown; cause != null && causes.size() < DEEPEST; cause = cause.getCause()) {
+        for (var cause = thrown; cause != null && causes.size() < MAX_CAUSES; cause = cause.getCause()) {
             causes.add(cause);
         }
         return causes;

@@ -17,23 +17,23 @@ import java.util.concurrent.ExecutorService;
 /// HTTP to one member, for one observation or call with one deadline. It follows no redirects and never retries, so
 /// each request goes to this member, once.
 public final class EtcdHttpConnection implements AutoCloseable {
-    private static final int LONGEST_BODY_BYTES = 1 << 20;
+    private static final int MAX_BODY_BYTES = 1 << 20;
     /// With `--metrics=extensive` a member's metrics come near a megabyte.
-    private static final int LONGEST_METRICS_BYTES = 4 << 20;
+    private static final int MAX_METRICS_BYTES = 4 << 20;
 
     private static final String JSON = "application/json";
 
     private final EtcdHttpTransport transport;
     private final Url endpoint;
     private final Optional<String> authorization;
-    private final long until;
+    private final long deadlineNanos;
 
     private EtcdHttpConnection(
             EtcdHttpTransport transport, Url endpoint, Optional<String> authorization, Duration within) {
         this.transport = transport;
         this.endpoint = endpoint;
         this.authorization = authorization;
-        this.until = System.nanoTime() + within.toNanos();
+        this.deadlineNanos = System.nanoTime() + within.toNanos();
     }
 
     public static EtcdHttpConnection open(
@@ -62,16 +62,16 @@ public final class EtcdHttpConnection implements AutoCloseable {
     }
 
     /// Times out `before` ahead of the deadline, to leave time for another request.
-    public EtcdHttpResponse get(String path, Duration before) throws IOException, InterruptedException {
-        return transport.send(buildRequest("GET", path, remainingTime().minus(before)), "", LONGEST_BODY_BYTES);
+    public EtcdHttpResponse get(String path, Duration reservedTime) throws IOException, InterruptedException {
+        return transport.send(buildRequest("GET", path, remainingTime().minus(reservedTime)), "", MAX_BODY_BYTES);
     }
 
     public EtcdHttpResponse getLarge(String path) throws IOException, InterruptedException {
-        return transport.send(buildRequest("GET", path, remainingTime()), "", LONGEST_METRICS_BYTES);
+        return transport.send(buildRequest("GET", path, remainingTime()), "", MAX_METRICS_BYTES);
     }
 
     public EtcdHttpResponse send(String method, String path, String json) throws IOException, InterruptedException {
-        return transport.send(buildRequest(method, path, remainingTime()), json, LONGEST_BODY_BYTES);
+        return transport.send(buildRequest(method, path, remainingTime()), json, MAX_BODY_BYTES);
     }
 
     /// Streams a long response. The caller must read and close it before the deadline.
@@ -79,20 +79,20 @@ public final class EtcdHttpConnection implements AutoCloseable {
         return transport.stream(buildRequest("GET", path, remainingTime()));
     }
 
-    private HttpRequest buildRequest(String method, String path, Duration left) throws HttpTimeoutException {
-        if (!left.isPositive()) {
+    private HttpRequest buildRequest(String method, String path, Duration timeLeft) throws HttpTimeoutException {
+        if (!timeLeft.isPositive()) {
             throw new HttpTimeoutException("no time is left");
         }
         var request = HttpRequest.newBuilder(URI.create(endpoint + path))
                 .method(method, BodyPublishers.noBody())
                 .header("Content-Type", JSON)
-                .timeout(left);
+                .timeout(timeLeft);
         authorization.ifPresent(value -> request.header("Authorization", value));
         return request.build();
     }
 
     private Duration remainingTime() {
-        return Duration.ofNanos(until - System.nanoTime());
+        return Duration.ofNanos(deadlineNanos - System.nanoTime());
     }
 
     /// Aborts any running request.

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 /// Opens a new connection to exactly one endpoint for each observation or call. A reused connection could be stale
 /// after an outage, with its own back-off. A new one costs about a millisecond and is never stale.
 public final class GrpcDialer implements AutoCloseable {
-    private static final long QUIET_MILLIS = 250;
-    private static final long LONGEST_MILLIS = 2000;
+    private static final long SHUTDOWN_QUIET_MILLIS = 250;
+    private static final long SHUTDOWN_MAX_MILLIS = 2000;
 
     private final TlsContextCache contextCache;
     private final Optional<SshTunnelPort> tunnel;
@@ -120,7 +120,7 @@ public final class GrpcDialer implements AutoCloseable {
 
     /// Shuts the loops down without waiting. gRPC complains loudly if its loop ends before the last connections close.
     public static void shutDown(EventLoopGroup loops) {
-        var _ = loops.shutdownGracefully(QUIET_MILLIS, LONGEST_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = loops.shutdownGracefully(SHUTDOWN_QUIET_MILLIS, SHUTDOWN_MAX_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private static boolean isTls(Url endpoint) {

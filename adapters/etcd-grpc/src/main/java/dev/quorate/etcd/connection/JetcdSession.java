@@ -21,16 +21,16 @@ import java.util.concurrent.TimeoutException;
 /// A jetcd client on one endpoint, logged in, for one piece of work with one deadline.
 public record JetcdSession(Client client, Deadline deadline, ClientInterceptor login, Optional<ManagedChannel> tunnel)
         implements AutoCloseable {
-    private static final Duration GRACE = Duration.ofMillis(250);
+    private static final Duration DEADLINE_GRACE = Duration.ofMillis(250);
 
     /// A call that may take an hour must not wait as long for its login, and then be sent to a changed cluster.
-    private static final Duration LONGEST_LOGIN = Duration.ofSeconds(30);
+    private static final Duration MAX_LOGIN_TIME = Duration.ofSeconds(30);
 
     /// Opens a session and logs in if needed. If this throws, nothing but the login was sent.
     public static JetcdSession open(GrpcDialer dialer, AuthTokens authTokens, Url endpoint, Duration within) {
         var deadline = GrpcDeadlines.after(within);
         var login = authTokens
-                .obtainFreshToken(endpoint, within.compareTo(LONGEST_LOGIN) < 0 ? within : LONGEST_LOGIN)
+                .obtainFreshToken(endpoint, within.compareTo(MAX_LOGIN_TIME) < 0 ? within : MAX_LOGIN_TIME)
                 .toInterceptor();
         var tunnel = dialer.openTunnelChannel(endpoint, within);
         // The first interceptor is the last to see a call.
@@ -44,7 +44,8 @@ public record JetcdSession(Client client, Deadline deadline, ClientInterceptor l
 
     /// Waits for the answer. gRPC enforces the deadline; a slightly later timeout covers what gRPC may miss.
     public <T> T await(CompletableFuture<T> answer) throws ExecutionException, TimeoutException, InterruptedException {
-        return answer.get(deadline.timeRemaining(TimeUnit.MILLISECONDS) + GRACE.toMillis(), TimeUnit.MILLISECONDS);
+        return answer.get(
+                deadline.timeRemaining(TimeUnit.MILLISECONDS) + DEADLINE_GRACE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -27,7 +27,7 @@ import javax.net.ssl.SSLException;
 public record NoAnswerCause(Silence kind, String clause) {
     public static NoAnswerCause of(Throwable thrown, Url endpoint, Duration within) {
         if (thrown instanceof TlsContextCache.UnusableFilesException unusable) {
-            return new NoAnswerCause(Silence.TLS, unusable.clause());
+            return new NoAnswerCause(Silence.TLS, unusable.reason());
         }
         var failure = CallFailure.of(thrown);
         return findClosedTunnel(failure)
@@ -42,7 +42,7 @@ public record NoAnswerCause(Silence kind, String clause) {
     /// Classifies a failure of the JDK's HTTP client.
     public static NoAnswerCause ofHttpFailure(Throwable thrown, Duration within) {
         if (thrown instanceof TlsContextCache.UnusableFilesException unusable) {
-            return new NoAnswerCause(Silence.TLS, unusable.clause());
+            return new NoAnswerCause(Silence.TLS, unusable.reason());
         }
         var failure = CallFailure.of(thrown);
         return findClosedTunnel(failure)

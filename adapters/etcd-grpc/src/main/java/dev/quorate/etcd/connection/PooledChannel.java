@@ -17,16 +17,16 @@ public final class PooledChannel {
     private static final int USES_BEFORE_TOKEN_CHECK = 3;
 
     private final ManagedChannel channel;
-    private Optional<Channel> loggedIn = Optional.empty();
+    private Optional<Channel> authedChannel = Optional.empty();
     private int usesWithoutRead;
     private boolean hasTimedOut;
 
     public PooledChannel(ManagedChannel channel, Runnable onDisconnect) {
         this.channel = channel;
-        watchState(ConnectivityState.IDLE, onDisconnect);
+        listenForDisconnect(ConnectivityState.IDLE, onDisconnect);
     }
 
-    private void watchState(ConnectivityState before, Runnable onDisconnect) {
+    private void listenForDisconnect(ConnectivityState before, Runnable onDisconnect) {
         channel.notifyWhenStateChanged(before, () -> {
             var now = channel.getState(false);
             if (channel.isShutdown()) {
@@ -36,7 +36,7 @@ public final class PooledChannel {
             if (before == ConnectivityState.READY || now == ConnectivityState.IDLE) {
                 onDisconnect.run();
             }
-            watchState(now, onDisconnect);
+            listenForDisconnect(now, onDisconnect);
         });
     }
 
@@ -46,13 +46,13 @@ public final class PooledChannel {
 
     /// Checking the token at each use would turn a late answer into a new login.
     public Channel authenticate(Supplier<Channel> login) {
-        if (usesWithoutRead++ >= USES_BEFORE_TOKEN_CHECK || loggedIn.isEmpty()) {
-            loggedIn = Optional.of(login.get());
+        if (usesWithoutRead++ >= USES_BEFORE_TOKEN_CHECK || authedChannel.isEmpty()) {
+            authedChannel = Optional.of(login.get());
         }
-        return loggedIn.orElseThrow();
+        return authedChannel.orElseThrow();
     }
 
-    public void recordRead() {
+    public void recordSuccessfulRead() {
         usesWithoutRead = 0;
     }
 

@@ -25,24 +25,24 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
     /// A tunnel may have to log in first.
     private static final long TUNNEL_MILLIS = 1500;
 
-    private static final int LONGEST_ANSWER = 2048;
+    private static final int MAX_ANSWER_BYTES = 2048;
 
     private interface Exchange {
         Contact run(Socket socket) throws IOException;
     }
 
     public Contact tryConnect() {
-        return runConnected(_ -> new Contact.Open());
+        return connectAndRun(_ -> new Contact.Open());
     }
 
     /// Tries TLS whatever the URL says, and then plain HTTP.
     public Contact tryHandshake(BotCertificateFiles own) {
-        var contact = runConnected(socket -> tryTls(socket, own));
+        var contact = connectAndRun(socket -> tryTls(socket, own));
         var mayBePlain = contact instanceof Contact.Open && !deadline.isExpired();
-        return mayBePlain && runConnected(this::tryPlainHttp) instanceof Contact.Plain plain ? plain : contact;
+        return mayBePlain && connectAndRun(this::tryPlainHttp) instanceof Contact.Plain plain ? plain : contact;
     }
 
-    private Contact runConnected(Exchange exchange) {
+    private Contact connectAndRun(Exchange exchange) {
         var isOpen = false;
         try (var socket = connect()) {
             isOpen = true;
@@ -101,7 +101,7 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
 
     private Contact tryPlainHttp(Socket socket) throws IOException {
         requestVersion(socket);
-        var answer = new String(socket.getInputStream().readNBytes(LONGEST_ANSWER), StandardCharsets.ISO_8859_1);
+        var answer = new String(socket.getInputStream().readNBytes(MAX_ANSWER_BYTES), StandardCharsets.ISO_8859_1);
         return answer.contains("\"etcdserver\"") ? new Contact.Plain() : new Contact.Open();
     }
 

@@ -17,21 +17,21 @@ import java.util.regex.Pattern;
 /// or SEC 1 (`EC PRIVATE KEY`). PKCS#8 is the same bytes after an algorithm identifier, which is taken from the
 /// certificate.
 final class PrivateKeyFile {
-    private static final Pattern BARE =
+    private static final Pattern LEGACY_KEY_PEM =
             Pattern.compile("-----BEGIN (?:RSA|EC) PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
-    private static final int INTEGER = 0x02;
-    private static final int OCTETS = 0x04;
-    private static final int SEQUENCE = 0x30;
+    private static final int DER_INTEGER = 0x02;
+    private static final int DER_OCTETS = 0x04;
+    private static final int DER_SEQUENCE = 0x30;
 
     private PrivateKeyFile() {}
 
     static InputStream readAsPkcs8(EtcdAccess.ClientCertificate client) throws IOException, CertificateException {
         var text = Files.readString(client.key(), StandardCharsets.ISO_8859_1);
-        var bare = BARE.matcher(text);
+        var bare = LEGACY_KEY_PEM.matcher(text);
         if (bare.find()) {
             var algorithm = readAlgorithmId(client.certificate());
-            var octets = encodeDer(OCTETS, Base64.getMimeDecoder().decode(bare.group(1)));
-            var key = encodeDer(SEQUENCE, encodeDer(INTEGER, new byte[1]), algorithm, octets);
+            var octets = encodeDer(DER_OCTETS, Base64.getMimeDecoder().decode(bare.group(1)));
+            var key = encodeDer(DER_SEQUENCE, encodeDer(DER_INTEGER, new byte[1]), algorithm, octets);
             text = "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(key)
                     + "\n-----END PRIVATE KEY-----\n";
         }

@@ -33,7 +33,7 @@ public final class TlsContextCache {
             super(clause, cause);
         }
 
-        String clause() {
+        String reason() {
             return String.valueOf(getMessage());
         }
     }

@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
 /// server that our authority has signed.
 final class TlsHandshakeRecorder implements X509TrustManager, X509KeyManager {
     private static final String ALIAS = "bot";
-    private static final int MOST_AUTHORITIES = 200;
+    private static final int MAX_AUTHORITIES = 200;
 
-    private final BotCertificateFiles own;
-    private Optional<CertificateChain> shown = Optional.empty();
+    private final BotCertificateFiles botFiles;
+    private Optional<CertificateChain> serverChain = Optional.empty();
     private List<String> authorities = List.of();
-    private boolean askedForOurs;
+    private boolean clientCertAsked;
 
-    TlsHandshakeRecorder(BotCertificateFiles own) {
-        this.own = own;
+    TlsHandshakeRecorder(BotCertificateFiles botFiles) {
+        this.botFiles = botFiles;
     }
 
     /// A new context resumes no session, in which the server would show nothing.
@@ -40,7 +40,7 @@ final class TlsHandshakeRecorder implements X509TrustManager, X509KeyManager {
     }
 
     Optional<CertificateChain> serverChain() {
-        return shown;
+        return serverChain;
     }
 
     List<String> authorities() {
@@ -48,39 +48,39 @@ final class TlsHandshakeRecorder implements X509TrustManager, X509KeyManager {
     }
 
     boolean wasClientCertAsked() {
-        return askedForOurs;
+        return clientCertAsked;
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         var theirs = new CertificateChain(List.of(chain));
-        shown = Optional.of(theirs);
-        if (own.authority().filter(theirs::isSignedBy).isEmpty()) {
+        serverChain = Optional.of(theirs);
+        if (botFiles.authority().filter(theirs::isSignedBy).isEmpty()) {
             throw new CertificateException("not signed by the configured authority");
         }
     }
 
     @Override
     public @Nullable String chooseClientAlias(String[] keyTypes, Principal @Nullable [] issuers, Socket socket) {
-        askedForOurs = true;
+        clientCertAsked = true;
         if (issuers != null) {
             authorities = Arrays.stream(issuers)
-                    .limit(MOST_AUTHORITIES)
+                    .limit(MAX_AUTHORITIES)
                     .map(Principal::getName)
                     .toList();
         }
-        var fitting = own.key().filter(key -> List.of(keyTypes).contains(key.getAlgorithm()));
+        var fitting = botFiles.key().filter(key -> List.of(keyTypes).contains(key.getAlgorithm()));
         return fitting.isPresent() ? ALIAS : null;
     }
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-        return own.certificate().orElseThrow().all().toArray(X509Certificate[]::new);
+        return botFiles.certificate().orElseThrow().all().toArray(X509Certificate[]::new);
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-        return own.key().orElseThrow();
+        return botFiles.key().orElseThrow();
     }
 
     @Override

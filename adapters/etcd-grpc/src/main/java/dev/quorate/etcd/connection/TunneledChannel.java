@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// result back to the event loop.
 final class TunneledChannel extends AbstractChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int BUFFER_BYTES = 64 << 10;
 
     private final SshTunnelPort tunnel;
     private final Url endpoint;
@@ -40,7 +40,7 @@ final class TunneledChannel extends AbstractChannel {
         }
     };
 
-    private final byte[] piece = new byte[PIECE_BYTES];
+    private final byte[] readBuffer = new byte[BUFFER_BYTES];
     private volatile @Nullable Socket socket;
     private volatile boolean isClosed;
     private boolean isReading;
@@ -111,7 +111,7 @@ final class TunneledChannel extends AbstractChannel {
         var from = socket;
         if (!isReading && from != null) {
             isReading = true;
-            runOffLoop(() -> from.getInputStream().read(piece), this::onReceived, this::onFailure);
+            runOffLoop(() -> from.getInputStream().read(readBuffer), this::onReceived, this::onFailure);
         }
     }
 
@@ -120,7 +120,9 @@ final class TunneledChannel extends AbstractChannel {
         if (count < 0 || isClosed) {
             closeChannel();
         } else {
-            pipeline().fireChannelRead(Unpooled.copiedBuffer(piece, 0, count)).fireChannelReadComplete();
+            pipeline()
+                    .fireChannelRead(Unpooled.copiedBuffer(readBuffer, 0, count))
+                    .fireChannelReadComplete();
         }
     }
 

@@ -27,8 +27,8 @@ import javax.net.ssl.SSLSocket;
 /// HTTP over a tunnel's socket, which the JDK's client cannot use. It speaks HTTP/1.0: one request for each
 /// connection, and an answer without chunks that ends with the connection.
 final class TunneledHttpTransport implements EtcdHttpTransport {
-    private static final int LONGEST_HEAD = 16 << 10;
-    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
+    private static final int MAX_HEADER_BYTES = 16 << 10;
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
 
     private final SshTunnelPort tunnel;
     private final Url endpoint;
@@ -121,7 +121,7 @@ final class TunneledHttpTransport implements EtcdHttpTransport {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n", Math.max(0, head.length() - 4)) < 0) {
             var next = stream.read();
-            if (next < 0 || head.length() == LONGEST_HEAD) {
+            if (next < 0 || head.length() == MAX_HEADER_BYTES) {
                 throw new IOException("the answer is not HTTP");
             }
             head.append((char) next);
@@ -130,7 +130,7 @@ final class TunneledHttpTransport implements EtcdHttpTransport {
     }
 
     private static StreamedResponse parseResponse(String head, InputStream body) throws IOException {
-        var status = STATUS.matcher(head);
+        var status = STATUS_LINE.matcher(head);
         if (!status.lookingAt()) {
             throw new IOException("the answer is not HTTP");
         }

@@ -17,23 +17,23 @@ import org.jspecify.annotations.Nullable;
 
 /// A snapshot that is being written, readable by us alone. Closing it without keeping it deletes it.
 public final class PartialSnapshot extends OutputStream {
-    public static final String ENDING = ".part";
+    public static final String FILE_SUFFIX = ".part";
 
     /// The number of bytes between two checks of the free disk space.
     private static final long SPACE_CHECK_BYTES = 16L << 20;
 
-    private final Path part;
+    private final Path partFile;
     private final Path target;
     private final FileChannel file;
     private final SpaceCheck space;
     private final SnapshotChecksum checksum = new SnapshotChecksum();
-    private volatile long written;
-    private long nextCheck;
-    private @Nullable Thread syncing;
+    private volatile long bytesWritten;
+    private long nextSpaceCheck;
+    private @Nullable Thread syncThread;
     private volatile @Nullable IOException failure;
 
-    private PartialSnapshot(Path part, Path target, FileChannel file, SpaceCheck space) {
-        this.part = part;
+    private PartialSnapshot(Path partFile, Path target, FileChannel file, SpaceCheck space) {
+        this.partFile = partFile;
         this.target = target;
         this.file = file;
         this.space = space;
@@ -45,9 +45,9 @@ public final class PartialSnapshot extends OutputStream {
     }
 
     static PartialSnapshot open(Path target, SpaceCheck space) throws IOException {
-        var part = target.resolveSibling(target.getFileName() + ENDING);
-        Files.deleteIfExists(part);
-        return new PartialSnapshot(part, target, createPrivateFile(part), space);
+        var partFile = target.resolveSibling(target.getFileName() + FILE_SUFFIX);
+        Files.deleteIfExists(partFile);
+        return new PartialSnapshot(partFile, target, createPrivateFile(partFile), space);
     }
 
     /// A new file that only we may read: a snapshot holds every secret of the cluster.
@@ -72,7 +72,7 @@ public final class PartialSnapshot extends OutputStream {
                 file.write(left);
             }
             checksum.update(bytes, offset, length);
-            written = file.position();
+            bytesWritten = file.position();
         } catch (IOException e) {
             failure = e;
             throw e;
@@ -81,13 +81,13 @@ public final class PartialSnapshot extends OutputStream {
 
     /// Returns the bytes written so far. Any thread may call this.
     long bytesWritten() {
-        return written;
+        return bytesWritten;
     }
 
     /// Checks the free space regularly, because the member decides the snapshot's length and may never stop.
     private void checkDiskSpace() throws IOException {
-        if (written >= nextCheck) {
-            nextCheck = written + SPACE_CHECK_BYTES;
+        if (bytesWritten >= nextSpaceCheck) {
+            nextSpaceCheck = bytesWritten + SPACE_CHECK_BYTES;
             if (!space.hasSpace()) {
                 throw new IOException("the record needs what is left of the disk");
             }
@@ -98,8 +98,8 @@ public final class PartialSnapshot extends OutputStream {
     /// Syncs in the background while more data arrives. Syncing gigabytes at the end would take seconds and would
     /// stall an etcd on the same disk.
     private synchronized void syncInBackground() {
-        if (written > 0 && (syncing == null || !syncing.isAlive())) {
-            syncing = Thread.ofPlatform().daemon().name("snapshot-sync").start(() -> {
+        if (bytesWritten > 0 && (syncThread == null || !syncThread.isAlive())) {
+            syncThread = Thread.ofPlatform().daemon().name("snapshot-sync").start(() -> {
                 try {
                     file.force(false);
                 } catch (IOException e) {
@@ -111,8 +111,8 @@ public final class PartialSnapshot extends OutputStream {
 
     /// Waits for the background sync. Linux reports a failed write to only one sync, so no result may be missed.
     private synchronized void awaitSync() throws InterruptedException {
-        if (syncing != null) {
-            syncing.join();
+        if (syncThread != null) {
+            syncThread.join();
         }
     }
 
@@ -149,14 +149,14 @@ public final class PartialSnapshot extends OutputStream {
     void commit(Snapshot snapshot, Optional<String> endpoint) throws IOException {
         file.force(true);
         SnapshotMetadataFile.write(snapshot, endpoint);
-        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(partFile, target, StandardCopyOption.ATOMIC_MOVE);
         syncDirectory(target.resolveSibling("."));
     }
 
     @Override
     public void close() throws IOException {
         file.close();
-        Files.deleteIfExists(part);
+        Files.deleteIfExists(partFile);
         if (!Files.exists(target)) {
             Files.deleteIfExists(SnapshotMetadataFile.pathFor(target));
         }

@@ -19,24 +19,26 @@ import org.slf4j.LoggerFactory;
 final class SnapshotAlarmCache {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotAlarmCache.class);
 
-    private final Map<String, List<Alarm>> byChecksum = new ConcurrentHashMap<>();
+    private final Map<String, List<Alarm>> alarmsByChecksum = new ConcurrentHashMap<>();
 
     /// Forgets all other snapshots, because a schedule brings new ones without end.
     List<Snapshot> addAlarms(List<Snapshot> snapshots) {
-        byChecksum.keySet().retainAll(snapshots.stream().map(Snapshot::sha256).collect(Collectors.toSet()));
+        alarmsByChecksum
+                .keySet()
+                .retainAll(snapshots.stream().map(Snapshot::sha256).collect(Collectors.toSet()));
         return snapshots.stream().map(one -> one.with(findAlarms(one))).toList();
     }
 
     private List<Alarm> findAlarms(Snapshot snapshot) {
         var file = Path.of(snapshot.path());
-        return byChecksum.computeIfAbsent(
+        return alarmsByChecksum.computeIfAbsent(
                 snapshot.sha256(),
                 _ -> readDatabaseEnd(file).map(DatabaseEnd::alarms).orElse(List.of()));
     }
 
     static Optional<DatabaseEnd> readDatabaseEnd(Path snapshot) {
         try (var file = new FileByteSource(snapshot)) {
-            return EtcdDatabase.readEnd(file) instanceof EtcdDatabase.Found(var end)
+            return EtcdDatabase.readLatestState(file) instanceof EtcdDatabase.Found(var end)
                     ? Optional.of(end)
                     : Optional.empty();
         } catch (IOException e) {

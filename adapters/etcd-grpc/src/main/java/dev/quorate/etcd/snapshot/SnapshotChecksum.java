@@ -14,9 +14,9 @@ public final class SnapshotChecksum {
     private static final int SUM_BYTES = 32;
     private static final int BUFFER_BYTES = 64 << 10;
 
-    private final MessageDigest content = Sha256.newDigest();
+    private final MessageDigest contentDigest = Sha256.newDigest();
     /// The latest bytes, at most 32 of them: they may be the sum, so they are not hashed yet.
-    private byte[] end = {};
+    private byte[] trailingBytes = {};
 
     private long length;
 
@@ -37,13 +37,13 @@ public final class SnapshotChecksum {
     void update(byte[] bytes, int offset, int count) {
         length += count;
         var kept = Math.min(count, SUM_BYTES);
-        var older = Math.max(0, end.length + kept - SUM_BYTES);
-        content.update(end, 0, older);
-        content.update(bytes, offset, count - kept);
-        var latest = new byte[end.length - older + kept];
-        System.arraycopy(end, older, latest, 0, end.length - older);
-        System.arraycopy(bytes, offset + count - kept, latest, end.length - older, kept);
-        end = latest;
+        var older = Math.max(0, trailingBytes.length + kept - SUM_BYTES);
+        contentDigest.update(trailingBytes, 0, older);
+        contentDigest.update(bytes, offset, count - kept);
+        var latest = new byte[trailingBytes.length - older + kept];
+        System.arraycopy(trailingBytes, older, latest, 0, trailingBytes.length - older);
+        System.arraycopy(bytes, offset + count - kept, latest, trailingBytes.length - older, kept);
+        trailingBytes = latest;
     }
 
     /// Returns the SHA-256 of all bytes as `sha256sum` prints it. Empty unless they end with their content's checksum.
@@ -52,9 +52,9 @@ public final class SnapshotChecksum {
             return Optional.empty();
         }
         try {
-            var all = (MessageDigest) content.clone();
-            all.update(end);
-            return MessageDigest.isEqual(((MessageDigest) content.clone()).digest(), end)
+            var all = (MessageDigest) contentDigest.clone();
+            all.update(trailingBytes);
+            return MessageDigest.isEqual(((MessageDigest) contentDigest.clone()).digest(), trailingBytes)
                     ? Optional.of(Sha256.toHex(all))
                     : Optional.empty();
         } catch (CloneNotSupportedException e) {

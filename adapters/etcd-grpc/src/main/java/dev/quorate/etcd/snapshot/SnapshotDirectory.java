@@ -39,7 +39,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
 
     private final Path directory;
     private final SnapshotAlarmCache alarms = new SnapshotAlarmCache();
-    private final Map<String, FileTime> seenWritten = new ConcurrentHashMap<>();
+    private final Map<String, FileTime> lastModifiedByName = new ConcurrentHashMap<>();
 
     public SnapshotDirectory(Path directory) {
         this.directory = directory.toAbsolutePath();
@@ -47,8 +47,8 @@ public final class SnapshotDirectory implements SnapshotFolder {
 
     static boolean isValidName(String fileName) {
         return NAME.matcher(fileName).matches()
-                && !fileName.endsWith(PartialSnapshot.ENDING)
-                && !fileName.endsWith(SnapshotMetadataFile.ENDING);
+                && !fileName.endsWith(PartialSnapshot.FILE_SUFFIX)
+                && !fileName.endsWith(SnapshotMetadataFile.FILE_SUFFIX);
     }
 
     boolean hasFile(String fileName) {
@@ -123,9 +123,9 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     private boolean isLeftOver(String name) {
-        return name.endsWith(PartialSnapshot.ENDING)
-                || (name.endsWith(SnapshotMetadataFile.ENDING)
-                        && !hasFile(name.substring(0, name.length() - SnapshotMetadataFile.ENDING.length())));
+        return name.endsWith(PartialSnapshot.FILE_SUFFIX)
+                || (name.endsWith(SnapshotMetadataFile.FILE_SUFFIX)
+                        && !hasFile(name.substring(0, name.length() - SnapshotMetadataFile.FILE_SUFFIX.length())));
     }
 
     @Override
@@ -136,7 +136,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
             return false;
         }
         // A file with a date in the future has changed once, and not until that date.
-        return !written.equals(seenWritten.put(snapshot.fileName(), written));
+        return !written.equals(lastModifiedByName.put(snapshot.fileName(), written));
     }
 
     @Override

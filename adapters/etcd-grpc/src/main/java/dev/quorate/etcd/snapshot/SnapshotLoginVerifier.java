@@ -28,11 +28,11 @@ public final class SnapshotLoginVerifier {
 
     /// The rounds of bcrypt for one listing, which take about a second. etcd's default cost needs 1024 for a hash, and
     /// a file can ask for days. What does not fit is left to the next listing.
-    private static final long MOST_ROUNDS = 1 << 14;
+    private static final long MAX_BCRYPT_ROUNDS = 1 << 14;
 
     private final EtcdAccess access;
-    private final Map<String, StoredAuth> byChecksum = new HashMap<>();
-    private final Map<StoredAuth.User, Boolean> matches = new HashMap<>();
+    private final Map<String, StoredAuth> authByChecksum = new HashMap<>();
+    private final Map<StoredAuth.User, Boolean> passwordMatches = new HashMap<>();
     private String lastUser = "";
     private String lastPasswordDigest = "";
     private long roundsLeft;
@@ -53,7 +53,7 @@ public final class SnapshotLoginVerifier {
                 .orElse("");
         var password = access.login().map(login -> login.password().get());
         evictAllBut(newestFirst, user, password.map(Fingerprint::sha256).orElse(""));
-        roundsLeft = MOST_ROUNDS;
+        roundsLeft = MAX_BCRYPT_ROUNDS;
         var neededNow = hasToken
                 || findStoredAuth(newestFirst.getFirst(), user)
                         .filter(auth -> !(auth instanceof StoredAuth.Disabled))
@@ -67,17 +67,19 @@ public final class SnapshotLoginVerifier {
 
     private void evictAllBut(List<Snapshot> snapshots, String user, String passwordDigest) {
         if (!user.equals(lastUser) || !passwordDigest.equals(lastPasswordDigest)) {
-            byChecksum.clear();
+            authByChecksum.clear();
             lastUser = user;
             lastPasswordDigest = passwordDigest;
         }
-        byChecksum.keySet().retainAll(snapshots.stream().map(Snapshot::sha256).collect(Collectors.toSet()));
-        matches.keySet().removeIf(known -> !byChecksum.containsValue(known));
+        authByChecksum
+                .keySet()
+                .retainAll(snapshots.stream().map(Snapshot::sha256).collect(Collectors.toSet()));
+        passwordMatches.keySet().removeIf(known -> !authByChecksum.containsValue(known));
     }
 
     private Optional<StoredAuth> findStoredAuth(Snapshot snapshot, String user) {
-        var auth = Optional.ofNullable(byChecksum.get(snapshot.sha256())).or(() -> readStoredAuth(snapshot, user));
-        auth.ifPresent(found -> byChecksum.put(snapshot.sha256(), found));
+        var auth = Optional.ofNullable(authByChecksum.get(snapshot.sha256())).or(() -> readStoredAuth(snapshot, user));
+        auth.ifPresent(found -> authByChecksum.put(snapshot.sha256(), found));
         return auth;
     }
 
@@ -103,15 +105,15 @@ public final class SnapshotLoginVerifier {
 
     private SnapshotLogin checkPassword(StoredAuth.User known, String user, String password) {
         var hash = BCRYPT.matcher(known.bcryptHash());
-        if (hash.matches() && !matches.containsKey(known)) {
+        if (hash.matches() && !passwordMatches.containsKey(known)) {
             var rounds = 1L << Integer.parseInt(hash.group(1));
             if (rounds > roundsLeft) {
                 return new SnapshotLogin.Unchecked();
             }
             roundsLeft -= rounds;
-            matches.put(known, BCrypt.checkpw(password, known.bcryptHash()));
+            passwordMatches.put(known, BCrypt.checkpw(password, known.bcryptHash()));
         }
-        return matches.getOrDefault(known, false)
+        return passwordMatches.getOrDefault(known, false)
                 ? new SnapshotLogin.Works()
                 : new SnapshotLogin.Fails(Cause.OTHER_PASSWORD, user);
     }

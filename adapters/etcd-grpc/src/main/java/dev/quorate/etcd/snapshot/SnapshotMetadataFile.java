@@ -12,12 +12,12 @@ import java.util.Optional;
 
 /// A snapshot's metadata, in a small file beside it, for the bot and for the person who restores it.
 final class SnapshotMetadataFile {
-    static final String ENDING = ".properties";
+    static final String FILE_SUFFIX = ".properties";
 
     private SnapshotMetadataFile() {}
 
     static Path pathFor(Path snapshot) {
-        return snapshot.resolveSibling(snapshot.getFileName() + ENDING);
+        return snapshot.resolveSibling(snapshot.getFileName() + FILE_SUFFIX);
     }
 
     static void write(Snapshot snapshot, Optional<String> endpoint) throws IOException {
@@ -33,7 +33,7 @@ final class SnapshotMetadataFile {
 
     /// A crash leaves the old content or the new one.
     static void replaceAtomically(Path path, byte[] content) throws IOException {
-        var part = path.resolveSibling(path.getFileName() + PartialSnapshot.ENDING);
+        var part = path.resolveSibling(path.getFileName() + PartialSnapshot.FILE_SUFFIX);
         Files.deleteIfExists(part);
         try {
             try (var file = PartialSnapshot.createPrivateFile(part);

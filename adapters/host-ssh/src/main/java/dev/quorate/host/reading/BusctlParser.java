@@ -17,11 +17,11 @@ final class BusctlParser {
     /// D-Bus allows no deeper nesting.
     private static final int MAX_DEPTH = 64;
 
-    private static final String ESCAPES = "abfnrtv\\\"'";
-    private static final String ESCAPED = "\007\b\f\n\r\t\013\\\"'";
+    private static final String ESCAPE_LETTERS = "abfnrtv\\\"'";
+    private static final String ESCAPE_VALUES = "\007\b\f\n\r\t\013\\\"'";
 
     private final String text;
-    private int at;
+    private int position;
 
     private BusctlParser(String text) {
         this.text = text;
@@ -37,7 +37,7 @@ final class BusctlParser {
             var properties = new HashMap<String, JsonNode>();
             reply.readValue("a{sv}", 0)
                     .forEach(entry -> properties.put(entry.path(0).asText(), entry.path(1)));
-            return text.substring(reply.at).isBlank() ? Optional.of(properties) : Optional.empty();
+            return text.substring(reply.position).isBlank() ? Optional.of(properties) : Optional.empty();
         } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             return Optional.empty();
         }
@@ -99,35 +99,35 @@ final class BusctlParser {
 
     private String readWord() {
         skipBlanks();
-        var from = at;
-        while (at < text.length() && !Character.isWhitespace(text.charAt(at))) {
-            at++;
+        var from = position;
+        while (position < text.length() && !Character.isWhitespace(text.charAt(position))) {
+            position++;
         }
-        return text.substring(from, at);
+        return text.substring(from, position);
     }
 
     /// A string has the escapes of C, with three octal digits for each byte that is not printable ASCII.
     private String readString() {
         skipBlanks();
-        if (text.charAt(at++) != '"') {
+        if (text.charAt(position++) != '"') {
             throw new IllegalArgumentException("no string");
         }
         var bytes = new ByteArrayOutputStream();
-        for (var next = text.charAt(at++); next != '"'; next = text.charAt(at++)) {
+        for (var next = text.charAt(position++); next != '"'; next = text.charAt(position++)) {
             bytes.write(next == '\\' ? readEscape() : next);
         }
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
     private int readEscape() {
-        var named = ESCAPES.indexOf(text.charAt(at));
-        at += named < 0 ? 3 : 1;
-        return named < 0 ? Integer.parseInt(text, at - 3, at, 8) : ESCAPED.charAt(named);
+        var named = ESCAPE_LETTERS.indexOf(text.charAt(position));
+        position += named < 0 ? 3 : 1;
+        return named < 0 ? Integer.parseInt(text, position - 3, position, 8) : ESCAPE_VALUES.charAt(named);
     }
 
     private void skipBlanks() {
-        while (text.charAt(at) == ' ') {
-            at++;
+        while (text.charAt(position) == ' ') {
+            position++;
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /// Reads from a report the facts of the container in which a unit runs etcd.
 record ContainerParser(ScriptOutput report, UnitParser systemd) {
     /// A container counts as up as soon as it starts, but one in a crash loop does not live this long.
-    private static final int SETTLED_SECONDS = 2;
+    private static final int MIN_UPTIME_SECONDS = 2;
 
     /// The unit with its container, if it has one. Empty for a kubelet without a manifest that can be read.
     Optional<UnitFacts> addContainer(UnitFacts unit) {
@@ -38,7 +38,7 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
         var mounts = run.mounts();
         mounts.replaceAll((_, source) -> source.startsWith("/") ? source : findVolumePath(source));
         var young = unit.restarts() > 0
-                && parseNumber(report.text("uptime")) - systemd.activeSinceSeconds() < SETTLED_SECONDS;
+                && parseNumber(report.text("uptime")) - systemd.activeSinceSeconds() < MIN_UPTIME_SECONDS;
         var state = new UnitState(
                 young && unit.running() ? "activating" : unit.activeState(), unit.subState(), unit.mainPid());
         var container = new Container(run.engine(), run.image(), run.command(), variables, mounts, unread, "");
@@ -52,21 +52,21 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
     private record UnitState(String active, String sub, long pid) {}
 
     private UnitFacts withPod(UnitFacts kubelet, Container pod) {
-        var parked = !report.text("manifest-file").equals(Container.MANIFEST);
-        return copyUnit(kubelet, readPodState(kubelet, parked), parked ? "disabled" : "enabled", pod);
+        var isMovedAside = !report.text("manifest-file").equals(Container.MANIFEST);
+        return copyUnit(kubelet, readPodState(kubelet, isMovedAside), isMovedAside ? "disabled" : "enabled", pod);
     }
 
     /// `pod-process` has etcd's process id and its age in seconds.
-    private UnitState readPodState(UnitFacts kubelet, boolean parked) {
+    private UnitState readPodState(UnitFacts kubelet, boolean isMovedAside) {
         var process = report.text("pod-process").split(" ", -1);
         if (process.length == 2) {
-            var isSettled = process[1].isEmpty() || parseNumber(process[1]) >= SETTLED_SECONDS;
+            var isSettled = process[1].isEmpty() || parseNumber(process[1]) >= MIN_UPTIME_SECONDS;
             return new UnitState(isSettled ? "active" : "activating", "running", parseNumber(process[0]));
         }
         if (kubelet.stopped()) {
             return new UnitState(kubelet.activeState(), kubelet.subState(), 0);
         }
-        return parked && !kubelet.masked()
+        return isMovedAside && !kubelet.masked()
                 ? new UnitState("inactive", Container.NO_MANIFEST, 0)
                 : new UnitState("activating", "auto-restart", 0);
     }

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 
 /// Reads the output of dependents.sh: one block of `systemctl show` for each unit, that of etcd first.
 record DependentsParser(UnitProperties etcd, Map<String, UnitProperties> units) {
-    private static final List<String> STOPS =
+    private static final List<String> STOP_PROPERTIES =
             List.of("RequiredBy", "RequisiteOf", "BoundBy", "ConsistsOf", "PropagatesStopTo");
-    private static final List<String> STARTS = List.of("RequiredBy", "BoundBy");
-    private static final int MOST_UNITS = 64;
+    private static final List<String> START_PROPERTIES = List.of("RequiredBy", "BoundBy");
+    private static final int MAX_UNITS = 64;
 
     record UnitProperties(String block) {
         String readProperty(String property) {
@@ -58,7 +58,7 @@ record DependentsParser(UnitProperties etcd, Map<String, UnitProperties> units) 
 
     static DependentUnits parse(String text) {
         var blocks = Arrays.stream(text.split("\n\n", -1))
-                .limit(MOST_UNITS + 1)
+                .limit(MAX_UNITS + 1)
                 .map(UnitProperties::new)
                 .toList();
         var units = blocks.stream()
@@ -69,9 +69,9 @@ record DependentsParser(UnitProperties etcd, Map<String, UnitProperties> units) 
     }
 
     private DependentUnits collectDependents() {
-        var all = findReachable(STOPS, STOPS);
-        var bound = findReachable(List.of("BoundBy"), STOPS);
-        var starting = findReachable(STARTS, STARTS);
+        var all = findReachable(STOP_PROPERTIES, STOP_PROPERTIES);
+        var bound = findReachable(List.of("BoundBy"), STOP_PROPERTIES);
+        var starting = findReachable(START_PROPERTIES, START_PROPERTIES);
         return new DependentUnits(
                 all.stream()
                         .filter(units::containsKey)

@@ -14,7 +14,7 @@ public final class EnvironmentFileParser {
 
     private final String text;
     private final Map<String, String> settings = new LinkedHashMap<>();
-    private int at;
+    private int position;
 
     private EnvironmentFileParser(String text) {
         this.text = text;
@@ -22,7 +22,7 @@ public final class EnvironmentFileParser {
 
     public static Map<String, String> parse(String text) {
         var file = new EnvironmentFileParser(text);
-        while (file.at < text.length()) {
+        while (file.position < text.length()) {
             file.parseLine();
         }
         return file.settings;
@@ -32,17 +32,17 @@ public final class EnvironmentFileParser {
         skip(BLANKS + LINE_ENDS);
         if (isAt("#;")) {
             while (isInLine()) {
-                at += isAt("\\") ? 2 : 1;
+                position += isAt("\\") ? 2 : 1;
             }
             return;
         }
         // The first character belongs to the name, even if it is `=`.
-        var start = at++;
+        var start = position++;
         while (isInLine() && !isAt("=")) {
-            at++;
+            position++;
         }
         if (isAt("=")) {
-            var key = text.substring(start, at++).stripTrailing();
+            var key = text.substring(start, position++).stripTrailing();
             var value = parseValue();
             if (isName(key)) {
                 settings.put(key, value);
@@ -53,45 +53,45 @@ public final class EnvironmentFileParser {
     private String parseValue() {
         var value = new StringBuilder();
         for (skip(BLANKS); isAt("'\""); skip(BLANKS)) {
-            parseQuoted(text.charAt(at++), value);
+            parseQuoted(text.charAt(position++), value);
         }
         var keep = value.length();
         while (isInLine()) {
             var blank = isAt(BLANKS);
             if (!isAt("\\")) {
-                value.append(text.charAt(at));
-            } else if (++at < text.length() && !isAt(LINE_ENDS)) {
-                value.append(text.charAt(at));
+                value.append(text.charAt(position));
+            } else if (++position < text.length() && !isAt(LINE_ENDS)) {
+                value.append(text.charAt(position));
             }
-            at++;
+            position++;
             keep = blank ? keep : value.length();
         }
         return value.substring(0, keep);
     }
 
     private void parseQuoted(char quote, StringBuilder value) {
-        for (; at < text.length() && text.charAt(at) != quote; at++) {
+        for (; position < text.length() && text.charAt(position) != quote; position++) {
             if (quote == '\'' || !isAt("\\")) {
-                value.append(text.charAt(at));
-            } else if (++at < text.length() && !isAt("\n")) {
-                value.append(isAt(ESCAPED_IN_QUOTES) ? "" : "\\").append(text.charAt(at));
+                value.append(text.charAt(position));
+            } else if (++position < text.length() && !isAt("\n")) {
+                value.append(isAt(ESCAPED_IN_QUOTES) ? "" : "\\").append(text.charAt(position));
             }
         }
-        at++;
+        position++;
     }
 
     private void skip(String characters) {
         while (isAt(characters)) {
-            at++;
+            position++;
         }
     }
 
     private boolean isAt(String characters) {
-        return at < text.length() && characters.indexOf(text.charAt(at)) >= 0;
+        return position < text.length() && characters.indexOf(text.charAt(position)) >= 0;
     }
 
     private boolean isInLine() {
-        return at < text.length() && !isAt(LINE_ENDS);
+        return position < text.length() && !isAt(LINE_ENDS);
     }
 
     private static boolean isName(String key) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class EtcdConfigParser {
     private static final YAMLMapper YAML = new YAMLMapper();
     /// look.sh prints at most this much of a file, and a truncated file is not parsed.
-    private static final int MOST_BYTES = 65_536;
+    private static final int MAX_BYTES = 65_536;
 
     private EtcdConfigParser() {}
 
@@ -21,7 +21,7 @@ final class EtcdConfigParser {
     static ConfigFile parse(String path, String text) {
         var settings = new TreeMap<String, String>();
         try {
-            if (text.getBytes(StandardCharsets.UTF_8).length < MOST_BYTES) {
+            if (text.getBytes(StandardCharsets.UTF_8).length < MAX_BYTES) {
                 addSettings("", YAML.readTree(text), settings);
             }
         } catch (JsonProcessingException e) {

@@ -26,13 +26,13 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
     private static final int KIB = 1024;
 
     /// Block size, blocks, free blocks, inodes and free inodes; on a second line the mount point, device and options.
-    private static final Pattern DISK = Pattern.compile((NUMBER + "\\s").repeat(5) + "(/\\S*) (\\S+) (\\S+)");
+    private static final Pattern DISK_LINE = Pattern.compile((NUMBER + "\\s").repeat(5) + "(/\\S*) (\\S+) (\\S+)");
 
-    private static final Pattern FILE = Pattern.compile("(?m)^" + NUMBER + " (/.{1,300})$");
-    private static final Pattern DATED = Pattern.compile("(?m)^(\\d{1,11}) " + NUMBER + " (/.{1,300})$");
-    private static final Pattern ACCESS =
+    private static final Pattern FILE_LINE = Pattern.compile("(?m)^" + NUMBER + " (/.{1,300})$");
+    private static final Pattern DATED_FILE_LINE = Pattern.compile("(?m)^(\\d{1,11}) " + NUMBER + " (/.{1,300})$");
+    private static final Pattern ACCESS_LINE =
             Pattern.compile("(?m)^(READ|ENTER|RUN|WRITE) (ALLOWED|DENIED|MISSING) (\\d{1,11}) (/[\\w./@:+-]{1,300})$");
-    private static final Pattern LIMIT = Pattern.compile("(?m)^([A-Za-z.]{1,20})=" + NUMBER + "$");
+    private static final Pattern LIMIT_LINE = Pattern.compile("(?m)^([A-Za-z.]{1,20})=" + NUMBER + "$");
     private static final Pattern ADDRESS = Pattern.compile(" inet6? ([0-9a-f.:]{2,45})");
     private static final Pattern LISTENER =
             Pattern.compile(":(\\d{1,5}) .*?users:\\(\\(\"([^\"]{1,64})\",pid=" + NUMBER);
@@ -63,7 +63,7 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
 
     private HostLookups parseLookups() {
         return new HostLookups(
-                findMatches(ACCESS, "access")
+                findMatches(ACCESS_LINE, "access")
                         .map(found -> new HostLookups.PathAccess(
                                 found.group(4),
                                 HostLookups.Use.valueOf(found.group(1)),
@@ -76,7 +76,7 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
 
     private HostTimes parseTimes() {
         var files = new HashMap<String, HostTimes.File>();
-        for (var file : findMatches(DATED, "setup").toList()) {
+        for (var file : findMatches(DATED_FILE_LINE, "setup").toList()) {
             var written = Instant.ofEpochSecond(parseGroup(file, 1));
             files.put(file.group(3), new HostTimes.File(written, parseGroup(file, 2)));
         }
@@ -108,7 +108,7 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
     }
 
     private Optional<HostExam.FileSystem> parseDisk(String text) {
-        var parts = DISK.matcher(text);
+        var parts = DISK_LINE.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
         }
@@ -125,7 +125,8 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
     }
 
     private List<HostExam.SizedFile> parseFiles(String text) {
-        return FILE.matcher(text)
+        return FILE_LINE
+                .matcher(text)
                 .results()
                 .map(file -> new HostExam.SizedFile(redaction.redactLine(file.group(2)), parseGroup(file, 1)))
                 .toList();
@@ -133,7 +134,7 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
 
     private Optional<HostExam.Memory> parseMemory() {
         var limits = new TreeMap<String, Long>();
-        findMatches(LIMIT, "limits").forEach(limit -> limits.put(limit.group(1), parseGroup(limit, 2)));
+        findMatches(LIMIT_LINE, "limits").forEach(limit -> limits.put(limit.group(1), parseGroup(limit, 2)));
         return findNumber("memory", "MemTotal:")
                 .flatMap(total -> findNumber("memory", "MemAvailable:")
                         .map(available -> new HostExam.Memory(total * KIB, available * KIB, limits)));

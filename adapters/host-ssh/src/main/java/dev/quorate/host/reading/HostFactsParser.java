@@ -45,18 +45,18 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
     /// The versions that the programs report: of etcd, and of each snapshot restore tool by its path.
     public record Versions(Optional<Version> etcd, Map<String, Version> tools) {}
 
-    /// `middle` is the time on our clock halfway through the command.
-    public Facts parseFacts(Instant middle) {
+    /// `botTime` is the time on our clock halfway through the command.
+    public Facts parseFacts(Instant botTime) {
         var data = findDataDirectory();
         return new Facts(
                 report.text("machine"),
                 report.text("boot").replace("-", ""),
                 report.text("host"),
-                measureClockSkew(middle),
+                measureClockSkew(botTime),
                 findOwner(),
                 data.map(this::parseDataDirectory),
                 data.map(this::parseFreeBytes).orElse(0L),
-                data.map(this::sumMemberBytes).orElse(0L),
+                data.map(this::sumDataFileBytes).orElse(0L),
                 findEtcdVersion(),
                 listRestoreTools(),
                 data.map(this::parseSymptoms).orElse(Symptoms.NONE),
@@ -69,24 +69,24 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
     }
 
     /// Completes a brief observation with the facts of the last full observation in the same boot.
-    public Optional<Facts> updateFacts(Facts whole) {
+    public Optional<Facts> updateFacts(Facts fullFacts) {
         var bootId = report.text("boot").replace("-", "");
-        if (!report.has("end") || report.has("unanswered") || isGarbled(report) || !bootId.equals(whole.bootId())) {
+        if (!report.has("end") || report.has("unanswered") || isGarbled(report) || !bootId.equals(fullFacts.bootId())) {
             return Optional.empty();
         }
         return Optional.of(new Facts(
                 report.text("machine"),
                 bootId,
                 report.text("host"),
-                whole.skew(),
+                fullFacts.skew(),
                 findOwner(),
                 findDataDirectory().map(this::parseDataDirectory),
-                whole.freeBytes(),
-                findDataDirectory().map(this::sumMemberBytes).orElse(0L),
-                whole.etcdVersion(),
-                whole.tools(),
-                whole.symptoms(),
-                whole.toolVersions(),
+                fullFacts.freeBytes(),
+                findDataDirectory().map(this::sumDataFileBytes).orElse(0L),
+                fullFacts.etcdVersion(),
+                fullFacts.tools(),
+                fullFacts.symptoms(),
+                fullFacts.toolVersions(),
                 parseDependents()));
     }
 
@@ -113,7 +113,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
         return parseUnit().<Set<Integer>>map(UnitUrls::clientPorts).orElse(Set.of());
     }
 
-    public boolean coversDirectory(String path) {
+    public boolean hasDirectoryFacts(String path) {
         return report.findSection("directory", path).isPresent()
                 && report.text("log-apart").equals(walDirectory());
     }
@@ -126,7 +126,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
                 .orElse("");
     }
 
-    public Optional<String> findLogContainer() {
+    public Optional<String> findPodmanContainer() {
         return parseUnit()
                 .flatMap(unit -> ContainerRun.of(unit.expanded(unit.arguments())))
                 .filter(run -> run.engine().equals("podman") && run.detaches())
@@ -280,7 +280,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
     }
 
     /// `stat` prints the directory's line, then one line per file, ending in its number of 512-byte blocks.
-    private long sumMemberBytes(String path) {
+    private long sumDataFileBytes(String path) {
         return report.sectionOrEmpty("directory", path)
                 .text("mode")
                 .lines()
@@ -293,7 +293,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
 
     /// Compares the midpoint of the host's first and last clock readings with our own midpoint. The only error left is
     /// the difference between the network delays in the two directions.
-    private Duration measureClockSkew(Instant middle) {
+    private Duration measureClockSkew(Instant botTime) {
         var readings = report.values("clock").stream()
                 .flatMap(text -> parseTime(text).stream())
                 .toList();
@@ -301,7 +301,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
             return Duration.ZERO;
         }
         var half = Duration.between(readings.getFirst(), readings.getLast()).dividedBy(2);
-        return Duration.between(middle, readings.getFirst().plus(half));
+        return Duration.between(botTime, readings.getFirst().plus(half));
     }
 
     private static Optional<Instant> parseTime(String text) {

@@ -15,13 +15,14 @@ import java.util.stream.Stream;
 /// Reads the logs in the report of examine.sh, and merges them by time.
 
 record HostLogParser(ScriptOutput report, Redactor redaction) {
-    private static final int MOST_LINES = 400;
+    private static final int MAX_LINES = 400;
 
     /// journalctl's short-unix: `SECONDS.MICROS HOST PROGRAM[PID]: TEXT`.
-    private static final Pattern JOURNAL = Pattern.compile("(?s)(\\d{1,11})\\.(\\d{6}) \\S+ (\\S+): (.*)");
+    private static final Pattern JOURNAL_LINE = Pattern.compile("(?s)(\\d{1,11})\\.(\\d{6}) \\S+ (\\S+): (.*)");
 
     /// A pod's file has `TIME STREAM F|P TEXT`; `docker logs` leaves out the middle.
-    private static final Pattern CONTAINER = Pattern.compile("(?s)(\\d{4}-\\S{15,40}) (?:std(?:out|err) [FP] )?(.*)");
+    private static final Pattern CONTAINER_LINE =
+            Pattern.compile("(?s)(\\d{4}-\\S{15,40}) (?:std(?:out|err) [FP] )?(.*)");
 
     List<LogLine> parseLines() {
         var all = Stream.of(
@@ -32,7 +33,7 @@ record HostLogParser(ScriptOutput report, Redactor redaction) {
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(LogLine::at))
                 .toList();
-        return all.subList(Math.max(0, all.size() - MOST_LINES), all.size());
+        return all.subList(Math.max(0, all.size() - MAX_LINES), all.size());
     }
 
     private List<LogLine> parseAndRedact(String key, Function<String, Optional<LogLine>> reader) {
@@ -45,18 +46,18 @@ record HostLogParser(ScriptOutput report, Redactor redaction) {
     }
 
     /// systemd's child reports a failed start under the name of the program in parentheses, or as `systemd`.
-    private static Optional<LogLine> parseJournalLine(String line, Source usual) {
-        var parts = JOURNAL.matcher(line);
+    private static Optional<LogLine> parseJournalLine(String line, Source defaultSource) {
+        var parts = JOURNAL_LINE.matcher(line);
         if (!parts.matches()) {
             return Optional.empty();
         }
         var at = Instant.ofEpochSecond(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)) * 1000);
         var bySystemd = parts.group(3).startsWith("systemd[") || parts.group(3).startsWith("(");
-        return Optional.of(new LogLine(at, bySystemd ? Source.SYSTEMD : usual, parts.group(4)));
+        return Optional.of(new LogLine(at, bySystemd ? Source.SYSTEMD : defaultSource, parts.group(4)));
     }
 
     private static Optional<LogLine> parseContainerLine(String line) {
-        var parts = CONTAINER.matcher(line);
+        var parts = CONTAINER_LINE.matcher(line);
         try {
             return parts.matches()
                     ? Optional.of(new LogLine(Instant.parse(parts.group(1)), parts.group(2)))

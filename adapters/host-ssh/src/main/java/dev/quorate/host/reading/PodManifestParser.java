@@ -16,7 +16,7 @@ final class PodManifestParser {
     private static final YAMLMapper YAML = new YAMLMapper();
 
     /// look.sh cuts a file off at this size, and a truncated file counts as missing.
-    private static final int MOST_BYTES = 65_535;
+    private static final int MAX_BYTES = 65_535;
 
     private PodManifestParser() {}
 
@@ -32,7 +32,7 @@ final class PodManifestParser {
     static Optional<JsonNode> parseTree(String text) {
         try {
             // JSON may be indented with tabs, which YAML forbids.
-            return text.getBytes(StandardCharsets.UTF_8).length < MOST_BYTES
+            return text.getBytes(StandardCharsets.UTF_8).length < MAX_BYTES
                     ? Optional.of(YAML.readTree(text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text))
                     : Optional.empty();
         } catch (JsonProcessingException _) {

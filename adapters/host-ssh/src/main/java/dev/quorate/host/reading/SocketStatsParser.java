@@ -8,13 +8,14 @@ import java.util.regex.Pattern;
 
 /// Reads what `ss -Htin` prints: for each connection one line with its ends, and an indented one with its figures.
 final class SocketStatsParser {
-    private static final Pattern ONE = Pattern.compile(
+    private static final Pattern CONNECTION = Pattern.compile(
             "(?m)^\\S+ +\\d+ +(\\d{1,15}) +\\S+ +\\[?(?:::ffff:)?([0-9a-f.:]{2,45})]?(?:%\\S+)?:\\d+ *\\n[ \\t](.*)$");
 
     private SocketStatsParser() {}
 
     static List<PeerConnection> parse(String text) {
-        return ONE.matcher(text)
+        return CONNECTION
+                .matcher(text)
                 .results()
                 .map(one -> new PeerConnection(
                         one.group(2),

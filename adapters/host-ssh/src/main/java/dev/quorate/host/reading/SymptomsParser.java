@@ -20,9 +20,9 @@ record SymptomsParser(ScriptOutput report, ScriptOutput directory) {
 
     private static final Pattern DEVICE = Pattern.compile("[\\w./:=+\"\\[\\]@\\\\-]{1,300}");
     private static final Pattern MODE = Pattern.compile("[0-7]{1,4}");
-    private static final Pattern NAME = Pattern.compile("[\\w.:*-]{1,253}");
+    private static final Pattern HOST_NAME = Pattern.compile("[\\w.:*-]{1,253}");
     /// The write bits for group and others.
-    private static final int WRITABLE = 022;
+    private static final int NON_OWNER_WRITE = 022;
 
     Symptoms parse() {
         var unit = UnitParser.of(report.text("properties"));
@@ -53,7 +53,7 @@ record SymptomsParser(ScriptOutput report, ScriptOutput directory) {
     static Optional<Symptoms.Certificate> parseCertificate(String path, String pem) {
         return CertificateChain.parse(pem).map(chain -> {
             var names = new TreeSet<>(chain.names());
-            names.removeIf(NAME.asMatchPredicate().negate());
+            names.removeIf(HOST_NAME.asMatchPredicate().negate());
             return new Symptoms.Certificate(path, chain.from(), chain.until(), names);
         });
     }
@@ -84,6 +84,6 @@ record SymptomsParser(ScriptOutput report, ScriptOutput directory) {
         return file.length == 3
                 && ScriptArguments.isUser(file[1])
                 && MODE.matcher(file[0]).matches()
-                && (Integer.parseInt(file[0], 8) & WRITABLE) == 0;
+                && (Integer.parseInt(file[0], 8) & NON_OWNER_WRITE) == 0;
     }
 }

@@ -13,24 +13,24 @@ public final class SystemdWarnings {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Syslog's "warning"; lower is worse.
-    private static final int WARNING = 4;
+    private static final int WARNING_PRIORITY = 4;
 
     /// systemd's SD_MESSAGE_INVALID_CONFIGURATION. Other messages with an id report what a process did (it exited, its
     /// start failed). They may fall into the same second, but are not complaints about a file.
     private static final String INVALID_CONFIGURATION = "c772d24e9a884cbeb9ea12625c306c01";
 
-    private static final String FROM_JOURNAL = "journal ";
-    private static final String FROM_ANALYZE = "verify ";
+    private static final String JOURNAL_PREFIX = "journal ";
+    private static final String ANALYZE_PREFIX = "verify ";
 
     private SystemdWarnings() {}
 
     public static List<String> findForUnit(String unit, List<String> lines) {
         var complaints = new LinkedHashSet<String>();
         for (var line : lines) {
-            if (line.startsWith(FROM_JOURNAL)) {
-                parseJournalEntry(unit, line.substring(FROM_JOURNAL.length())).ifPresent(complaints::add);
-            } else if (line.startsWith(FROM_ANALYZE) && line.contains(unit)) {
-                complaints.add(line.substring(FROM_ANALYZE.length()).strip());
+            if (line.startsWith(JOURNAL_PREFIX)) {
+                parseJournalEntry(unit, line.substring(JOURNAL_PREFIX.length())).ifPresent(complaints::add);
+            } else if (line.startsWith(ANALYZE_PREFIX) && line.contains(unit)) {
+                complaints.add(line.substring(ANALYZE_PREFIX.length()).strip());
             }
         }
         return withoutRepeats(List.copyOf(complaints));
@@ -56,7 +56,7 @@ public final class SystemdWarnings {
 
     private static boolean isWarning(JsonNode entry) {
         var id = readField(entry, "MESSAGE_ID");
-        return entry.path("PRIORITY").asInt(WARNING + 1) <= WARNING
+        return entry.path("PRIORITY").asInt(WARNING_PRIORITY + 1) <= WARNING_PRIORITY
                 && (id.isEmpty() || id.equals(INVALID_CONFIGURATION));
     }
 

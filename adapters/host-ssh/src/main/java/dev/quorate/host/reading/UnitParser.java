@@ -46,7 +46,7 @@ record UnitParser(Map<String, JsonNode> unit) {
 
     /// `settings`: the contents of the unit's environment files, in the order in which systemd reads them.
     UnitFacts toFacts(
-            List<DropIn> dropIns, List<String> settings, Optional<ConfigFile> config, List<DropIn> settingsOfOurs) {
+            List<DropIn> dropIns, List<String> settings, Optional<ConfigFile> config, List<DropIn> botSettingsFiles) {
         var computes = !textProperty("LoadState").equals("masked");
         return new UnitFacts(
                 textProperty("Id"),
@@ -66,7 +66,7 @@ record UnitParser(Map<String, JsonNode> unit) {
                 property("MainPID").asLong(),
                 readEnablement(),
                 computes ? config : Optional.empty(),
-                settingsOfOurs);
+                botSettingsFiles);
     }
 
     /// A quadlet's unit is `generated` whether a boot starts it or not.

@@ -9,19 +9,19 @@ import java.util.stream.Stream;
 /// Validates the arguments of scripts. Quoting already protects the shell. These rules protect the command from
 /// options, patterns and paths that lead upwards.
 public final class ScriptArguments {
-    private static final int LONGEST_UNIT = 200;
-    private static final int LONGEST_PATH = 1000;
-    private static final int MOST_FLAG_CHARACTERS = 16_000;
+    private static final int MAX_UNIT_LENGTH = 200;
+    private static final int MAX_PATH_LENGTH = 1000;
+    private static final int MAX_FLAG_CHARACTERS = 16_000;
     private static final String IMAGE = "\\w[\\w./:@-]{0,400}";
 
     private ScriptArguments() {}
 
     public static boolean isUnit(String text) {
         return text.endsWith(".service")
-                && text.length() <= LONGEST_UNIT
+                && text.length() <= MAX_UNIT_LENGTH
                 && text.length() > ".service".length()
                 && isLetterOrDigit(text.charAt(0))
-                && consistsOf(text, ":_.@-");
+                && isAlphanumericOr(text, ":_.@-");
     }
 
     /// Accepts a unit of any type. systemd writes unusual characters of a name as `\x2d`.
@@ -33,13 +33,13 @@ public final class ScriptArguments {
     public static boolean isPath(String text) {
         return text.startsWith("/")
                 && text.length() > 1
-                && text.length() <= LONGEST_PATH
+                && text.length() <= MAX_PATH_LENGTH
                 && !text.endsWith("/")
                 && !text.contains("//")
                 && !text.contains("/../")
                 && !text.endsWith("/..")
                 && !text.contains("/./")
-                && consistsOf(text, "._/@:+-");
+                && isAlphanumericOr(text, "._/@:+-");
     }
 
     /// Accepts a snapshot restore tool: a bare name, a path where look.sh finds it, or a tool in an image.
@@ -60,12 +60,15 @@ public final class ScriptArguments {
     /// Accepts words for an etcd that must not start. `--version=false` would overrule the flag in front of them, and
     /// `--` would hide those behind them.
     public static boolean areFlags(List<String> words) {
-        return words.stream().mapToInt(word -> word.length() + 2).sum() <= MOST_FLAG_CHARACTERS
+        return words.stream().mapToInt(word -> word.length() + 2).sum() <= MAX_FLAG_CHARACTERS
                 && words.stream().noneMatch(word -> word.matches("(?s)-+version.*|--|.*\\p{Cntrl}.*"));
     }
 
     public static boolean isNameSuffix(String text) {
-        return !text.isEmpty() && text.length() <= 100 && isLetterOrDigit(text.charAt(0)) && consistsOf(text, "._-");
+        return !text.isEmpty()
+                && text.length() <= 100
+                && isLetterOrDigit(text.charAt(0))
+                && isAlphanumericOr(text, "._-");
     }
 
     /// Accepts only our own drop-ins of this unit, which vanish at the next boot. We write and remove no others.
@@ -79,7 +82,7 @@ public final class ScriptArguments {
     }
 
     /// Accepts our own settings files, which our drop-ins name and which vanish at the next boot.
-    public static boolean isOurSettings(String path) {
+    public static boolean isOurSettingsFile(String path) {
         return isPath(path)
                 && Stream.of(Repairs.SETTINGS, Repairs.FORMER_SETTINGS)
                         .map(directory -> directory + "/" + Repairs.PREFIX)
@@ -101,12 +104,12 @@ public final class ScriptArguments {
     }
 
     public static boolean isUser(String text) {
-        return !text.isEmpty() && text.length() <= 64 && text.charAt(0) != '-' && consistsOf(text, "._-");
+        return !text.isEmpty() && text.length() <= 64 && text.charAt(0) != '-' && isAlphanumericOr(text, "._-");
     }
 
     /// Accepts a name, a member list or a token in etcd's syntax.
-    public static boolean isEtcdValue(String text) {
-        return !text.isEmpty() && text.charAt(0) != '-' && consistsOf(text, "._-=:/,[]");
+    public static boolean isEtcdFlagValue(String text) {
+        return !text.isEmpty() && text.charAt(0) != '-' && isAlphanumericOr(text, "._-=:/,[]");
     }
 
     /// Accepts a snapshot name in a data directory, unless etcd or one of our plans uses that name for data.
@@ -120,21 +123,21 @@ public final class ScriptArguments {
     }
 
     public static boolean isCursor(String text) {
-        return text.length() <= 500 && consistsOf(text, "=;");
+        return text.length() <= 500 && isAlphanumericOr(text, "=;");
     }
 
     /// Accepts paths separated by spaces.
     public static boolean arePaths(String text) {
-        return text.length() <= 10 * LONGEST_PATH
+        return text.length() <= 10 * MAX_PATH_LENGTH
                 && Arrays.stream(text.split(" ", -1)).allMatch(ScriptArguments::isPath);
     }
 
     public static boolean isFileStamp(String text) {
-        return text.length() <= 200 && consistsOf(text, ".-");
+        return text.length() <= 200 && isAlphanumericOr(text, ".-");
     }
 
-    private static boolean consistsOf(String text, String besides) {
-        return text.chars().allMatch(c -> isLetterOrDigit(c) || besides.indexOf(c) >= 0);
+    private static boolean isAlphanumericOr(String text, String punctuation) {
+        return text.chars().allMatch(c -> isLetterOrDigit(c) || punctuation.indexOf(c) >= 0);
     }
 
     private static boolean isLetterOrDigit(int c) {

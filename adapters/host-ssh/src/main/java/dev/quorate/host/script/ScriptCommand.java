@@ -40,9 +40,9 @@ public record ScriptCommand(
     }
 
     /// Exit statuses of `timeout`, which ends a script that takes too long.
-    public static final int TIMED_OUT = 124;
+    public static final int EXIT_TIMED_OUT = 124;
 
-    public static final int KILLED = 137;
+    public static final int EXIT_KILLED = 137;
 
     /// The host times out this much before we do, so that its answer still arrives.
     private static final Duration REPLY_MARGIN = Duration.ofMillis(250);
@@ -69,9 +69,9 @@ public record ScriptCommand(
 
     /// Writes the script's stdin: the start signal, if the script waits for one, and then its input.
     /// The host ignores a signal that takes longer than `holds` to arrive.
-    public void writeStdin(OutputStream stdin, Duration holds) throws IOException {
+    public void writeStdin(OutputStream stdin, Duration signalValidity) throws IOException {
         if (script.changesHost()) {
-            stdin.write(("go " + holds.toMillis() / 10 + "\n").getBytes(StandardCharsets.US_ASCII));
+            stdin.write(("go " + signalValidity.toMillis() / 10 + "\n").getBytes(StandardCharsets.US_ASCII));
         }
         input.writeTo(stdin);
     }
@@ -97,7 +97,7 @@ public record ScriptCommand(
 
     /// Returns the line for a script that runs until its stdin ends. Its first argument is the host's time of day in
     /// nanoseconds, read before anything else. `timeout` only ends a forgotten script.
-    public String toFollowLine(String user, Duration atMost) {
+    public String toStreamingShellLine(String user, Duration atMost) {
         return "exec sh -c "
                 + shellQuote("exec " + sudoPrefix(user) + "timeout -k 1 " + formatSeconds(atMost)
                         + " sh -c \"$0\" follow \"$(date +%s%N)\" \"$@\"")

@@ -23,8 +23,8 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 /// SSH connection if data arrives for a stream that was closed. So all waiting is done here.
 final class ForwardedChannel extends DirectConnection {
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
-    private final Set<Message> received = ConcurrentHashMap.newKeySet();
+    private final Condition stateChanged = lock.newCondition();
+    private final Set<Message> receivedMessages = ConcurrentHashMap.newKeySet();
     private volatile boolean isAbandoned;
     private volatile boolean isBroken;
 
@@ -37,7 +37,7 @@ final class ForwardedChannel extends DirectConnection {
         // A write blocks while the network takes nothing.
         Thread.ofVirtual().name("ssh-forward").start(this::requestOpen);
         var answers = List.of(Message.CHANNEL_OPEN_CONFIRMATION, Message.CHANNEL_OPEN_FAILURE);
-        await(() -> answers.stream().anyMatch(received::contains) || isBroken, deadline.remainingMillis());
+        await(() -> answers.stream().anyMatch(receivedMessages::contains) || isBroken, deadline.remainingMillis());
         if (isBroken) {
             throw new ConnectionException("the connection broke");
         }
@@ -55,7 +55,7 @@ final class ForwardedChannel extends DirectConnection {
     /// Waits for at least one byte; forever if `millis` is 0.
     int read(byte[] into, int from, int length, int millis) throws IOException {
         var stream = getInputStream();
-        await(() -> stream.available() > 0 || received.contains(Message.CHANNEL_EOF) || isEnded(), millis);
+        await(() -> stream.available() > 0 || receivedMessages.contains(Message.CHANNEL_EOF) || isEnded(), millis);
         return stream.read(into, from, length);
     }
 
@@ -86,7 +86,7 @@ final class ForwardedChannel extends DirectConnection {
     @Override
     public void handle(Message message, SSHPacket packet) throws SSHException {
         super.handle(message, packet);
-        received.add(message);
+        receivedMessages.add(message);
         signalChange();
     }
 
@@ -98,16 +98,16 @@ final class ForwardedChannel extends DirectConnection {
     }
 
     private boolean isEnded() {
-        return isBroken || received.contains(Message.CHANNEL_CLOSE);
+        return isBroken || receivedMessages.contains(Message.CHANNEL_CLOSE);
     }
 
     private void signalChange() {
-        if (isAbandoned && received.contains(Message.CHANNEL_OPEN_CONFIRMATION) && !isEnded()) {
+        if (isAbandoned && receivedMessages.contains(Message.CHANNEL_OPEN_CONFIRMATION) && !isEnded()) {
             Thread.ofVirtual().name("ssh-forward-end").start(this::closeQuietly);
         }
         lock.lock();
         try {
-            changed.signalAll();
+            stateChanged.signalAll();
         } finally {
             lock.unlock();
         }
@@ -133,7 +133,7 @@ final class ForwardedChannel extends DirectConnection {
                 if (left <= 0) {
                     throw new SocketTimeoutException();
                 }
-                left = changed.awaitNanos(left);
+                left = stateChanged.awaitNanos(left);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 /// A forwarded connection as the socket that sshj and Java's TLS want. It has no port on this machine.
 final class ForwardedSocket extends Socket {
     private final ForwardedChannel channel;
-    private final ScriptOutcome.NotSent ifBroken;
+    private final ScriptOutcome.NotSent failureIfBroken;
     private final Runnable onClose;
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile int readMillis;
+    private volatile int readTimeoutMillis;
     private InputStream input = newInputStream();
 
-    /// `ifBroken` blames the sshd that forwards, for the case that the connection to it is lost.
-    ForwardedSocket(ForwardedChannel channel, ScriptOutcome.NotSent ifBroken, Runnable onClose) {
+    /// `failureIfBroken` blames the sshd that forwards, for the case that the connection to it is lost.
+    ForwardedSocket(ForwardedChannel channel, ScriptOutcome.NotSent failureIfBroken, Runnable onClose) {
         super(Proxy.NO_PROXY);
         this.channel = channel;
-        this.ifBroken = ifBroken;
+        this.failureIfBroken = failureIfBroken;
         this.onClose = onClose;
     }
 
@@ -48,7 +48,7 @@ final class ForwardedSocket extends Socket {
             @Override
             public int read(byte[] into, int from, int length) throws IOException {
                 try {
-                    return length == 0 ? 0 : channel.read(into, from, length, readMillis);
+                    return length == 0 ? 0 : channel.read(into, from, length, readTimeoutMillis);
                 } catch (IOException e) {
                     throw attributeFailure(e);
                 }
@@ -76,7 +76,7 @@ final class ForwardedSocket extends Socket {
     }
 
     private IOException attributeFailure(IOException failure) {
-        return channel.isBroken() ? new ForwardingException(ifBroken) : failure;
+        return channel.isBroken() ? new ForwardingException(failureIfBroken) : failure;
     }
 
     @Override
@@ -97,12 +97,12 @@ final class ForwardedSocket extends Socket {
 
     @Override
     public void setSoTimeout(int millis) {
-        readMillis = millis;
+        readTimeoutMillis = millis;
     }
 
     @Override
     public int getSoTimeout() {
-        return readMillis;
+        return readTimeoutMillis;
     }
 
     /// What was written is with the forwarding sshd, and cannot be taken back.

@@ -125,20 +125,20 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
     /// A line `@revoked HOSTS TYPE KEY`.
     private record RevokedKey(KnownHostEntry line, String key) {
         private static final String MARKER = "@revoked";
-        private static final int AT_KEY = 3;
+        private static final int KEY_WORD_INDEX = 3;
 
         static Stream<RevokedKey> of(KnownHostEntry entry) {
             var words = entry instanceof HostEntry ? entry.getLine().split(" ", -1) : new String[0];
-            return words.length > AT_KEY && words[0].equals(MARKER)
-                    ? Stream.of(new RevokedKey(entry, words[AT_KEY]))
+            return words.length > KEY_WORD_INDEX && words[0].equals(MARKER)
+                    ? Stream.of(new RevokedKey(entry, words[KEY_WORD_INDEX]))
                     : Stream.empty();
         }
 
         /// Also matches certificates of a revoked authority or a revoked key. A line without a port applies to all
         /// ports of the host.
-        boolean forbids(String host, int port, PublicKey shown) {
+        boolean forbids(String host, int port, PublicKey serverKey) {
             return (appliesTo(host) || (port != DEFAULT_PORT && appliesTo("[" + host + "]:" + port)))
-                    && encodeKeys(shown).anyMatch(key::equals);
+                    && encodeKeys(serverKey).anyMatch(key::equals);
         }
 
         private boolean appliesTo(String host) {
@@ -149,10 +149,10 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
             }
         }
 
-        private static Stream<String> encodeKeys(PublicKey shown) {
-            var keys = shown instanceof Certificate<?> certificate
-                    ? Stream.of(encodeKey(shown), encodeKey(certificate.getKey()), certificate.getSignatureKey())
-                    : Stream.of(encodeKey(shown));
+        private static Stream<String> encodeKeys(PublicKey serverKey) {
+            var keys = serverKey instanceof Certificate<?> certificate
+                    ? Stream.of(encodeKey(serverKey), encodeKey(certificate.getKey()), certificate.getSignatureKey())
+                    : Stream.of(encodeKey(serverKey));
             return keys.map(Base64.getEncoder()::encodeToString);
         }
     }

@@ -12,7 +12,7 @@ import net.schmizz.sshj.userauth.method.AbstractAuthMethod;
 /// certificate with SHA-1, which OpenSSH refuses since 8.8.
 final class PublicKeyAuth extends AbstractAuthMethod {
     static final String RSA_WITH_SHA_2 = "rsa-sha2-512";
-    private static final String OF_CERTIFICATE = "-cert-v01@openssh.com";
+    private static final String CERTIFICATE_SUFFIX = "-cert-v01@openssh.com";
 
     private final byte[] blob;
     private final Signer signer;
@@ -46,7 +46,7 @@ final class PublicKeyAuth extends AbstractAuthMethod {
                 .putBuffer(request)
                 .getCompactData();
         try {
-            request.putString(signer.sign(algorithm().replace(OF_CERTIFICATE, ""), signed));
+            request.putString(signer.sign(algorithm().replace(CERTIFICATE_SUFFIX, ""), signed));
         } catch (IOException e) {
             throw new UserAuthException(e);
         }

@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 
 /// Waits until an action is ready to start. The script signals that with a NUL, which no login banner contains.
 public final class ReadySignal implements StreamDrainer.PrefixReader {
-    private final CountDownLatch settled = new CountDownLatch(1);
+    private final CountDownLatch readyOrEnded = new CountDownLatch(1);
 
     /// The end of stdout also counts as settled, because nothing reads our answer after that.
     boolean awaitReady(Duration time) throws InterruptedException {
-        return settled.await(time.toNanos(), TimeUnit.NANOSECONDS);
+        return readyOrEnded.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -23,7 +23,7 @@ public final class ReadySignal implements StreamDrainer.PrefixReader {
                 next = stream.read();
             }
         } finally {
-            settled.countDown();
+            readyOrEnded.countDown();
         }
     }
 }

@@ -31,7 +31,7 @@ final class RemoteExecution {
     private final SshConnection ssh;
     private final ScriptCommand command;
     private final StreamDrainer.PrefixReader reader;
-    private final Deadline sending;
+    private final Deadline sendDeadline;
     /// The first update wins: either the command may start, or the caller has given up and it must never start.
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.OPENING);
 
@@ -45,12 +45,13 @@ final class RemoteExecution {
     }
 
     /// - `reader`: reads a read-only script's stdout first; the answer holds the start of what it leaves unread
-    /// - `sending`: the deadline for starting the command
-    RemoteExecution(SshConnection ssh, ScriptCommand command, StreamDrainer.PrefixReader reader, Deadline sending) {
+    /// - `sendDeadline`: the deadline for starting the command
+    RemoteExecution(
+            SshConnection ssh, ScriptCommand command, StreamDrainer.PrefixReader reader, Deadline sendDeadline) {
         this.ssh = ssh;
         this.command = command;
         this.reader = reader;
-        this.sending = sending;
+        this.sendDeadline = sendDeadline;
     }
 
     ScriptOutcome runUntil(Deadline deadline) {
@@ -75,7 +76,7 @@ final class RemoteExecution {
     }
 
     private ScriptOutcome openAndRun(Deadline deadline) throws InterruptedException {
-        return switch (ssh.openChannel(sending, client -> connection = client)) {
+        return switch (ssh.openChannel(sendDeadline, client -> connection = client)) {
             case SshConnection.NoChannel(var why) -> why;
             case SshConnection.Channel(_, var session) -> {
                 try {
@@ -89,7 +90,7 @@ final class RemoteExecution {
     }
 
     /// An action does nothing when it is sent. It reports when sudo has let it through, and starts on our signal. The
-    /// signal is sent before the `sending` deadline or never.
+    /// signal is sent before the `sendDeadline` deadline or never.
     private ScriptOutcome runInSession(Session session, Deadline deadline) throws IOException, InterruptedException {
         var start = System.nanoTime();
         var isAct = command.script().changesHost();
@@ -97,36 +98,36 @@ final class RemoteExecution {
             disconnect();
             return timeoutOutcome();
         }
-        var running = session.exec(command.toShellLine(ssh.user(), deadline.remaining()));
+        var process = session.exec(command.toShellLine(ssh.user(), deadline.remaining()));
         var ready = new ReadySignal();
-        var out = new StreamDrainer(running.getInputStream(), isAct ? ready : reader, MAX_STDOUT);
-        var err = new StreamDrainer(running.getErrorStream(), MAX_STDERR);
-        if (isAct && !(ready.awaitReady(sending.remaining()) && tryStart())) {
+        var out = new StreamDrainer(process.getInputStream(), isAct ? ready : reader, MAX_STDOUT);
+        var err = new StreamDrainer(process.getErrorStream(), MAX_STDERR);
+        if (isAct && !(ready.awaitReady(sendDeadline.remaining()) && tryStart())) {
             disconnect();
             return notStartedOutcome();
         }
         if (isAct) {
             Thread.ofVirtual().name("ssh-word").start(() -> cancelUnlessStarted(out));
         }
-        writeStdin(running, deadline);
+        writeStdin(process, deadline);
         if (!out.awaitEnd(deadline.remaining()) || !err.awaitEnd(deadline.remaining())) {
             throw new IOException("the streams broke off");
         }
-        running.join(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
-        var status = running.getExitStatus();
+        process.join(deadline.remainingMillis(), TimeUnit.MILLISECONDS);
+        var status = process.getExitStatus();
         return status == null
                 ? lostOutcome("the command ended without an exit status")
                 : new ScriptOutcome.Exited(status, out.text(), err.text(), Duration.ofNanos(System.nanoTime() - start));
     }
 
     private boolean tryStart() {
-        return !sending.remaining().isZero() && stage.compareAndSet(Stage.OPENING, Stage.BEGUN);
+        return !sendDeadline.remaining().isZero() && stage.compareAndSet(Stage.OPENING, Stage.BEGUN);
     }
 
     /// Disconnects unless the action confirms its start in time. Each action confirms before it does anything.
     private void cancelUnlessStarted(StreamDrainer out) {
         try {
-            if (!out.awaitData(sending.plus(SIGNAL_GRACE).remaining())) {
+            if (!out.awaitData(sendDeadline.plus(SIGNAL_GRACE).remaining())) {
                 disconnect();
             }
         } catch (InterruptedException e) {
@@ -135,9 +136,9 @@ final class RemoteExecution {
     }
 
     /// A command that ends without reading its stdin is not an error here; its exit status gives the result.
-    private void writeStdin(Session.Command running, Deadline deadline) {
-        try (var stdin = new StdinWriter(running, this::disconnect, deadline)) {
-            command.writeStdin(stdin, sending.plus(SIGNAL_GRACE).remaining());
+    private void writeStdin(Session.Command process, Deadline deadline) {
+        try (var stdin = new StdinWriter(process, this::disconnect, deadline)) {
+            command.writeStdin(stdin, sendDeadline.plus(SIGNAL_GRACE).remaining());
         } catch (IOException e) {
             // The streams and the exit status show the result.
         }
@@ -180,6 +181,6 @@ final class RemoteExecution {
     }
 
     private static ScriptOutcome notSentOutcome(Obstacle obstacle, String why) {
-        return new ScriptOutcome.NotSent(obstacle, why, SshDialer.CHECK_HOST);
+        return new ScriptOutcome.NotSent(obstacle, why, SshDialer.CHECK_HOST_ADVICE);
     }
 }

@@ -11,12 +11,12 @@ import javax.net.SocketFactory;
 /// plain text, which sshj discards.
 final class SshBanner {
     /// OpenSSH 9.8 and newer says this to an address that it has penalized, and hangs up.
-    private static final String NOT_NOW = "Not allowed at this time";
+    private static final String PENALTY_BANNER = "Not allowed at this time";
 
-    private final StringBuilder said = new StringBuilder();
+    private final StringBuilder bannerText = new StringBuilder();
 
     boolean reportsPenalty() {
-        return said.indexOf(NOT_NOW) == 0;
+        return bannerText.indexOf(PENALTY_BANNER) == 0;
     }
 
     /// Returns a factory for a direct socket that captures this text.
@@ -41,8 +41,8 @@ final class SshBanner {
             @Override
             public int read() throws IOException {
                 var one = super.read();
-                if (one >= 0 && said.length() < NOT_NOW.length()) {
-                    said.append((char) one);
+                if (one >= 0 && bannerText.length() < PENALTY_BANNER.length()) {
+                    bannerText.append((char) one);
                 }
                 return one;
             }

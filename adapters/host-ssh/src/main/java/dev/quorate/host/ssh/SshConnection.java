@@ -20,22 +20,23 @@ import org.jspecify.annotations.Nullable;
 /// One connection to a host. It is opened on first use, reused, and discarded and reopened after any failure.
 public final class SshConnection implements IdleConnections.Connection, AutoCloseable {
     /// sshd refuses the eleventh session of a connection (MaxSessions 10); we stay clear of it.
-    private static final int MOST_CHANNELS = 8;
+    private static final int MAX_CHANNELS = 8;
 
     /// A command starts within this time or never, because another bot acts ten seconds after our lease ends.
     private static final Duration START_TIMEOUT = Duration.ofSeconds(8);
 
     /// The failures that a jump host can cause too.
-    private static final Set<Obstacle> DOUBTFUL = Set.of(Obstacle.TIMEOUT, Obstacle.UNREACHABLE, Obstacle.OTHER);
+    private static final Set<Obstacle> AMBIGUOUS_OBSTACLES =
+            Set.of(Obstacle.TIMEOUT, Obstacle.UNREACHABLE, Obstacle.OTHER);
 
     private final SshSettings.Login login;
     private final Optional<SshForwarder> jump;
     private final SshDialer dialer;
-    private final Semaphore channels = new Semaphore(MOST_CHANNELS, true);
-    private final ReentrantLock dialing = new ReentrantLock();
+    private final Semaphore channelPermits = new Semaphore(MAX_CHANNELS, true);
+    private final ReentrantLock dialLock = new ReentrantLock();
     private final AtomicReference<@Nullable SSHClient> client = new AtomicReference<>();
-    private final Set<RemoteExecution> running = ConcurrentHashMap.newKeySet();
-    private final Set<SSHClient> retired = ConcurrentHashMap.newKeySet();
+    private final Set<RemoteExecution> executions = ConcurrentHashMap.newKeySet();
+    private final Set<SSHClient> retiredClients = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     private final IdleConnections idle;
@@ -68,15 +69,15 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
         if (!acquireChannel(sending)) {
             return new ScriptOutcome.NotSent(
                     Obstacle.TIMEOUT,
-                    MOST_CHANNELS + " commands of ours already run there and none ended in time",
+                    MAX_CHANNELS + " commands of ours already run there and none ended in time",
                     "Wait for them, or see why the host is so slow.");
         }
         var execution = new RemoteExecution(this, command, reader, sending);
-        running.add(execution);
+        executions.add(execution);
         try {
             return blameJumpHost(execution.runUntil(deadline));
         } finally {
-            running.remove(execution);
+            executions.remove(execution);
             dropRetired();
             releaseChannel();
         }
@@ -86,7 +87,7 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
     private ScriptOutcome blameJumpHost(ScriptOutcome answer) {
         return switch (answer) {
             case ScriptOutcome.Exited _ -> answer;
-            case ScriptOutcome.NotSent notSent when !DOUBTFUL.contains(notSent.obstacle()) -> answer;
+            case ScriptOutcome.NotSent notSent when !AMBIGUOUS_OBSTACLES.contains(notSent.obstacle()) -> answer;
             case ScriptOutcome.NotSent notSent ->
                 jump.flatMap(SshForwarder::findFailure).orElse(notSent);
             case ScriptOutcome.Lost _ ->
@@ -98,7 +99,7 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
 
     public boolean acquireChannel(Deadline deadline) {
         try {
-            return channels.tryAcquire(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+            return channelPermits.tryAcquire(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -106,31 +107,31 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
     }
 
     public void releaseChannel() {
-        channels.release();
+        channelPermits.release();
         idle.markUsed(this);
     }
 
     @Override
     public void disconnectIfIdle() {
-        if (channels.tryAcquire(MOST_CHANNELS)) {
+        if (channelPermits.tryAcquire(MAX_CHANNELS)) {
             drop(client.get());
-            channels.release(MOST_CHANNELS);
+            channelPermits.release(MAX_CHANNELS);
         }
     }
 
     /// Opens a channel. A failure here means that nothing was sent, so a stale connection is replaced and the request
-    /// is retried once. `trying` receives each connection before it is used.
-    public ChannelResult openChannel(Deadline deadline, Consumer<SSHClient> trying) {
+    /// is retried once. `onClient` receives each connection before it is used.
+    public ChannelResult openChannel(Deadline deadline, Consumer<SSHClient> onClient) {
         var kept = client.get();
         if (kept != null && SshDialer.isAlive(kept)) {
-            trying.accept(kept);
+            onClient.accept(kept);
             try {
                 return new Channel(kept, kept.startSession());
             } catch (IOException | RuntimeException e) {
                 drop(kept);
             }
         }
-        return switch (dial(deadline, trying)) {
+        return switch (dial(deadline, onClient)) {
             case SshDialer.Failed(var why) -> new NoChannel(why);
             case SshDialer.Connected(var fresh) -> startSession(fresh);
         };
@@ -148,7 +149,7 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
         }
     }
 
-    private SshDialer.Result dial(Deadline deadline, Consumer<SSHClient> trying) {
+    private SshDialer.Result dial(Deadline deadline, Consumer<SSHClient> onClient) {
         if (!tryLock(deadline)) {
             return new SshDialer.Failed(new ScriptOutcome.NotSent(
                     Obstacle.TIMEOUT, "connecting takes too long", "Check that the host is up and not frozen."));
@@ -156,20 +157,20 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
         try {
             var kept = client.get();
             if (kept != null && SshDialer.isAlive(kept)) {
-                trying.accept(kept);
+                onClient.accept(kept);
                 return new SshDialer.Connected(kept);
             }
             return closed
                     ? SshDialer.shutdownFailure()
-                    : dialer.dial(login, jump, deadline, trying.andThen(client::set));
+                    : dialer.dial(login, jump, deadline, onClient.andThen(client::set));
         } finally {
-            dialing.unlock();
+            dialLock.unlock();
         }
     }
 
     private boolean tryLock(Deadline deadline) {
         try {
-            return dialing.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+            return dialLock.tryLock(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -177,17 +178,17 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
     }
 
     /// Starts nothing more on this connection, and discards it when the commands that use it have ended.
-    void closeWhenUnused(@Nullable SSHClient doubtful) {
-        if (doubtful != null) {
-            client.compareAndSet(doubtful, null);
-            retired.add(doubtful);
+    void closeWhenUnused(@Nullable SSHClient suspectClient) {
+        if (suspectClient != null) {
+            client.compareAndSet(suspectClient, null);
+            retiredClients.add(suspectClient);
             dropRetired();
         }
     }
 
     private void dropRetired() {
-        retired.stream()
-                .filter(old -> running.stream().noneMatch(execution -> execution.usesClient(old)))
+        retiredClients.stream()
+                .filter(old -> executions.stream().noneMatch(execution -> execution.usesClient(old)))
                 .forEach(this::drop);
     }
 
@@ -195,7 +196,7 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
     public void drop(@Nullable SSHClient broken) {
         if (broken != null) {
             client.compareAndSet(broken, null);
-            retired.remove(broken);
+            retiredClients.remove(broken);
             SshDialer.disconnect(broken);
         }
     }
@@ -204,6 +205,6 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
     public void close() {
         closed = true;
         drop(client.get());
-        retired.forEach(this::drop);
+        retiredClients.forEach(this::drop);
     }
 }

@@ -17,7 +17,7 @@ public final class SshConnectionFactory {
     private final IdleConnections idle;
     private final Map<JumpHostKey, SshForwarder> jumps = new HashMap<>();
     private @Nullable SshDialer dialer;
-    private int users;
+    private int referenceCount;
 
     /// An upload fills its connection, so it has one of its own to each jump host.
     public enum Purpose {
@@ -72,19 +72,19 @@ public final class SshConnectionFactory {
     }
 
     /// Returns what the user runs when it leaves. A second run does nothing.
-    public synchronized Runnable addUser() {
-        users++;
+    public synchronized Runnable retain() {
+        referenceCount++;
         var hasLeft = new AtomicBoolean();
         var _ = dialer();
         return () -> {
             if (hasLeft.compareAndSet(false, true)) {
-                removeUser();
+                release();
             }
         };
     }
 
-    private synchronized void removeUser() {
-        if (--users == 0) {
+    private synchronized void release() {
+        if (--referenceCount == 0) {
             jumps.values().forEach(SshForwarder::close);
             jumps.clear();
         }

@@ -20,12 +20,12 @@ import net.schmizz.sshj.userauth.method.AuthPublickey;
 /// remembers what it had to leave out, because that may be why the host refuses.
 final class SshCredentials {
     /// sshd hangs up at the sixth refused offer (MaxAuthTries).
-    private static final int MOST_OFFERS = 5;
+    private static final int MAX_OFFERED_KEYS = 5;
 
     private final SshSettings.Login login;
     private final SSHClient client;
     private final Instant now;
-    private final List<AuthMethod> offers = new ArrayList<>();
+    private final List<AuthMethod> authMethods = new ArrayList<>();
     private final List<Problem> problems = new CopyOnWriteArrayList<>();
     private boolean offersCertificate;
     private volatile boolean agentDeclined;
@@ -49,15 +49,15 @@ final class SshCredentials {
         if (keys.agent().isPresent()) {
             credentials.addAgentKeys(new SshAgent(keys.agent().get(), deadline));
         }
-        if (credentials.offers.isEmpty()) {
+        if (credentials.authMethods.isEmpty()) {
             var problem = credentials.problems.getFirst();
             throw new UnusableKeyException(problem.why(), problem.instead());
         }
         return credentials;
     }
 
-    List<AuthMethod> offers() {
-        return List.copyOf(offers);
+    List<AuthMethod> authMethods() {
+        return List.copyOf(authMethods);
     }
 
     /// What is wrong with our credentials, also if the login works without them.
@@ -99,13 +99,13 @@ final class SshCredentials {
                 skipCertificate("the certificate " + certificate.get().name() + " is for another key");
             } else if (certificate.isPresent()) {
                 offersCertificate = true;
-                offers.add(
+                authMethods.add(
                         new PublicKeyAuth(certificate.get().blob(), (algorithm, data) -> sign(key, algorithm, data)));
             }
         } catch (IOException e) {
             throw new UnusableKeyException("the private key " + file + " cannot be used", "Replace it.");
         }
-        offers.add(new AuthPublickey(key));
+        authMethods.add(new AuthPublickey(key));
     }
 
     private byte[] sign(KeyProvider key, String algorithm, byte[] data) throws IOException {
@@ -132,13 +132,13 @@ final class SshCredentials {
         var problem = certificate.flatMap(one -> one.findProblem(now));
         if (problem.isPresent()) {
             skipCertificate(problem.get());
-        } else if (offers.size() == MOST_OFFERS) {
+        } else if (authMethods.size() == MAX_OFFERED_KEYS) {
             problems.add(new Problem(
-                    agent + " holds more keys than the " + MOST_OFFERS + " that I offer",
+                    agent + " holds more keys than the " + MAX_OFFERED_KEYS + " that I offer",
                     "Give the bot an agent of its own, with only its key."));
         } else {
             offersCertificate |= certificate.isPresent();
-            offers.add(new PublicKeyAuth(
+            authMethods.add(new PublicKeyAuth(
                     identity.getKeyBlob(), (algorithm, data) -> sign(agent, identity, algorithm, data)));
         }
     }

@@ -47,7 +47,7 @@ final class SshDialer {
     /// The shortest time for which OpenSSH turns an address away.
     private static final Duration MIN_BLOCK_TIME = Duration.ofSeconds(15);
 
-    static final String CHECK_HOST =
+    static final String CHECK_HOST_ADVICE =
             "Check that the host is up and not frozen, and that no firewall drops our packets.";
     static final ScriptOutcome.NotSent NO_ROUTE = new ScriptOutcome.NotSent(
             Obstacle.UNREACHABLE,
@@ -59,7 +59,7 @@ final class SshDialer {
     private final Clock clock;
     private final LoginBackoff backoff;
     private final SshKeyLoader sshKeyLoader = new SshKeyLoader();
-    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private final Set<String> loggedProblems = ConcurrentHashMap.newKeySet();
     private final DefaultConfig config = new DefaultConfig();
 
     SshDialer(Clock clock) {
@@ -79,9 +79,9 @@ final class SshDialer {
 
     record Failed(ScriptOutcome.NotSent why) implements Result {}
 
-    /// Connects, through `jump` if there is one. `dialing` gets the client first, so that a caller that runs out of
+    /// Connects, through `jump` if there is one. `onClient` gets the client first, so that a caller that runs out of
     /// time can close it.
-    Result dial(SshSettings.Login login, Optional<SshForwarder> jump, Deadline deadline, Consumer<SSHClient> dialing) {
+    Result dial(SshSettings.Login login, Optional<SshForwarder> jump, Deadline deadline, Consumer<SSHClient> onClient) {
         PinnedHostKeys pinned;
         try {
             pinned = new PinnedHostKeys(
@@ -104,7 +104,7 @@ final class SshDialer {
         if (refused.isPresent()) {
             return refused.get();
         }
-        dialing.accept(client);
+        onClient.accept(client);
         var result = connect(client, login, jump, pinned, deadline)
                 .<Result>map(failure -> failure)
                 .orElseGet(() -> authenticate(client, login, credentials));
@@ -185,9 +185,9 @@ final class SshDialer {
 
     private Result authenticate(SSHClient client, SshSettings.Login login, SshCredentials credentials) {
         try {
-            client.auth(login.user(), credentials.offers());
+            client.auth(login.user(), credentials.authMethods());
             credentials.problems().stream()
-                    .filter(logged::add)
+                    .filter(loggedProblems::add)
                     .forEach(flaw -> LOG.warn("{}; another key still works", flaw));
             client.getConnection().setTimeoutMs(REQUEST_MILLIS);
             client.getSocket().setSoTimeout(0);
@@ -219,7 +219,8 @@ final class SshDialer {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {
                 case SocketTimeoutException _, TimeoutException _ -> {
-                    return failure(Obstacle.TIMEOUT, "it does not answer on port " + port + " in time", CHECK_HOST);
+                    return failure(
+                            Obstacle.TIMEOUT, "it does not answer on port " + port + " in time", CHECK_HOST_ADVICE);
                 }
                 case ForwardingException exception -> {
                     return new Failed(exception.failure());

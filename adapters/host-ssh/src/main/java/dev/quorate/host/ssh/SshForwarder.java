@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// sshd sees one login (MaxStartups) and no session (MaxSessions). After a break, the next user connects anew.
 final class SshForwarder implements IdleConnections.Connection {
     /// A login may outlast the observation that began it. Then the next one has the connection.
-    private static final Duration LOGIN = Duration.ofSeconds(6);
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(6);
 
-    private static final Duration ECHO = Duration.ofMillis(1500);
+    private static final Duration KEEPALIVE_TIMEOUT = Duration.ofMillis(1500);
 
     /// A snapshot has at most this much under way. More would delay the keepalives behind it on a slow link.
     private static final int WINDOW_BYTES = 1 << 20;
@@ -40,7 +40,7 @@ final class SshForwarder implements IdleConnections.Connection {
 
     private @Nullable CompletableFuture<SshDialer.Result> dial;
     private Optional<ScriptOutcome.NotSent> lastFailure = Optional.empty();
-    private int users;
+    private int openSockets;
     private boolean closed;
 
     /// `blame` rewords a failure of this sshd for callers that tunnel through it.
@@ -60,7 +60,7 @@ final class SshForwarder implements IdleConnections.Connection {
     /// Connects from there. Throws [ForwardingException] if an sshd on the way is at fault, and otherwise what a
     /// direct connection would throw.
     ForwardedSocket open(Address host, int port, Deadline deadline) throws IOException {
-        addUser();
+        countSocketOpened();
         try {
             try {
                 return openOnce(host, port, deadline);
@@ -69,10 +69,10 @@ final class SshForwarder implements IdleConnections.Connection {
                 return openOnce(host, port, deadline);
             }
         } catch (ConnectionException | TransportException e) {
-            removeUser();
+            countSocketClosed();
             throw new ForwardingException(brokenFailure());
         } catch (IOException | RuntimeException e) {
-            removeUser();
+            countSocketClosed();
             throw e;
         }
     }
@@ -85,7 +85,7 @@ final class SshForwarder implements IdleConnections.Connection {
         var channel = new ForwardedChannel(client.getConnection(), host, port);
         try {
             channel.open(deadline);
-            return new ForwardedSocket(channel, brokenFailure(), this::removeUser);
+            return new ForwardedSocket(channel, brokenFailure(), this::countSocketClosed);
         } catch (OpenFailException e) {
             throw translateRefusal(e, host + ":" + port);
         } catch (IOException e) {
@@ -136,7 +136,7 @@ final class SshForwarder implements IdleConnections.Connection {
             }
             current = joinOrStartDial();
         }
-        return awaitResult(current, Deadline.after(LOGIN))
+        return awaitResult(current, Deadline.after(LOGIN_TIMEOUT))
                 .filter(SshDialer.Connected.class::isInstance)
                 .isPresent();
     }
@@ -155,7 +155,7 @@ final class SshForwarder implements IdleConnections.Connection {
             }
             current = dial;
         }
-        return switch (awaitResult(current, Deadline.after(LOGIN)).orElse(null)) {
+        return switch (awaitResult(current, Deadline.after(LOGIN_TIMEOUT)).orElse(null)) {
             case SshDialer.Connected(var client) ->
                 answersKeepAlive(client) ? Optional.empty() : Optional.of(timeoutFailure());
             case SshDialer.Failed(var why) -> Optional.of(why);
@@ -170,17 +170,17 @@ final class SshForwarder implements IdleConnections.Connection {
             try {
                 echo.complete(client.getConnection()
                                 .sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
-                                .tryRetrieve(ECHO.toMillis(), TimeUnit.MILLISECONDS)
+                                .tryRetrieve(KEEPALIVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         != null);
             } catch (ConnectionException | TransportException e) {
                 echo.complete(e.getCause() == null && SshDialer.isAlive(client));
             }
         });
-        return awaitResult(echo, Deadline.after(ECHO)).orElse(false);
+        return awaitResult(echo, Deadline.after(KEEPALIVE_TIMEOUT)).orElse(false);
     }
 
     private static ScriptOutcome.NotSent timeoutFailure() {
-        return new ScriptOutcome.NotSent(Obstacle.TIMEOUT, "it does not answer in time", SshDialer.CHECK_HOST);
+        return new ScriptOutcome.NotSent(Obstacle.TIMEOUT, "it does not answer in time", SshDialer.CHECK_HOST_ADVICE);
     }
 
     private ScriptOutcome.NotSent brokenFailure() {
@@ -211,7 +211,7 @@ final class SshForwarder implements IdleConnections.Connection {
     }
 
     private SshDialer.Result logIn() {
-        var result = dialer.dial(login, jump, Deadline.after(LOGIN), _ -> {});
+        var result = dialer.dial(login, jump, Deadline.after(LOGIN_TIMEOUT), _ -> {});
         if (result instanceof SshDialer.Connected(var client)) {
             client.getConnection().setWindowSize(WINDOW_BYTES);
         }
@@ -234,13 +234,13 @@ final class SshForwarder implements IdleConnections.Connection {
         }
     }
 
-    private synchronized void addUser() {
-        users++;
+    private synchronized void countSocketOpened() {
+        openSockets++;
     }
 
-    private void removeUser() {
+    private void countSocketClosed() {
         synchronized (this) {
-            users--;
+            openSockets--;
         }
         idle.markUsed(this);
     }
@@ -253,7 +253,7 @@ final class SshForwarder implements IdleConnections.Connection {
 
     @Override
     public synchronized void disconnectIfIdle() {
-        if (users == 0) {
+        if (openSockets == 0) {
             disconnect();
         }
     }

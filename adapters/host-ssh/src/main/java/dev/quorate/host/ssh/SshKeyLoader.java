@@ -18,10 +18,10 @@ import net.schmizz.sshj.userauth.password.PasswordUtils;
 /// purpose, so it is done again only after a change.
 final class SshKeyLoader {
     /// Group read access is left to the configuration, because systemd hands over credentials as group-readable.
-    private static final Set<PosixFilePermission> OF_OTHERS =
+    private static final Set<PosixFilePermission> UNSAFE_PERMISSIONS =
             Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
-    private final Map<Path, CachedKey> decoded = new HashMap<>();
+    private final Map<Path, CachedKey> keyCache = new HashMap<>();
 
     private record CachedKey(String text, Optional<String> passphrase, KeyProvider key) {
         @Override
@@ -39,7 +39,7 @@ final class SshKeyLoader {
                 ? Optional.<String>empty()
                 : Optional.of(
                         readSecretFile("the passphrase", passphraseFile.get()).replaceFirst("\\R+\\z", ""));
-        var kept = decoded.get(file);
+        var kept = keyCache.get(file);
         if (kept != null && kept.text().equals(text) && kept.passphrase().equals(passphrase)) {
             return kept.key();
         }
@@ -47,7 +47,7 @@ final class SshKeyLoader {
             var parsed = client.loadKeys(
                     text, null, PasswordUtils.createOneOff(passphrase.orElse("").toCharArray()));
             var key = new KeyPairWrapper(parsed.getPublic(), parsed.getPrivate());
-            decoded.put(file, new CachedKey(text, passphrase, key));
+            keyCache.put(file, new CachedKey(text, passphrase, key));
             return key;
         } catch (IOException | RuntimeException | NoClassDefFoundError e) {
             // sshj would need BouncyCastle for an encrypted key in one of the older formats.
@@ -67,7 +67,7 @@ final class SshKeyLoader {
 
     private static String readSecretFile(String what, Path file) throws UnusableKeyException {
         try {
-            if (Files.getPosixFilePermissions(file).stream().anyMatch(OF_OTHERS::contains)) {
+            if (Files.getPosixFilePermissions(file).stream().anyMatch(UNSAFE_PERMISSIONS::contains)) {
                 throw new UnusableKeyException(what + " " + file + " can be read by others", "Run: chmod 0600 " + file);
             }
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);

@@ -39,17 +39,17 @@ public final class SshTunnel implements SshTunnelPort {
 
     private final SshSettings settings;
     private final ExitPoint exitPoint;
-    private final SshConnectionFactory shared;
-    private final Runnable leave;
+    private final SshConnectionFactory factory;
+    private final Runnable releaseFactory;
 
     /// These are not the connections for commands, which are dropped whenever a command takes too long.
-    private final Map<Address, SshForwarder> hosts = new ConcurrentHashMap<>();
+    private final Map<Address, SshForwarder> forwarders = new ConcurrentHashMap<>();
 
-    public SshTunnel(SshSettings settings, ExitPoint exitPoint, SshConnectionFactory shared) {
+    public SshTunnel(SshSettings settings, ExitPoint exitPoint, SshConnectionFactory factory) {
         this.settings = settings;
         this.exitPoint = exitPoint;
-        this.shared = shared;
-        this.leave = shared.addUser();
+        this.factory = factory;
+        this.releaseFactory = factory.retain();
     }
 
     @Override
@@ -92,12 +92,12 @@ public final class SshTunnel implements SshTunnelPort {
     }
 
     private Optional<SshForwarder> findJumpHost(Url endpoint) {
-        return shared.findJumpHost(settings.loginFor(endpoint.address()), SshConnectionFactory.Purpose.COMMANDS);
+        return factory.findJumpHost(settings.loginFor(endpoint.address()), SshConnectionFactory.Purpose.COMMANDS);
     }
 
     private SshForwarder forwarderFor(Address host) {
-        return hosts.computeIfAbsent(
-                host, _ -> shared.newForwarder(settings.loginFor(host), failure -> blameHost(host, failure)));
+        return forwarders.computeIfAbsent(
+                host, _ -> factory.newForwarder(settings.loginFor(host), failure -> blameHost(host, failure)));
     }
 
     private static ScriptOutcome.NotSent blameHost(Address host, ScriptOutcome.NotSent failure) {
@@ -110,7 +110,7 @@ public final class SshTunnel implements SshTunnelPort {
 
     @Override
     public void close() {
-        hosts.values().forEach(SshForwarder::close);
-        leave.run();
+        forwarders.values().forEach(SshForwarder::close);
+        releaseFactory.run();
     }
 }

@@ -20,25 +20,25 @@ final class StdinWriter extends OutputStream {
 
     /// A slow disk shows up as a full window. A write that the network blocks for this long reaches nobody, and sshj's
     /// keepalives are stuck behind it.
-    private static final Duration LONGEST_WRITE = Duration.ofSeconds(10);
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Session.Command running;
+    private final Session.Command process;
     private final OutputStream stdin;
     private final Runnable disconnect;
     private final Deadline deadline;
-    private final int piece;
-    private final long room;
+    private final int packetBytes;
+    private final long minWindowBytes;
     private boolean broken;
 
     /// `disconnect` closes the connection. The operating system would give up on it only after 15 minutes.
-    StdinWriter(Session.Command running, Runnable disconnect, Deadline deadline) {
-        this.running = running;
-        this.stdin = running.getOutputStream();
+    StdinWriter(Session.Command process, Runnable disconnect, Deadline deadline) {
+        this.process = process;
+        this.stdin = process.getOutputStream();
         this.disconnect = disconnect;
         this.deadline = deadline;
-        this.piece = running.getRemoteMaxPacketSize();
+        this.packetBytes = process.getRemoteMaxPacketSize();
         // Space for sshj's buffer and one of our pieces, or less if the whole window is barely larger.
-        this.room = Math.min(2L * piece, running.getRemoteWinSize() / 2);
+        this.minWindowBytes = Math.min(2L * packetBytes, process.getRemoteWinSize() / 2);
     }
 
     @Override
@@ -48,9 +48,9 @@ final class StdinWriter extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        for (var done = 0; done < length; done += piece) {
+        for (var done = 0; done < length; done += packetBytes) {
             var from = offset + done;
-            var count = Math.min(piece, length - done);
+            var count = Math.min(packetBytes, length - done);
             awaitWindow();
             writeWithTimeout(() -> stdin.write(bytes, from, count));
         }
@@ -72,8 +72,8 @@ final class StdinWriter extends OutputStream {
     }
 
     private void awaitWindow() throws IOException {
-        while (running.getRemoteWinSize() < room) {
-            if (!running.isOpen() || deadline.remaining().isZero()) {
+        while (process.getRemoteWinSize() < minWindowBytes) {
+            if (!process.isOpen() || deadline.remaining().isZero()) {
                 throw new IOException("nobody reads");
             }
             LockSupport.parkNanos(POLL_NANOS);
@@ -97,7 +97,7 @@ final class StdinWriter extends OutputStream {
         });
         Thread.ofVirtual().name("ssh-write").start(task);
         try {
-            broken = !task.get(LONGEST_WRITE.toNanos(), TimeUnit.NANOSECONDS);
+            broken = !task.get(WRITE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             disconnect.run();
             throw new IOException("the network takes nothing", e);

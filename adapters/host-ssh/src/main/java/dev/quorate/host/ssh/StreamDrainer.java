@@ -19,9 +19,9 @@ public final class StreamDrainer {
     private final InputStream stream;
     private final PrefixReader prefixReader;
     private final int maxBytes;
-    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final Thread reader;
-    private final CountDownLatch begun = new CountDownLatch(1);
+    private final CountDownLatch dataArrived = new CountDownLatch(1);
     private volatile boolean ended;
 
     public StreamDrainer(InputStream stream, int maxBytes) {
@@ -37,7 +37,7 @@ public final class StreamDrainer {
 
     /// Waits up to `time` for data or the stream's end after the prefix, and returns whether either came.
     boolean awaitData(Duration time) throws InterruptedException {
-        return begun.await(time.toNanos(), TimeUnit.NANOSECONDS);
+        return dataArrived.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /// Waits up to `time` and returns whether the other side ended the stream properly.
@@ -46,8 +46,8 @@ public final class StreamDrainer {
     }
 
     String text() {
-        synchronized (kept) {
-            return kept.toString(StandardCharsets.UTF_8);
+        synchronized (buffer) {
+            return buffer.toString(StandardCharsets.UTF_8);
         }
     }
 
@@ -57,19 +57,19 @@ public final class StreamDrainer {
             prefixReader.readFrom(stream);
             for (var n = stream.read(bytes); n >= 0; n = stream.read(bytes)) {
                 appendBounded(bytes, n);
-                begun.countDown();
+                dataArrived.countDown();
             }
             ended = true;
         } catch (IOException e) {
             // The connection broke, so `ended` stays false.
         } finally {
-            begun.countDown();
+            dataArrived.countDown();
         }
     }
 
     private void appendBounded(byte[] bytes, int n) {
-        synchronized (kept) {
-            kept.write(bytes, 0, Math.min(n, maxBytes - kept.size()));
+        synchronized (buffer) {
+            buffer.write(bytes, 0, Math.min(n, maxBytes - buffer.size()));
         }
     }
 }

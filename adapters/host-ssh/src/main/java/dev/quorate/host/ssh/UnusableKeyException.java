@@ -3,18 +3,18 @@ package dev.quorate.host.ssh;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.host.script.ScriptOutcome;
 
-/// We have nothing to log in with. `why` is one clause, `instead` a sentence.
+/// We have nothing to log in with. `why` is one clause, `advice` a sentence.
 final class UnusableKeyException extends Exception {
     private static final long serialVersionUID = 1;
-    private final String instead;
+    private final String advice;
 
-    UnusableKeyException(String why, String instead) {
+    UnusableKeyException(String why, String advice) {
         super(why);
 
-        this.instead = instead;
+        this.advice = advice;
     }
 
     ScriptOutcome.NotSent toOutcome() {
-        return new ScriptOutcome.NotSent(HostView.Obstacle.LOGIN, String.valueOf(getMessage()), instead);
+        return new ScriptOutcome.NotSent(HostView.Obstacle.LOGIN, String.valueOf(getMessage()), advice);
     }
 }

@@ -13,19 +13,19 @@ import java.util.zip.CRC32C;
 /// Follows a log's records and finds the last committed entry of some kind.
 final class CommittedEntryFinder {
     /// Of a long record only the first piece is kept, and its length depends on where it lies in the file.
-    private static final int SUMMED_BYTES = 32 * 1024;
+    private static final int CHECKSUMMED_BYTES = 32 * 1024;
 
     /// The fields of `etcdserverpb.InternalRaftRequest` for put, delete, transaction and the end of a lease.
-    private static final Set<Integer> WRITES = Set.of(4, 5, 6, 9);
+    private static final Set<Integer> WRITE_FIELDS = Set.of(4, 5, 6, 9);
 
-    private final Predicate<ProtobufFields> wanted;
+    private final Predicate<ProtobufFields> entryFilter;
     private final Deque<LogEntry> uncommitted = new ArrayDeque<>();
-    private Optional<LogEntry> committed = Optional.empty();
+    private Optional<LogEntry> lastCommitted = Optional.empty();
     private long lastIndex;
-    private long commit;
+    private long commitIndex;
 
-    private CommittedEntryFinder(Predicate<ProtobufFields> wanted) {
-        this.wanted = wanted;
+    private CommittedEntryFinder(Predicate<ProtobufFields> entryFilter) {
+        this.entryFilter = entryFilter;
     }
 
     static CommittedEntryFinder forWrites() {
@@ -42,7 +42,7 @@ final class CommittedEntryFinder {
             append(ProtobufFields.ofTruncated(record.start()));
         } else if (record.type() == WalEnd.STATE) {
             commitUpTo(record.data().number(3));
-        } else if (record.type() == WalEnd.SNAPSHOT && record.data().number(1) > commit) {
+        } else if (record.type() == WalEnd.SNAPSHOT && record.data().number(1) > commitIndex) {
             clearEntries();
         }
     }
@@ -54,7 +54,7 @@ final class CommittedEntryFinder {
                 : uncommitted.stream()
                         .filter(entry -> entry.index() <= applied)
                         .reduce((_, later) -> later)
-                        .or(() -> committed);
+                        .or(() -> lastCommitted);
     }
 
     private void append(ProtobufFields entry) {
@@ -63,36 +63,36 @@ final class CommittedEntryFinder {
         while (!uncommitted.isEmpty() && uncommitted.getLast().index() >= lastIndex) {
             uncommitted.removeLast();
         }
-        if (wanted.test(entry)) {
+        if (entryFilter.test(entry)) {
             uncommitted.add(new LogEntry(entry.number(2), lastIndex, checksum(entry.bytes(4))));
         }
     }
 
     private void commitUpTo(long index) {
-        commit = Math.max(commit, index);
+        commitIndex = Math.max(commitIndex, index);
         if (index > lastIndex) {
             clearEntries();
         }
-        while (!uncommitted.isEmpty() && uncommitted.getFirst().index() <= commit) {
-            committed = Optional.of(uncommitted.removeFirst());
+        while (!uncommitted.isEmpty() && uncommitted.getFirst().index() <= commitIndex) {
+            lastCommitted = Optional.of(uncommitted.removeFirst());
         }
     }
 
     /// The leader has sent a snapshot. The entries before it say nothing about the data that came with it.
     private void clearEntries() {
         uncommitted.clear();
-        committed = Optional.empty();
+        lastCommitted = Optional.empty();
     }
 
     /// A request of the v2 API, such as a member's announcement of itself, has its method in field 2.
     private static boolean isWrite(ProtobufFields entry) {
         var fields = ProtobufFields.ofTruncated(entry.bytes(4)).pieces().keySet();
-        return entry.number(1) == 0 && !fields.contains(2) && fields.stream().anyMatch(WRITES::contains);
+        return entry.number(1) == 0 && !fields.contains(2) && fields.stream().anyMatch(WRITE_FIELDS::contains);
     }
 
     private static int checksum(ByteBuffer request) {
         var sum = new CRC32C();
-        sum.update(request.slice(request.position(), Math.min(request.remaining(), SUMMED_BYTES)));
+        sum.update(request.slice(request.position(), Math.min(request.remaining(), CHECKSUMMED_BYTES)));
         return (int) sum.getValue();
     }
 }

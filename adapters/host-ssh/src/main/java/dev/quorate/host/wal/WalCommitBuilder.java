@@ -55,8 +55,8 @@ public record WalCommitBuilder(
     }
 
     /// Appends `walpb.Record{type=1, crc=2, data=3}`, and returns the checksum of the log up to it.
-    private static int appendRecord(ByteArrayOutputStream records, long type, byte[] data, int before) {
-        var checksum = ResumableCrc32c.update(before, ByteBuffer.wrap(data));
+    private static int appendRecord(ByteArrayOutputStream records, long type, byte[] data, int previousCrc) {
+        var checksum = ResumableCrc32c.update(previousCrc, ByteBuffer.wrap(data));
         var record = new ByteArrayOutputStream();
         ProtobufFields.writeNumber(record, 1, type);
         ProtobufFields.writeNumber(record, 2, Integer.toUnsignedLong(checksum));

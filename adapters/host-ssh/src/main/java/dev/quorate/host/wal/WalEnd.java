@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 ///
 /// - `snapshot`: the newest snapshot record. etcd ignores it until a state commits its index.
 record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote, long commit, Snapshot snapshot) {
-    private static final WalEnd NOTHING = new WalEnd(false, 0, 0, 0, 0, 0, new Snapshot(0, 0));
+    private static final WalEnd EMPTY = new WalEnd(false, 0, 0, 0, 0, 0, new Snapshot(0, 0));
     static final long METADATA = 1;
     static final long ENTRY = 2;
     static final long STATE = 3;
@@ -41,21 +41,21 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
 
     private record ScanFailed(String why) implements ScanResult {}
 
-    /// `log` is the content of `files`, concatenated in order.
-    /// `tail` receives the position where the last file ends, and `each` every whole record.
+    /// `wal` is the content of `files`, concatenated in order.
+    /// `tail` receives the position where the last file ends, and `onRecord` every whole record.
     static Result read(
-            InputStream log,
+            InputStream wal,
             List<WalFile> files,
             Consumer<WalCommitBuilder> tail,
-            Consumer<WalRecordReader.Intact> each)
+            Consumer<WalRecordReader.Intact> onRecord)
             throws IOException {
-        var end = NOTHING;
+        var end = EMPTY;
         var checksum = 0;
         var removal = new SelfRemovalFinder();
         for (var file : files) {
             var last = file.equals(files.getLast());
-            var records = new WalRecordReader(log, file, last, checksum, removal::isPending);
-            switch (end.scan(records, each.andThen(removal::accept))) {
+            var records = new WalRecordReader(wal, file, last, checksum, removal::isPending);
+            switch (end.scan(records, onRecord.andThen(removal::accept))) {
                 case ScanFailed(var why) -> {
                     return new Damaged(why);
                 }
@@ -74,7 +74,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
         return new NoEntry();
     }
 
-    private ScanResult scan(WalRecordReader records, Consumer<WalRecordReader.Intact> each) throws IOException {
+    private ScanResult scan(WalRecordReader records, Consumer<WalRecordReader.Intact> onRecord) throws IOException {
         var end = this;
         while (true) {
             switch (records.readNext()) {
@@ -83,7 +83,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
                     return new ScanFailed("it has a record of the unknown type " + type);
                 }
                 case WalRecordReader.Intact intact -> {
-                    each.accept(intact);
+                    onRecord.accept(intact);
                     end = end.applyRecord(intact.type(), intact.data());
                 }
                 case WalRecordReader.End _ -> {

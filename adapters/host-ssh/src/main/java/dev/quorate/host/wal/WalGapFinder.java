@@ -6,21 +6,21 @@ import dev.quorate.core.database.ProtobufFields;
 /// force-new-cluster drops entries and keeps their effect on the database. It then uses their indexes again, and
 /// removes the other members without a request.
 final class WalGapFinder {
-    private long last;
-    private boolean broken;
+    private long lastIndex;
+    private boolean hasGap;
 
     /// `raftpb.Entry{Type=1, Index=3, Data=4}`.
     void accept(WalRecordReader.Intact record) {
         if (record.type() == WalEnd.ENTRY) {
             var entry = ProtobufFields.ofTruncated(record.start());
-            broken |= entry.number(3) != last + 1 || isForcedRemoval(entry);
-            last = entry.number(3);
+            hasGap |= entry.number(3) != lastIndex + 1 || isForcedRemoval(entry);
+            lastIndex = entry.number(3);
         }
     }
 
     /// Whether the entries go from the first one to this index, and none has replaced another.
     boolean isCompleteUpTo(long index) {
-        return !broken && last >= index;
+        return !hasGap && lastIndex >= index;
     }
 
     /// `raftpb.ConfChange{ID=1, Type=2}`. The id is that of the request.

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// the metadata: `etcdserverpb.Metadata{NodeID=1, ClusterID=2}` (etcd's server/storage/wal/encoder.go and
 /// wal.go; the same in 2.x).
 public final class WalHeader {
-    private static final int LONGEST_RECORD = 4096;
+    private static final int MAX_RECORD_BYTES = 4096;
 
     private WalHeader() {}
 
@@ -25,7 +25,7 @@ public final class WalHeader {
     public static Optional<WalIdentity> readIdentity(byte[] head) {
         var bytes = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
         var record = readFrame(bytes);
-        while (record.isPresent() && ProtobufFields.of(record.get()).number(1) == WalRecordReader.CHECKSUM) {
+        while (record.isPresent() && ProtobufFields.of(record.get()).number(1) == WalRecordReader.CRC_RECORD_TYPE) {
             record = readFrame(bytes);
         }
         return record.map(ProtobufFields::of)
@@ -59,7 +59,7 @@ public final class WalHeader {
         var length = frameLength(field);
         var padding = framePadding(field);
         // A preallocated log is zero after its last record.
-        if (length == 0 || length > LONGEST_RECORD || length + padding > bytes.remaining()) {
+        if (length == 0 || length > MAX_RECORD_BYTES || length + padding > bytes.remaining()) {
             return Optional.empty();
         }
         var record = bytes.slice(bytes.position(), (int) length);

@@ -18,11 +18,11 @@ final class WalMemberCollector {
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot (\\d{1,18})");
     private static final Pattern MEMBER = Pattern.compile("\"Path\":\"/0/members/(\\p{XDigit}+)/raftAttributes\",(.*)");
 
-    private final List<StoredMembers.One> inSnapshot = new ArrayList<>();
+    private final List<StoredMembers.One> snapshotMembers = new ArrayList<>();
     private final List<ConfChange> changes = new ArrayList<>();
     private long snapshotIndex;
     private long firstIndex = Long.MAX_VALUE;
-    private MemberId own = MemberId.NOBODY;
+    private MemberId ownId = MemberId.NOBODY;
 
     /// Takes a line of log-end.sh. A snapshot has each member's JSON as a string within its own JSON.
     void acceptLine(String line) {
@@ -32,14 +32,14 @@ final class WalMemberCollector {
             snapshotIndex = Long.parseLong(snapshot.group(1));
         } else if (member.matches()) {
             var json = member.group(2).replace("\\\"", "\"");
-            MemberId.parse(member.group(1)).ifPresent(id -> inSnapshot.add(EtcdDatabase.parseMember(id, json)));
+            MemberId.parse(member.group(1)).ifPresent(id -> snapshotMembers.add(EtcdDatabase.parseMember(id, json)));
         }
     }
 
     /// `Metadata{NodeID=1}`, `raftpb.Entry{Type=1, Index=3, Data=4}`.
     void accept(WalRecordReader.Intact record) {
         if (record.type() == WalEnd.METADATA) {
-            own = new MemberId(record.data().number(1));
+            ownId = new MemberId(record.data().number(1));
         } else if (record.type() == WalEnd.ENTRY) {
             var entry = record.data();
             var index = entry.number(3);
@@ -60,12 +60,12 @@ final class WalMemberCollector {
 
     /// The member whose log it is.
     MemberId ownId() {
-        return own;
+        return ownId;
     }
 
     StoredMembership toMembership(DatabaseEnd database) {
         return new StoredMembership(
-                database, new StoredMembership.RaftSnapshot(snapshotIndex, inSnapshot), firstIndex, changes);
+                database, new StoredMembership.RaftSnapshot(snapshotIndex, snapshotMembers), firstIndex, changes);
     }
 
     /// `raftpb.ConfChange{Type=2, NodeID=3, Context=4}`. A promotion is an add whose context says so.

@@ -34,7 +34,7 @@ public record WalReader(
     private static final Logger LOG = LoggerFactory.getLogger(WalReader.class);
 
     /// As a number of files: all that the next start would read.
-    private static final int SINCE_SNAPSHOT = 0;
+    private static final int ALL_SINCE_SNAPSHOT = 0;
 
     /// Whether a process may be writing the log.
     public enum WriterState {
@@ -52,17 +52,17 @@ public record WalReader(
 
     private record NoEntry() implements ReadAttempt {}
 
-    public WalResult read(WriterState use, Address host) {
-        return readUntilEntry(use, host).answer();
+    public WalResult read(WriterState writer, Address host) {
+        return readBackToLastEntry(writer, host).answer();
     }
 
     /// Returns empty if the log is in use, damaged or unreachable.
-    public Optional<WalCommitBuilder> readTail(Address host) {
-        return readUntilEntry(WriterState.STOPPED, host).tail();
+    public Optional<WalCommitBuilder> prepareCommit(Address host) {
+        return readBackToLastEntry(WriterState.STOPPED, host).tail();
     }
 
     /// Searches for another member's entry in this log.
-    public Shared findEntry(LogEntry entry) {
+    public Shared checkHasEntry(LogEntry entry) {
         if (!ScriptArguments.isPath(directory)) {
             return Shared.UNKNOWN;
         }
@@ -76,7 +76,7 @@ public record WalReader(
     public Probe.Result checkNoV2Entries() {
         var stream = new WalStreamReader();
         if (!(runScript(stream, "1", "any", "replayed") instanceof ScriptOutcome.Exited)
-                || stream.tail().isEmpty()) {
+                || stream.commitBuilder().isEmpty()) {
             return new Probe.Result.Untried(
                     "I did not get through its log, so run `etcdutl check v2store` of 3.5.32 or a later 3.5 there");
         }
@@ -94,12 +94,12 @@ public record WalReader(
                 : Optional.empty();
     }
 
-    private Finished readUntilEntry(WriterState use, Address host) {
+    private Finished readBackToLastEntry(WriterState writer, Address host) {
         if (!ScriptArguments.isPath(directory)) {
             return notRead("The data directory is not one that we may name; nothing was sent to " + host + ".");
         }
         for (var count = 1; count <= 2; count++) {
-            if (readLastFiles(count, use, host) instanceof Finished finished) {
+            if (readLastFiles(count, writer, host) instanceof Finished finished) {
                 return finished;
             }
         }
@@ -107,18 +107,18 @@ public record WalReader(
                 + " has no entry in its last two files. Look for files that were moved away.");
     }
 
-    private ReadAttempt readLastFiles(int count, WriterState use, Address host) {
+    private ReadAttempt readLastFiles(int count, WriterState writer, Address host) {
         var stream = new WalStreamReader();
-        return switch (runScript(stream, Integer.toString(count), use.name().toLowerCase(Locale.ROOT))) {
+        return switch (runScript(stream, Integer.toString(count), writer.name().toLowerCase(Locale.ROOT))) {
             case ScriptOutcome.NotSent(_, var why, var instead) ->
                 notRead(host + ": " + why + "; nothing was read. " + instead);
             case ScriptOutcome.Lost(var obstacle, var why) ->
                 notRead(host + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " while we read the log")
                         + ". I only read there, so it is safe to ask again.");
             case ScriptOutcome.Exited exited ->
-                count != SINCE_SNAPSHOT
+                count != ALL_SINCE_SNAPSHOT
                                 && stream.needsEarlierFiles()
-                                && readLastFiles(SINCE_SNAPSHOT, use, host) instanceof Finished whole
+                                && readLastFiles(ALL_SINCE_SNAPSHOT, writer, host) instanceof Finished whole
                                 && whole.answer() instanceof Read
                         ? whole
                         : interpretExit(stream, exited, host);
@@ -142,7 +142,7 @@ public record WalReader(
                         .map(result -> toAttempt(result, stream, host))
                         .orElseGet(() -> notRead(host + ": the log in " + directory + " did not arrive whole"
                                 + redaction.quoteInParens(exited.err()) + ". Check that its disk is readable."));
-            case ScriptCommand.TIMED_OUT, ScriptCommand.KILLED ->
+            case ScriptCommand.EXIT_TIMED_OUT, ScriptCommand.EXIT_KILLED ->
                 notRead(host + ": the log in " + directory + " was not read in time. Check the load on the host.");
             default -> notRead(host + " refused: " + exited.describeFailure(redaction) + ".");
         };
@@ -151,7 +151,7 @@ public record WalReader(
     private ReadAttempt toAttempt(WalEnd.Result result, WalStreamReader stream, Address host) {
         var database = stream.database();
         return switch (result) {
-            case WalEnd.Found(var end) -> new Finished(new Read(end, database), stream.tail());
+            case WalEnd.Found(var end) -> new Finished(new Read(end, database), stream.commitBuilder());
             case WalEnd.NoEntry _ -> new NoEntry();
             case WalEnd.Damaged(var why) ->
                 new Finished(new Damaged(

@@ -15,21 +15,21 @@ import java.util.stream.IntStream;
 /// [WalHeader] describes the frames. It tells torn from damaged as etcd does (wal/decoder.go and repair.go of 3.5 and
 /// 3.6). etcd cuts off a torn end, and does not start on a damaged log.
 final class WalRecordReader {
-    static final long CHECKSUM = 4;
+    static final long CRC_RECORD_TYPE = 4;
 
     /// A write torn by a crash leaves whole sectors as they were allocated: zero.
-    private static final int SECTOR = 512;
+    private static final int SECTOR_BYTES = 512;
 
     /// Only the file limits a record, so it is read in pieces. All numbers of a record are in its first piece.
-    private static final int PIECE = 128 * SECTOR;
+    private static final int CHUNK_BYTES = 128 * SECTOR_BYTES;
 
     /// Ten times etcd's default limit for a request.
-    private static final int LARGEST_KEPT = 16 << 20;
+    private static final int MAX_KEPT_BYTES = 16 << 20;
 
-    private final InputStream log;
-    private final long bytes;
-    private final boolean last;
-    private final BooleanSupplier keepsWhole;
+    private final InputStream wal;
+    private final long fileBytes;
+    private final boolean isLastFile;
+    private final BooleanSupplier keepsWholeRecord;
     private long offset;
     private int checksum;
     private Position end = new Position(0, 0, "");
@@ -41,12 +41,12 @@ final class WalRecordReader {
     record Position(long offset, int checksum, String found) {}
 
     /// `log` continues after this file. `checksum` covers all earlier records, and is zero if none was read.
-    /// While `keepsWhole` is true, a long record is kept whole too.
-    WalRecordReader(InputStream log, WalFile file, boolean last, int checksum, BooleanSupplier keepsWhole) {
-        this.keepsWhole = keepsWhole;
-        this.log = log;
-        this.bytes = file.bytes();
-        this.last = last;
+    /// While `keepsWholeRecord` is true, a long record is kept whole too.
+    WalRecordReader(InputStream wal, WalFile file, boolean isLastFile, int checksum, BooleanSupplier keepsWholeRecord) {
+        this.keepsWholeRecord = keepsWholeRecord;
+        this.wal = wal;
+        this.fileBytes = file.bytes();
+        this.isLastFile = isLastFile;
         this.checksum = checksum;
     }
 
@@ -89,8 +89,8 @@ final class WalRecordReader {
     }
 
     void skipRest() throws IOException {
-        log.skipNBytes(remainingBytes());
-        offset = bytes;
+        wal.skipNBytes(remainingBytes());
+        offset = fileBytes;
     }
 
     private Result readFrame(long length, int padding) throws IOException {
@@ -98,20 +98,20 @@ final class WalRecordReader {
             return truncatedResult();
         }
         var start = offset;
-        var first = readPiece(start + length + padding);
+        var first = readChunk(start + length + padding);
         var record = ProtobufFields.ofTruncated(ByteBuffer.wrap(first, 0, (int) Math.min(length, first.length)));
         var sum = ResumableCrc32c.update(checksum, record.bytes(3));
         var torn = hasEmptySector(first, start);
         var rest = new ByteArrayOutputStream();
-        var isKept = keepsWhole.getAsBoolean();
-        if (isKept && length > LARGEST_KEPT) {
+        var isKept = keepsWholeRecord.getAsBoolean();
+        if (isKept && length > MAX_KEPT_BYTES) {
             return new Damaged("the record at byte " + start
                     + " follows its member's removal and is too large to be written again");
         }
         // The data is the last field, so all that follows the first piece belongs to it.
         while (offset < start + length + padding) {
             var from = offset;
-            var piece = readPiece(start + length + padding);
+            var piece = readChunk(start + length + padding);
             var used = Math.clamp(start + length - from, 0, piece.length);
             sum = ResumableCrc32c.update(sum, ByteBuffer.wrap(piece, 0, used));
             torn |= hasEmptySector(piece, from);
@@ -128,12 +128,14 @@ final class WalRecordReader {
         if (matchesChecksum(record, sum)) {
             return new Intact(record.number(1), ProtobufFields.of(data), record.bytes(3));
         }
-        return last && torn ? new Torn() : new Damaged("the record at byte " + start + " does not match its checksum");
+        return isLastFile && torn
+                ? new Torn()
+                : new Damaged("the record at byte " + start + " does not match its checksum");
     }
 
     /// A piece ends with its record or with a sector.
-    private byte[] readPiece(long endOfRecord) throws IOException {
-        return readFully((int) Math.min(endOfRecord - offset, PIECE - offset % SECTOR));
+    private byte[] readChunk(long endOfRecord) throws IOException {
+        return readFully((int) Math.min(endOfRecord - offset, CHUNK_BYTES - offset % SECTOR_BYTES));
     }
 
     /// A checksum record holds the previous file's final checksum. If that is unknown, the record is trusted.
@@ -141,13 +143,14 @@ final class WalRecordReader {
         var known = checksum;
         var claimed = (int) record.number(2);
         checksum = claimed;
-        return record.number(1) == CHECKSUM ? known == 0 || known == claimed : sum == claimed;
+        return record.number(1) == CRC_RECORD_TYPE ? known == 0 || known == claimed : sum == claimed;
     }
 
     private static boolean hasEmptySector(byte[] data, long start) {
-        var into = (int) (start % SECTOR);
-        return IntStream.iterate(0, at -> at < data.length, at -> at + SECTOR - (at + into) % SECTOR)
-                .anyMatch(at -> isZero(data, at, Math.min(data.length, at + SECTOR - (at + into) % SECTOR)));
+        var into = (int) (start % SECTOR_BYTES);
+        return IntStream.iterate(0, at -> at < data.length, at -> at + SECTOR_BYTES - (at + into) % SECTOR_BYTES)
+                .anyMatch(at ->
+                        isZero(data, at, Math.min(data.length, at + SECTOR_BYTES - (at + into) % SECTOR_BYTES)));
     }
 
     private static boolean isZero(byte[] data, int from, int to) {
@@ -155,15 +158,15 @@ final class WalRecordReader {
     }
 
     private Result truncatedResult() {
-        return last ? new Torn() : new Damaged("a file before the last one ends within a record");
+        return isLastFile ? new Torn() : new Damaged("a file before the last one ends within a record");
     }
 
     private long remainingBytes() {
-        return bytes - offset;
+        return fileBytes - offset;
     }
 
     private byte[] readFully(int count) throws IOException {
-        var read = log.readNBytes(count);
+        var read = wal.readNBytes(count);
         if (read.length < count) {
             throw new EOFException("the log ended before its time");
         }

@@ -23,21 +23,21 @@ import java.util.zip.ZipException;
 /// Reads the output of log-end.sh as it arrives: the database pages that this class requests, one line per log file,
 /// an empty line, and the files as one gzip stream. The log's content is not kept.
 public final class WalStreamReader implements StreamDrainer.PrefixReader {
-    private static final int BUFFER = 64 * 1024;
+    private static final int BUFFER_BYTES = 64 * 1024;
 
-    private boolean begun;
+    private boolean hasStarted;
     private final List<WalFile> files = new ArrayList<>();
     private final ScriptRequests requests = new ScriptRequests();
-    private Optional<WalEnd.Result> reading = Optional.empty();
+    private Optional<WalEnd.Result> walResult = Optional.empty();
     private Optional<DatabaseEnd> database = Optional.empty();
 
-    private Optional<WalCommitBuilder> tail = Optional.empty();
+    private Optional<WalCommitBuilder> commitBuilder = Optional.empty();
 
     private final CommittedEntryFinder entries;
     private final V2RequestFinder v2 = new V2RequestFinder();
-    private final WalGapFinder unbroken = new WalGapFinder();
+    private final WalGapFinder gapFinder = new WalGapFinder();
     private final WalMemberCollector members = new WalMemberCollector();
-    private long zeros;
+    private long trailingZeros;
 
     public WalStreamReader() {
         this(CommittedEntryFinder.forWrites());
@@ -55,20 +55,21 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     }
 
     /// Returns the tail only if the end of the log was found.
-    Optional<WalCommitBuilder> tail() {
+    Optional<WalCommitBuilder> commitBuilder() {
         var isLearner = database()
                 .filter(stored -> stored.learners().contains(members.ownId()))
                 .isPresent();
-        return logEnd().flatMap(_ -> tail).map(found -> isLearner ? found.withPromotion(members.ownId()) : found);
+        return walEnd().flatMap(_ -> commitBuilder)
+                .map(found -> isLearner ? found.withPromotion(members.ownId()) : found);
     }
 
-    private Optional<LogEnd> logEnd() {
-        return reading.flatMap(read -> read instanceof WalEnd.Found(var end) ? Optional.of(end) : Optional.empty());
+    private Optional<LogEnd> walEnd() {
+        return walResult.flatMap(read -> read instanceof WalEnd.Found(var end) ? Optional.of(end) : Optional.empty());
     }
 
     /// Whether the member list depends on files of the log that were not sent.
     boolean needsEarlierFiles() {
-        return logEnd().flatMap(end ->
+        return walEnd().flatMap(end ->
                         database.filter(stored -> members.toMembership(stored).needsEarlierEntries(end.commit())))
                 .isPresent();
     }
@@ -84,27 +85,29 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
 
     /// Whether the script ran at all.
     boolean hasStarted() {
-        return begun;
+        return hasStarted;
     }
 
     /// Returns empty if the log did not arrive, or only in part.
     Optional<WalEnd.Result> result() {
-        return reading;
+        return walResult;
     }
 
     /// Returns empty if the database is missing or unreadable.
     Optional<DatabaseEnd> database() {
-        return database.map(stored -> logEnd().map(end -> stored.logged(entries.findLast(stored.index()))
-                        .reproducible(isReproducible(stored))
+        return database.map(stored -> walEnd().map(end -> stored.logged(entries.findLast(stored.index()))
+                        .reproducible(canRebuildDatabase(stored))
                         .withMembers(members.toMembership(stored).membersAtCommit(end.commit())))
                 .orElse(stored));
     }
 
     /// Entries that committing the log will write again count as replaced already.
-    private boolean isReproducible(DatabaseEnd stored) {
+    private boolean canRebuildDatabase(DatabaseEnd stored) {
         return members.hasSnapshot()
-                || (unbroken.isCompleteUpTo(stored.index())
-                        && tail.filter(end -> end.rewritten().isEmpty()).isPresent());
+                || (gapFinder.isCompleteUpTo(stored.index())
+                        && commitBuilder
+                                .filter(end -> end.rewritten().isEmpty())
+                                .isPresent());
     }
 
     @Override
@@ -117,7 +120,7 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     }
 
     private void read(ScriptLineReader lines) throws IOException {
-        for (var line = lines.readLine(); line != null && !(begun && line.isEmpty()); line = lines.readLine()) {
+        for (var line = lines.readLine(); line != null && !(hasStarted && line.isEmpty()); line = lines.readLine()) {
             if (line.matches("database \\d{1,18}")) {
                 database = readDatabaseEnd(
                         new RemoteFile(Long.parseLong(line.substring("database ".length())), requests, lines));
@@ -126,24 +129,24 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
             parseLine(line);
         }
         if (!files.isEmpty()) {
-            reading = readCompressedWal(lines.remainingStream());
+            walResult = readCompressedWal(lines.remainingStream());
         }
     }
 
     private void parseLine(String line) {
-        begun |= line.endsWith("begun");
+        hasStarted |= line.endsWith("begun");
         members.acceptLine(line);
         if (line.startsWith("file ")) {
             WalFile.parse(line.substring("file ".length())).ifPresent(files::add);
         } else if (line.matches("zeros \\d{1,18}")) {
-            zeros = Long.parseLong(line.substring("zeros ".length()));
+            trailingZeros = Long.parseLong(line.substring("zeros ".length()));
         }
     }
 
     /// If a page of the database is unreadable, the log on the same disk may still be readable.
     private static Optional<DatabaseEnd> readDatabaseEnd(ByteSource file) {
         try {
-            return EtcdDatabase.readEnd(file) instanceof EtcdDatabase.Found(var end)
+            return EtcdDatabase.readLatestState(file) instanceof EtcdDatabase.Found(var end)
                     ? Optional.of(end)
                     : Optional.empty();
         } catch (IOException e) {
@@ -152,15 +155,15 @@ public final class WalStreamReader implements StreamDrainer.PrefixReader {
     }
 
     /// Returns a result only for a complete stream, because a truncated one would look like a torn log.
-    private Optional<WalEnd.Result> readCompressedWal(InputStream packed) throws IOException {
+    private Optional<WalEnd.Result> readCompressedWal(InputStream compressed) throws IOException {
         try {
             // Not closed, because that would close the channel's stream before the rest of it is read.
-            var sent = new BufferedInputStream(new GZIPInputStream(packed, BUFFER), BUFFER);
-            var log = new ZeroPaddedStream(sent, zeros);
-            var found = WalEnd.read(log, files, end -> tail = Optional.of(end), record -> {
+            var sent = new BufferedInputStream(new GZIPInputStream(compressed, BUFFER_BYTES), BUFFER_BYTES);
+            var log = new ZeroPaddedStream(sent, trailingZeros);
+            var found = WalEnd.read(log, files, end -> commitBuilder = Optional.of(end), record -> {
                 entries.accept(record);
                 v2.accept(record);
-                unbroken.accept(record);
+                gapFinder.accept(record);
                 members.accept(record);
             });
             var more = log.transferTo(OutputStream.nullOutputStream());

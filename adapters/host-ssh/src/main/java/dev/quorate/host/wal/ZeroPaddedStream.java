@@ -7,13 +7,13 @@ import java.util.Arrays;
 /// A stream followed by zeros: a log, and the unused end of its last file that log-end.sh leaves out. If less arrives
 /// than the script has announced, the log is too short even with them.
 final class ZeroPaddedStream extends InputStream {
-    private final InputStream sent;
-    private boolean ended;
-    private long zeros;
+    private final InputStream source;
+    private boolean isSourceEnded;
+    private long zerosLeft;
 
-    ZeroPaddedStream(InputStream sent, long zeros) {
-        this.sent = sent;
-        this.zeros = zeros;
+    ZeroPaddedStream(InputStream source, long zerosLeft) {
+        this.source = source;
+        this.zerosLeft = zerosLeft;
     }
 
     @Override
@@ -24,9 +24,9 @@ final class ZeroPaddedStream extends InputStream {
 
     @Override
     public int read(byte[] into, int from, int length) throws IOException {
-        var count = ended ? -1 : sent.read(into, from, length);
-        ended = count < 0;
-        if (ended && zeros > 0) {
+        var count = isSourceEnded ? -1 : source.read(into, from, length);
+        isSourceEnded = count < 0;
+        if (isSourceEnded && zerosLeft > 0) {
             count = (int) skip(length);
             Arrays.fill(into, from, from + count, (byte) 0);
         }
@@ -35,11 +35,11 @@ final class ZeroPaddedStream extends InputStream {
 
     @Override
     public long skip(long count) throws IOException {
-        if (!ended) {
-            return sent.skip(count);
+        if (!isSourceEnded) {
+            return source.skip(count);
         }
-        var skipped = Math.clamp(count, 0, zeros);
-        zeros -= skipped;
+        var skipped = Math.clamp(count, 0, zerosLeft);
+        zerosLeft -= skipped;
         return skipped;
     }
 }

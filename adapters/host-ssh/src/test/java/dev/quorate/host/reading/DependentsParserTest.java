@@ -42,7 +42,7 @@ class DependentsParserTest {
 
         assertThat(read.complete()).isTrue();
         assertThat(read.listNames(Unit::bound)).containsExactly("bound.service", "top.target");
-        assertThat(read.listNames(Unit::needsRestoring))
+        assertThat(read.listNames(Unit::needsRestartAfterEtcd))
                 .containsExactly("bound.service", "top.target", "waits.service");
         assertThat(read.listEtcdStarters())
                 .containsExactly("backup.service", "bound.service", "set\\x2dup.service", "waits.service");

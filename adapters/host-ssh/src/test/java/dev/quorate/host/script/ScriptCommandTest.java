@@ -73,7 +73,8 @@ final class ScriptCommandTest {
     void who_is_not_root_asks_sudo_without_a_password() {
         assertThat(ScriptCommand.of(HostScript.FENCE, "etcd2.service").toShellLine("core", Duration.ofSeconds(3)))
                 .startsWith("sudo -n timeout -k 1 ");
-        assertThat(ScriptCommand.of(HostScript.FOLLOW, "etcd2.service").toFollowLine("core", Duration.ofHours(1)))
+        assertThat(ScriptCommand.of(HostScript.FOLLOW, "etcd2.service")
+                        .toStreamingShellLine("core", Duration.ofHours(1)))
                 .contains("sudo -n timeout -k 1 3600.000");
     }
 
@@ -83,7 +84,7 @@ final class ScriptCommandTest {
         var date = Files.writeString(programs.resolve("date"), "#!/bin/sh\necho 1795361828123456789\n");
         assertThat(date.toFile().setExecutable(true)).isTrue();
         var line = ScriptCommand.of(HostScript.FOLLOW, "no-such.service", "", "1000000", "")
-                .toFollowLine("root", Await.DEADLINE);
+                .toStreamingShellLine("root", Await.DEADLINE);
         assertThat(shell("PATH=" + programs + ":$PATH; (" + line + ") </dev/null 2>/dev/null | head -n 1"))
                 .isEqualTo("from 1795361827123456\n");
     }
@@ -128,20 +129,23 @@ final class ScriptCommandTest {
 
     @Test
     void only_our_own_settings_files_may_be_touched() {
-        assertThat(ScriptArguments.isOurSettings("/run/quorate/zz-quorate-1.yaml"))
+        assertThat(ScriptArguments.isOurSettingsFile("/run/quorate/zz-quorate-1.yaml"))
                 .isTrue();
-        assertThat(ScriptArguments.isOurSettings("/run/quorate-settings/zz-quorate-1.yaml"))
+        assertThat(ScriptArguments.isOurSettingsFile("/run/quorate-settings/zz-quorate-1.yaml"))
                 .isTrue();
-        assertThat(ScriptArguments.isOurSettings("/run/quorate-other/zz-quorate-1.yaml"))
+        assertThat(ScriptArguments.isOurSettingsFile("/run/quorate-other/zz-quorate-1.yaml"))
                 .isFalse();
-        assertThat(ScriptArguments.isOurSettings("/run/quorate/zz-quorate-")).isFalse();
-        assertThat(ScriptArguments.isOurSettings("/run/quorate/other.yaml")).isFalse();
-        assertThat(ScriptArguments.isOurSettings("/run/quorate/zz-quorate-/../../etc/passwd"))
+        assertThat(ScriptArguments.isOurSettingsFile("/run/quorate/zz-quorate-"))
                 .isFalse();
-        assertThat(ScriptArguments.isOurSettings("/run/quorate/zz-quorate-x/y")).isFalse();
-        assertThat(ScriptArguments.isOurSettings("/run/quorate/zz-quorate-$(reboot)"))
+        assertThat(ScriptArguments.isOurSettingsFile("/run/quorate/other.yaml")).isFalse();
+        assertThat(ScriptArguments.isOurSettingsFile("/run/quorate/zz-quorate-/../../etc/passwd"))
                 .isFalse();
-        assertThat(ScriptArguments.isOurSettings("/etc/quorate/zz-quorate-1")).isFalse();
+        assertThat(ScriptArguments.isOurSettingsFile("/run/quorate/zz-quorate-x/y"))
+                .isFalse();
+        assertThat(ScriptArguments.isOurSettingsFile("/run/quorate/zz-quorate-$(reboot)"))
+                .isFalse();
+        assertThat(ScriptArguments.isOurSettingsFile("/etc/quorate/zz-quorate-1"))
+                .isFalse();
     }
 
     @Test
@@ -151,12 +155,12 @@ final class ScriptCommandTest {
         assertThat(ScriptArguments.isUser("")).isFalse();
         assertThat(ScriptArguments.isUser("-R")).isFalse();
         assertThat(ScriptArguments.isUser("etcd:root")).isFalse();
-        assertThat(ScriptArguments.isEtcdValue("a=http://[fd00::1]:2380,b=https://b:2380"))
+        assertThat(ScriptArguments.isEtcdFlagValue("a=http://[fd00::1]:2380,b=https://b:2380"))
                 .isTrue();
-        assertThat(ScriptArguments.isEtcdValue("--data-dir=/etc")).isFalse();
-        assertThat(ScriptArguments.isEtcdValue("a b")).isFalse();
-        assertThat(ScriptArguments.isEtcdValue("$(reboot)")).isFalse();
-        assertThat(ScriptArguments.isEtcdValue("")).isFalse();
+        assertThat(ScriptArguments.isEtcdFlagValue("--data-dir=/etc")).isFalse();
+        assertThat(ScriptArguments.isEtcdFlagValue("a b")).isFalse();
+        assertThat(ScriptArguments.isEtcdFlagValue("$(reboot)")).isFalse();
+        assertThat(ScriptArguments.isEtcdFlagValue("")).isFalse();
     }
 
     @Test

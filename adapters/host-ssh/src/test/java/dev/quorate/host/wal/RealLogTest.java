@@ -124,13 +124,14 @@ public final class RealLogTest {
             for (var bytes = 0; bytes < 200; bytes++) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             }
-            assertThat(EtcdDatabase.readEnd(new InMemory(ByteBuffer.wrap(damaged))))
+            assertThat(EtcdDatabase.readLatestState(new InMemory(ByteBuffer.wrap(damaged))))
                     .isNotNull();
         }
         Arrays.fill(whole, 0, 100, (byte) 0);
-        assertThat(EtcdDatabase.readEnd(new InMemory(ByteBuffer.wrap(whole)))).isInstanceOf(EtcdDatabase.Found.class);
+        assertThat(EtcdDatabase.readLatestState(new InMemory(ByteBuffer.wrap(whole))))
+                .isInstanceOf(EtcdDatabase.Found.class);
         Arrays.fill(whole, 4096, 4196, (byte) 0);
-        assertThat(EtcdDatabase.readEnd(new InMemory(ByteBuffer.wrap(whole))))
+        assertThat(EtcdDatabase.readLatestState(new InMemory(ByteBuffer.wrap(whole))))
                 .isEqualTo(new EtcdDatabase.Damaged("neither of its first two pages fits its checksum"));
     }
 
@@ -381,7 +382,7 @@ public final class RealLogTest {
         asking.join();
         var err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(stream.hasStarted()).isTrue();
-        return new Ended(process.waitFor(), stream.result(), stream.database(), err, stream.tail());
+        return new Ended(process.waitFor(), stream.result(), stream.database(), err, stream.commitBuilder());
     }
 
     private static void ask(Process process, ScriptRequests questions) {

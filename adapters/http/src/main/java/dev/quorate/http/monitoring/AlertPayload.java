@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 sealed interface AlertPayload {
 
     /// Far more than a real body of the largest size has. It bounds the memory that a tree of `{},{},` takes.
-    long MOST_TOKENS = 150_000;
+    long MAX_JSON_TOKENS = 150_000;
 
     record Parsed(List<IncomingAlert> alerts) implements AlertPayload {}
 
@@ -32,7 +32,7 @@ sealed interface AlertPayload {
     static ObjectMapper newJsonReader() {
         var limits = StreamReadConstraints.builder()
                 .maxNestingDepth(16)
-                .maxTokenCount(MOST_TOKENS)
+                .maxTokenCount(MAX_JSON_TOKENS)
                 .build();
         var factory = JsonFactory.builder().streamReadConstraints(limits).build();
         return new ObjectMapper(factory).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);

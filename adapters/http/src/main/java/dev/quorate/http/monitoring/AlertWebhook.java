@@ -29,12 +29,12 @@ final class AlertWebhook {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertWebhook.class);
 
-    private static final int MOST_BYTES = 1 << 20;
-    private static final int MOST_ALERTS = 1000;
-    private static final Duration EACH = Duration.ofMillis(100);
-    private static final int BURST = 100;
-    private static final int AT_ONCE = 2;
-    private static final Duration FOR_A_TURN = Duration.ofSeconds(2);
+    private static final int MAX_BODY_BYTES = 1 << 20;
+    private static final int MAX_ALERTS = 1000;
+    private static final Duration REQUEST_INTERVAL = Duration.ofMillis(100);
+    private static final int MAX_BURST = 100;
+    private static final int MAX_CONCURRENT = 2;
+    private static final Duration SLOT_TIMEOUT = Duration.ofSeconds(2);
 
     private enum Outcome {
         ACCEPTED(200),
@@ -54,18 +54,18 @@ final class AlertWebhook {
 
     private final ProcessHealth processHealth;
     private final Clock clock;
-    private final RateLimiter rate = new RateLimiter(EACH, BURST);
-    private final Semaphore turns = new Semaphore(AT_ONCE, true);
-    private final Map<Outcome, LongAdder> requests = new EnumMap<>(Outcome.class);
-    private final LongAdder matched = new LongAdder();
-    private final LongAdder unmatched = new LongAdder();
-    private final ObjectMapper json = AlertPayload.newJsonReader();
+    private final RateLimiter rate = new RateLimiter(REQUEST_INTERVAL, MAX_BURST);
+    private final Semaphore slots = new Semaphore(MAX_CONCURRENT, true);
+    private final Map<Outcome, LongAdder> requestCounts = new EnumMap<>(Outcome.class);
+    private final LongAdder matchedAlerts = new LongAdder();
+    private final LongAdder unmatchedAlerts = new LongAdder();
+    private final ObjectMapper jsonReader = AlertPayload.newJsonReader();
 
     AlertWebhook(ProcessHealth processHealth, Clock clock) {
         this.processHealth = processHealth;
         this.clock = clock;
 
-        List.of(Outcome.values()).forEach(outcome -> requests.put(outcome, new LongAdder()));
+        List.of(Outcome.values()).forEach(outcome -> requestCounts.put(outcome, new LongAdder()));
     }
 
     /// The token comes first, so that a stranger uses up none of the limits and learns no cluster's name.
@@ -74,25 +74,25 @@ final class AlertWebhook {
             return reply(Outcome.NOT_FOUND, "The webhook is off. `http.alerts-token-file` switches it on.");
         }
         if (!token.get().isPresentedBy(call)) {
-            count(Outcome.UNAUTHORIZED);
+            countRequest(Outcome.UNAUTHORIZED);
             return BearerToken.unauthorizedReply("http.alerts-token-file");
         }
         var leader = processHealth.leader();
         if (leader.isEmpty()) {
             return reply(Outcome.UNAVAILABLE, "I do not lead now. Send it again, or to the bot that is ready.");
         }
-        if (!rate.tryTake(clock.monotonic().now()) || !tryAcquireSlot()) {
+        if (!rate.tryTakeToken(clock.monotonic().now()) || !tryAcquireSlot()) {
             return reply(Outcome.LIMITED, "Too many deliveries. Send it again.").withHeader("Retry-After", "1");
         }
         try {
             return readAlerts(call, leader.get(), cluster);
         } finally {
-            turns.release();
+            slots.release();
         }
     }
 
     private HttpReply readAlerts(HttpCall call, LeaderResources leader, Optional<String> word) throws IOException {
-        var body = call.readBody(MOST_BYTES);
+        var body = call.readBody(MAX_BODY_BYTES);
         if (body.isEmpty()) {
             return tooLargeReply();
         }
@@ -102,10 +102,10 @@ final class AlertWebhook {
         if (word.isPresent() && cluster.isEmpty()) {
             return reply(Outcome.NOT_FOUND, "No cluster has this name. Write it as in my configuration.");
         }
-        return switch (AlertPayload.parse(body.get(), json)) {
+        return switch (AlertPayload.parse(body.get(), jsonReader)) {
             case AlertPayload.Malformed(var why) -> reply(Outcome.MALFORMED, why);
             case AlertPayload.Parsed(var alerts) ->
-                alerts.size() > MOST_ALERTS ? tooLargeReply() : acceptAlerts(leader, cluster, alerts);
+                alerts.size() > MAX_ALERTS ? tooLargeReply() : acceptAlerts(leader, cluster, alerts);
         };
     }
 
@@ -113,8 +113,8 @@ final class AlertWebhook {
         try {
             var foreign = alerts.stream().filter(alert -> !alert.isOwnAlert()).toList();
             var receipt = leader.alerts().receive(cluster, foreign);
-            matched.add(receipt.known());
-            unmatched.add(receipt.strangers());
+            matchedAlerts.add(receipt.known());
+            unmatchedAlerts.add(receipt.strangers());
             var unknown = "Alerts that fit none of my clusters: " + receipt.strangers() + ".";
             return reply(Outcome.ACCEPTED, "Alerts taken: " + receipt.known() + ". " + unknown);
         } catch (AuditRecord.StoreException e) {
@@ -125,7 +125,7 @@ final class AlertWebhook {
 
     private boolean tryAcquireSlot() {
         try {
-            return turns.tryAcquire(FOR_A_TURN.toMillis(), TimeUnit.MILLISECONDS);
+            return slots.tryAcquire(SLOT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
@@ -135,30 +135,30 @@ final class AlertWebhook {
     private HttpReply tooLargeReply() {
         return reply(
                 Outcome.TOO_LARGE,
-                "I take at most 1 MiB and " + MOST_ALERTS + " alerts at once. Set `max_alerts: 200` in Alertmanager.");
+                "I take at most 1 MiB and " + MAX_ALERTS + " alerts at once. Set `max_alerts: 200` in Alertmanager.");
     }
 
     private HttpReply reply(Outcome outcome, String words) {
-        count(outcome);
+        countRequest(outcome);
         return HttpReply.text(outcome.status, words);
     }
 
-    private void count(Outcome outcome) {
-        Objects.requireNonNull(requests.get(outcome)).increment();
+    private void countRequest(Outcome outcome) {
+        Objects.requireNonNull(requestCounts.get(outcome)).increment();
     }
 
     void addMetricsTo(MetricsBuilder out) {
         out.addCounter(
                 "quorate_webhook_requests",
                 "Deliveries to the webhook for alerts.",
-                to -> requests.forEach((outcome, count) ->
+                to -> requestCounts.forEach((outcome, count) ->
                         to.add(count.doubleValue(), "outcome", outcome.name().toLowerCase(Locale.ROOT))));
         out.addCounter(
                 "quorate_webhook_alerts",
                 "Alerts in accepted deliveries. Nobody is told of those that match no cluster.",
                 to -> {
-                    to.add(matched.doubleValue(), "outcome", "matched");
-                    to.add(unmatched.doubleValue(), "outcome", "unmatched");
+                    to.add(matchedAlerts.doubleValue(), "outcome", "matched");
+                    to.add(unmatchedAlerts.doubleValue(), "outcome", "unmatched");
                 });
     }
 }

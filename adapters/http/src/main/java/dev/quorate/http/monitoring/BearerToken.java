@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 /// A secret that a caller shows as `Authorization: Bearer TOKEN`.
 public final class BearerToken {
 
-    public static final int SHORTEST = 16;
+    public static final int MIN_LENGTH = 16;
 
     private static final String SCHEME = "Bearer ";
 
@@ -23,7 +23,7 @@ public final class BearerToken {
 
     /// Whether the text is too long to be guessed, and arrives unchanged in a header.
     public static boolean isValid(String text) {
-        return text.length() >= SHORTEST
+        return text.length() >= MIN_LENGTH
                 && text.length() <= 1024
                 && text.chars().allMatch(c -> c > ' ' && c <= '~');
     }

@@ -17,20 +17,20 @@ final class CertificateExpiryCache {
 
     private record CacheEntry(Set<Object> shown, Map<CertificateExpiry.Kind, Instant> ends) {}
 
-    private final Map<ClusterName, CacheEntry> known = new HashMap<>();
+    private final Map<ClusterName, CacheEntry> entries = new HashMap<>();
 
     /// Returns the first end among the certificates of each kind.
     Map<CertificateExpiry.Kind, Instant> earliestExpiries(ClusterState seen) {
         var shown = seen.exam().endpoints().values().stream()
                 .flatMap(vitals -> Stream.<Object>of(vitals.credentials(), vitals.clientPort(), vitals.peerPort()))
                 .collect(Collectors.toSet());
-        var before = known.get(seen.name());
+        var before = entries.get(seen.name());
         if (before != null && before.shown().equals(shown)) {
             return before.ends();
         }
         var ends = new EnumMap<CertificateExpiry.Kind, Instant>(CertificateExpiry.Kind.class);
         CertificateExpiry.listAll(seen).forEach(one -> ends.putIfAbsent(one.what(), one.notAfter()));
-        known.put(seen.name(), new CacheEntry(shown, ends));
+        entries.put(seen.name(), new CacheEntry(shown, ends));
         return ends;
     }
 }

@@ -7,30 +7,30 @@ import java.time.Duration;
 public final class LoopHeartbeat {
 
     private final Clock clock;
-    private volatile Duration ended;
-    private volatile Duration succeeded;
+    private volatile Duration lastEndAt;
+    private volatile Duration lastSuccessAt;
 
     public LoopHeartbeat(Clock clock) {
         this.clock = clock;
-        ended = clock.elapsed();
-        succeeded = ended;
+        lastEndAt = clock.elapsed();
+        lastSuccessAt = lastEndAt;
     }
 
     /// Runs one round of the loop.
     public void runRound(Runnable round) {
         try {
             round.run();
-            succeeded = clock.elapsed();
+            lastSuccessAt = clock.elapsed();
         } finally {
-            ended = clock.elapsed();
+            lastEndAt = clock.elapsed();
         }
     }
 
     boolean endedWithin(Duration time) {
-        return clock.elapsed().minus(ended).compareTo(time) <= 0;
+        return clock.elapsed().minus(lastEndAt).compareTo(time) <= 0;
     }
 
     boolean succeededWithin(Duration time) {
-        return clock.elapsed().minus(succeeded).compareTo(time) <= 0;
+        return clock.elapsed().minus(lastSuccessAt).compareTo(time) <= 0;
     }
 }

@@ -33,7 +33,7 @@ final class MetricsBuilder {
         }
     }
 
-    private final MetricSnapshots.Builder all = MetricSnapshots.builder();
+    private final MetricSnapshots.Builder metrics = MetricSnapshots.builder();
 
     void addGauge(String name, String help, Consumer<Samples> measure) {
         var gauge = GaugeSnapshot.builder().name(name).help(help);
@@ -41,7 +41,7 @@ final class MetricsBuilder {
                 .value(value)
                 .labels(Labels.of(labels))
                 .build()));
-        all.metricSnapshot(gauge.build());
+        metrics.metricSnapshot(gauge.build());
     }
 
     /// The client adds `_total` to the name.
@@ -51,10 +51,10 @@ final class MetricsBuilder {
                 .value(value)
                 .labels(Labels.of(labels))
                 .build()));
-        all.metricSnapshot(counter.build());
+        metrics.metricSnapshot(counter.build());
     }
 
     MetricSnapshots build() {
-        return all.build();
+        return metrics.build();
     }
 }

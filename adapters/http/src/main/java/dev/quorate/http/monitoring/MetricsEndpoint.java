@@ -13,7 +13,7 @@ import java.util.Optional;
 final class MetricsEndpoint {
 
     /// Scrapes within this time share one answer, which bounds what any number of them can cost.
-    private static final Duration SHARED = Duration.ofSeconds(1);
+    private static final Duration CACHE_TIME = Duration.ofSeconds(1);
 
     private record CachedReply(Duration at, HttpReply reply) {}
 
@@ -21,26 +21,27 @@ final class MetricsEndpoint {
     private final AlertWebhook webhook;
     private final String version;
     private final Clock clock;
-    private final Instant started;
+    private final Instant startedAt;
     private final CertificateExpiryCache certificates = new CertificateExpiryCache();
-    private Optional<CachedReply> last = Optional.empty();
+    private Optional<CachedReply> cachedReply = Optional.empty();
 
     MetricsEndpoint(ProcessHealth processHealth, AlertWebhook webhook, String version, Clock clock) {
         this.processHealth = processHealth;
         this.webhook = webhook;
         this.version = version;
         this.clock = clock;
-        started = clock.now();
+        startedAt = clock.now();
     }
 
     synchronized HttpReply reply() throws IOException {
-        if (last.isEmpty() || clock.elapsed().minus(last.get().at()).compareTo(SHARED) >= 0) {
+        if (cachedReply.isEmpty()
+                || clock.elapsed().minus(cachedReply.get().at()).compareTo(CACHE_TIME) >= 0) {
             var text = new ByteArrayOutputStream();
             PrometheusTextFormatWriter.create().write(text, collect().build());
-            last = Optional.of(new CachedReply(
+            cachedReply = Optional.of(new CachedReply(
                     clock.elapsed(), HttpReply.of(200, PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray())));
         }
-        return last.get().reply();
+        return cachedReply.get().reply();
     }
 
     /// A bot that stands by has no series of a cluster, so no sum over several bots counts one twice.
@@ -48,7 +49,7 @@ final class MetricsEndpoint {
         var out = new MetricsBuilder();
         var leader = processHealth.leader();
         out.addGauge("quorate_build_info", "Always 1; the label has the version.", to -> to.add(1, "version", version));
-        out.addGauge("process_start_time_seconds", "When the process started.", to -> to.addTime(started));
+        out.addGauge("process_start_time_seconds", "When the process started.", to -> to.addTime(startedAt));
         out.addGauge("quorate_leader", "Whether this bot leads.", to -> to.addFlag(leader.isPresent()));
         out.addGauge(
                 "quorate_ready",

@@ -30,7 +30,9 @@ public final class MonitoringRoutes {
                 .get("/readyz", _ -> probeReply(processHealth.readinessProblem()))
                 .get("/metrics", call -> serveMetrics(call, accessRules))
                 .post("/alerts", call -> webhook.handle(call, accessRules.alerts(), Optional.empty()))
-                .post("/alerts/*", call -> webhook.handle(call, accessRules.alerts(), Optional.of(call.lastSegment())));
+                .post(
+                        "/alerts/*",
+                        call -> webhook.handle(call, accessRules.alerts(), Optional.of(call.lastPathSegment())));
     }
 
     /// Anybody may ask, so the answer names no cluster, host or person.

@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class ProcessHealth {
 
     /// Far longer than any call to the store may take.
-    private static final Duration HANGS = Duration.ofMinutes(2);
+    private static final Duration LIVENESS_TIMEOUT = Duration.ofMinutes(2);
     /// A start verifies the whole audit record first.
-    private static final Duration LONGEST_START = Duration.ofMinutes(15);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(15);
 
-    private static final Duration STALE = Duration.ofSeconds(30);
+    private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(30);
 
     private sealed interface Role {}
 
@@ -51,9 +51,9 @@ public final class ProcessHealth {
     /// Returns why only a restart will help; empty while the bot is alive.
     public Optional<String> livenessProblem() {
         return switch (role.get()) {
-            case Starting(var since) -> checkHeartbeat(since, LONGEST_START, "My start has taken");
-            case StandingBy(var lastTry) -> checkHeartbeat(lastTry, HANGS, "My try to lead has hung for");
-            case Leading(var leader) -> checkHeartbeat(leader.heartbeat(), HANGS, "My engine has hung for");
+            case Starting(var since) -> checkHeartbeat(since, START_TIMEOUT, "My start has taken");
+            case StandingBy(var lastTry) -> checkHeartbeat(lastTry, LIVENESS_TIMEOUT, "My try to lead has hung for");
+            case Leading(var leader) -> checkHeartbeat(leader.heartbeat(), LIVENESS_TIMEOUT, "My engine has hung for");
         };
     }
 
@@ -68,7 +68,8 @@ public final class ProcessHealth {
             case StandingBy _ -> Optional.of("I stand by.");
             case Leading(var leader) ->
                 problemUnless(
-                        leader.heartbeat().succeededWithin(STALE), "I lead, but my engine hangs or fails. See my log.");
+                        leader.heartbeat().succeededWithin(READINESS_TIMEOUT),
+                        "I lead, but my engine hangs or fails. See my log.");
         };
     }
 
@@ -76,7 +77,7 @@ public final class ProcessHealth {
         return role.get() instanceof Leading(var leader) ? Optional.of(leader) : Optional.empty();
     }
 
-    private static Optional<String> problemUnless(boolean isWell, String problem) {
-        return isWell ? Optional.empty() : Optional.of(problem);
+    private static Optional<String> problemUnless(boolean isHealthy, String problem) {
+        return isHealthy ? Optional.empty() : Optional.of(problem);
     }
 }

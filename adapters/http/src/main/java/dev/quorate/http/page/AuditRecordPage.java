@@ -25,13 +25,13 @@ record AuditRecordPage(
         String older,
         String export) {
 
-    static final int PER_PAGE = 50;
-    static final String CSV = "/record.csv";
+    static final int RUNS_PER_PAGE = 50;
+    static final String CSV_PATH = "/record.csv";
 
     /// A long record is read in several requests, so that none outlasts its connection.
-    private static final Duration TIME_TO_READ = Duration.ofSeconds(5);
+    private static final Duration READ_TIME_LIMIT = Duration.ofSeconds(5);
 
-    private static final List<String> COLUMNS =
+    private static final List<String> CSV_COLUMNS =
             List.of("time", "run", "cluster", "state", "plan", "asked by", "approved by", "reason");
 
     record StateOption(String value, String label, boolean chosen) {}
@@ -69,8 +69,8 @@ record AuditRecordPage(
         var ids = runQuery.candidateIds(index);
         int oldest = SearchQuery.intParameter(call, "oldest").orElse(ids.size());
         var skipped = Math.max(0, ids.size() - oldest);
-        var found = index.find(ids.subList(skipped, ids.size()), runQuery::matches, PER_PAGE, TIME_TO_READ);
-        var first = runQuery.linkTo(SiteLink.RECORD);
+        var found = index.find(ids.subList(skipped, ids.size()), runQuery::matches, RUNS_PER_PAGE, READ_TIME_LIMIT);
+        var first = runQuery.linkTo(SiteLink.RECORD_PATH);
         var chosen = runQuery.state();
         var states = Stream.of(RunState.values())
                 .map(state -> new StateOption(state.label(), labelOf(state), chosen.equals(state.label())));
@@ -79,11 +79,11 @@ record AuditRecordPage(
                 runQuery.cluster(),
                 states.toList(),
                 found.runs(),
-                !first.toString().equals(SiteLink.RECORD),
+                !first.toString().equals(SiteLink.RECORD_PATH),
                 found.unreadable(),
                 skipped == 0 ? "" : first.toString(),
                 found.left() == 0 ? "" : first.withParam("oldest", found.left()).toString(),
-                runQuery.linkTo(CSV).toString());
+                runQuery.linkTo(CSV_PATH).toString());
     }
 
     private static String labelOf(RunState state) {
@@ -94,7 +94,8 @@ record AuditRecordPage(
     /// Every run of the search. Empty if the time was too short for that; the next try begins where this one ended.
     static Optional<String> toCsv(RunIndex index, Viewer viewer, HttpCall call) {
         var runQuery = RunQuery.of(viewer, call);
-        var searchResult = index.find(runQuery.candidateIds(index), runQuery::matches, Integer.MAX_VALUE, TIME_TO_READ);
+        var searchResult =
+                index.find(runQuery.candidateIds(index), runQuery::matches, Integer.MAX_VALUE, READ_TIME_LIMIT);
         var rows = searchResult.runs().stream()
                 .map(run -> List.of(
                         run.at().toString(),
@@ -105,7 +106,7 @@ record AuditRecordPage(
                         run.asker(),
                         run.approvers(),
                         run.reason()));
-        var lines = Stream.concat(Stream.of(COLUMNS), rows)
+        var lines = Stream.concat(Stream.of(CSV_COLUMNS), rows)
                 .map(row -> row.stream().map(AuditRecordPage::escapeCsvCell))
                 .map(cells -> cells.collect(Collectors.joining(",", "", "\r\n")));
         return searchResult.left() > 0 ? Optional.empty() : Optional.of(lines.collect(Collectors.joining()));

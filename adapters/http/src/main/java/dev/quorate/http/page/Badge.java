@@ -43,7 +43,7 @@ record Badge(String tone, String label) {
     }
 
     static Badge of(RunProgress run) {
-        if (QuietPage.isQuietRun(run)) {
+        if (QuietPeriodPage.isQuietPeriodRun(run)) {
             return new Badge(IDLE, "noted");
         }
         var tone = switch (run.state()) {

@@ -57,7 +57,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
 
     /// From the first reading until now, in seconds since 1970.
     record TimeWindow(long from, long to) {
-        private static final long SHORTEST = 60;
+        private static final long MIN_SECONDS = 60;
 
         static Optional<TimeWindow> of(Map<String, List<Past.Point>> members, Instant now) {
             var to = now.getEpochSecond();
@@ -65,7 +65,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
                     .flatMap(List::stream)
                     .map(Past.Point::second)
                     .min(Long::compare)
-                    .map(first -> new TimeWindow(Math.min(first, to - SHORTEST), to));
+                    .map(first -> new TimeWindow(Math.min(first, to - MIN_SECONDS), to));
         }
 
         double fractionAt(long second) {

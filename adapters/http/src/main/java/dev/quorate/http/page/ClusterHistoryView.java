@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 /// - `lanes`: one, or none before the first reading
 record ClusterHistoryView(List<TimelineView> lanes, List<Chart> charts, List<Event> events) {
 
-    private static final int MOST_EVENTS = 8;
+    private static final int MAX_EVENTS = 8;
 
     /// An outage of seconds must still be seen in an hour.
-    private static final double NARROWEST = 0.008;
+    private static final double MIN_BAR_WIDTH = 0.008;
 
     /// Readings that are further apart have a time without a bot between them.
-    private static final long LONGEST_GAP_SECONDS = 180;
+    private static final long MAX_GAP_SECONDS = 180;
 
     record Event(String at, String text) {}
 
@@ -41,7 +41,7 @@ record ClusterHistoryView(List<TimelineView> lanes, List<Chart> charts, List<Eve
                         .toList(),
                 charts.flatMap(Optional::stream).toList(),
                 past.events().reversed().stream()
-                        .limit(MOST_EVENTS)
+                        .limit(MAX_EVENTS)
                         .map(event -> new Event(formatTime(event.at(), now), event.text()))
                         .toList());
     }
@@ -85,7 +85,7 @@ record ClusterHistoryView(List<TimelineView> lanes, List<Chart> charts, List<Eve
         for (var to = 1; to <= points.size(); to++) {
             var first = points.get(from);
             var last = points.get(to - 1).second();
-            var isGap = to < points.size() && points.get(to).second() - last > LONGEST_GAP_SECONDS;
+            var isGap = to < points.size() && points.get(to).second() - last > MAX_GAP_SECONDS;
             if (to == points.size() || isGap || !stateLabel(points.get(to)).equals(stateLabel(first))) {
                 var begin = window.fractionAt(first.second());
                 var end = to == points.size()
@@ -98,7 +98,7 @@ record ClusterHistoryView(List<TimelineView> lanes, List<Chart> charts, List<Eve
                 if (first.up()) {
                     up.add(TimelineView.Bar.of(begin, end, first.leader() ? "lead" : Badge.GOOD, labels));
                 } else {
-                    down.add(TimelineView.Bar.of(Math.min(begin, end - NARROWEST), end, Badge.BAD, labels));
+                    down.add(TimelineView.Bar.of(Math.min(begin, end - MIN_BAR_WIDTH), end, Badge.BAD, labels));
                 }
                 from = to;
             }

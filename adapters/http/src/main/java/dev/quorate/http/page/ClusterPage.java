@@ -44,11 +44,11 @@ record ClusterPage(
         boolean usesTls,
         List<RunIndex.RunRow> runs,
         String record) {
-    private static final int MOST_FINDINGS = 30;
-    private static final int MOST_EVIDENCE = 5;
-    private static final int MOST_SNAPSHOTS = 6;
-    private static final int DAYS_TO_RENEW = 30;
-    private static final Duration STALE = Duration.ofMinutes(1);
+    private static final int MAX_FINDINGS = 30;
+    private static final int MAX_EVIDENCE = 5;
+    private static final int MAX_SNAPSHOTS = 6;
+    private static final int EXPIRY_WARNING_DAYS = 30;
+    private static final Duration STALE_AFTER = Duration.ofMinutes(1);
 
     record FindingRow(
             Badge badge,
@@ -80,18 +80,20 @@ record ClusterPage(
                 view.seen()
                         .map(seen -> Utc.clock(seen.at()) + ", " + RichText.formatTimeBetween(seen.at(), now) + " ago")
                         .orElse(""),
-                view.seen().filter(seen -> seen.at().plus(STALE).isBefore(now)).isPresent(),
+                view.seen()
+                        .filter(seen -> seen.at().plus(STALE_AFTER).isBefore(now))
+                        .isPresent(),
                 remarks(view, now),
                 runs.stream().filter(run -> !run.state().isOver()).toList(),
                 view.advice().first().map(finding -> adviceFor(finding, name)).orElse(List.of()),
                 view.findings().stream()
-                        .limit(MOST_FINDINGS)
+                        .limit(MAX_FINDINGS)
                         .map(finding -> toFindingRow(finding.matters() ? finding.withCures(List.of()) : finding, name))
                         .toList(),
                 view.seen().map(MemberRow::of).orElse(List.of()),
                 ClusterHistoryView.of(view.past(), now),
                 snapshots,
-                catalog.flatMap(SnapshotCatalog::lastRestored)
+                catalog.flatMap(SnapshotCatalog::lastRestoreTested)
                         .flatMap(Snapshot::proof)
                         .map(testResult -> RichText.formatTimeBetween(testResult.at(), now) + " ago")
                         .orElse(""),
@@ -102,7 +104,7 @@ record ClusterPage(
                 view.inventory().endpoints().stream()
                         .anyMatch(url -> url.scheme().equals("https")),
                 runs,
-                SiteLink.to(SiteLink.RECORD).withParam("cluster", name).toString());
+                SiteLink.to(SiteLink.RECORD_PATH).withParam("cluster", name).toString());
     }
 
     private static List<String> remarks(ClusterStatus view, Instant now) {
@@ -118,7 +120,7 @@ record ClusterPage(
                 finding.code().id(),
                 RichText.of(finding.summary()),
                 finding.evidence().stream()
-                        .limit(MOST_EVIDENCE)
+                        .limit(MAX_EVIDENCE)
                         .map(item -> new EvidenceRow(Utc.clock(item.at()), item.text()))
                         .toList(),
                 finding.meaning().isEmpty() ? List.of() : List.of(RichText.of(finding.meaning())),
@@ -152,10 +154,10 @@ record ClusterPage(
     private static List<SnapshotRow> snapshotRows(SnapshotCatalog catalog, Instant now) {
         var latest = catalog.latest();
         var wanted = catalog.all().stream()
-                .skip(MOST_SNAPSHOTS)
+                .skip(MAX_SNAPSHOTS)
                 .filter(one -> one.provenance().held().isPresent() || latest.equals(Optional.of(one)))
-                .limit(MOST_SNAPSHOTS);
-        return Stream.concat(catalog.all().stream().limit(MOST_SNAPSHOTS), wanted)
+                .limit(MAX_SNAPSHOTS);
+        return Stream.concat(catalog.all().stream().limit(MAX_SNAPSHOTS), wanted)
                 .map(one -> toSnapshotRow(one, catalog, now))
                 .toList();
     }
@@ -193,7 +195,7 @@ record ClusterPage(
 
     private static CertificateRow toCertificateRow(CertificateExpiry one, Instant now) {
         var days = one.daysLeft(now);
-        var tone = days < DAYS_TO_RENEW ? Badge.WARN : Badge.GOOD;
+        var tone = days < EXPIRY_WARNING_DAYS ? Badge.WARN : Badge.GOOD;
         var badge = days < 0
                 ? new Badge(Badge.BAD, "expired")
                 : new Badge(tone, RichText.formatTimeBetween(now, one.notAfter()));

@@ -36,10 +36,10 @@ record OverviewPage(
         String previous,
         String next,
         SiteLink self) {
-    static final int PER_PAGE = 200;
-    private static final int FEW = 12;
+    static final int CLUSTERS_PER_PAGE = 200;
+    private static final int SEARCH_THRESHOLD = 12;
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
-    private static final Duration LATE = Duration.ofSeconds(30);
+    private static final Duration MAX_WATCH_LAG = Duration.ofSeconds(30);
 
     record StateFilter(String tone, String label, String count, String href, boolean chosen) {}
 
@@ -88,10 +88,10 @@ record OverviewPage(
                 .filter(cluster -> state.isEmpty() || cluster.state().word().equals(state))
                 .filter(cluster -> query.isEmpty() || query.matches(cluster.searchText()))
                 .toList();
-        var pages = Math.max(1, Math.ceilDiv(found.size(), PER_PAGE));
+        var pages = Math.max(1, Math.ceilDiv(found.size(), CLUSTERS_PER_PAGE));
         var page = Math.clamp(SearchQuery.intParameter(call, "page").orElse(1), 1, pages);
-        var from = (page - 1) * PER_PAGE;
-        var shown = found.subList(from, Math.min(found.size(), from + PER_PAGE));
+        var from = (page - 1) * CLUSTERS_PER_PAGE;
+        var shown = found.subList(from, Math.min(found.size(), from + CLUSTERS_PER_PAGE));
         var unhealthy = new ArrayList<ClusterTile>();
         var healthy = new ArrayList<ClusterTile>();
         shown.forEach(cluster -> (cluster.isHealthy() ? healthy : unhealthy).add(toTile(cluster, now)));
@@ -104,10 +104,10 @@ record OverviewPage(
                 buildFilters(all, searched, state),
                 query.text(),
                 state,
-                all.size() > FEW || !query.isEmpty(),
+                all.size() > SEARCH_THRESHOLD || !query.isEmpty(),
                 unhealthy,
                 healthy,
-                watchStatus.lag().compareTo(LATE) > 0
+                watchStatus.lag().compareTo(MAX_WATCH_LAG) > 0
                         ? RichText.formatTimeBetween(now.minus(watchStatus.lag()), now)
                         : "",
                 pages == 1 ? "" : range,

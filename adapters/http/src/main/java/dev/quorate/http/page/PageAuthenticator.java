@@ -18,15 +18,15 @@ import org.slf4j.LoggerFactory;
 /// Authenticates requests, and turns a sign-in link into a session.
 final class PageAuthenticator implements SignInLinks {
 
-    static final String LOGIN = "/login";
-    static final String TICKET = "ticket";
+    static final String LOGIN_PATH = "/login";
+    static final String TICKET_PARAM = "ticket";
 
     private static final Logger LOG = LoggerFactory.getLogger(PageAuthenticator.class);
-    private static final Pattern OWN_PAGE = Pattern.compile("/(runs|clusters)/[\\w.-]{1,253}");
+    private static final Pattern TARGET_PATH = Pattern.compile("/(runs|clusters)/[\\w.-]{1,253}");
 
     private final WebSite.Settings settings;
     private final PageSessions sessions;
-    private final boolean isSecure;
+    private final boolean isHttps;
     private final String sessionCookie;
     private final String targetCookie;
 
@@ -34,18 +34,18 @@ final class PageAuthenticator implements SignInLinks {
         this.settings = settings;
         this.sessions = sessions;
         var address = URI.create(settings.address().base());
-        isSecure = address.getScheme().equals("https");
+        isHttps = address.getScheme().equals("https");
         // Browsers share a host's cookies among its ports, and two bots may listen on one loopback.
         sessionCookie =
-                (isSecure ? "__Host-quorate" : "quorate") + (address.getPort() < 0 ? "" : "-" + address.getPort());
+                (isHttps ? "__Host-quorate" : "quorate") + (address.getPort() < 0 ? "" : "-" + address.getPort());
         targetCookie = sessionCookie + "-wish";
-        sessions.revokeUnknown(settings.people());
+        sessions.revokeUnknownAccounts(settings.people());
     }
 
     @Override
     public String createLink(People.Account account, String room) {
         var person = settings.people().findByAccount(account).orElseThrow().name();
-        return settings.address().base() + LOGIN + "?" + TICKET + "="
+        return settings.address().base() + LOGIN_PATH + "?" + TICKET_PARAM + "="
                 + sessions.issueTicket(person, new PageSessions.Grant(account, room));
     }
 
@@ -74,25 +74,26 @@ final class PageAuthenticator implements SignInLinks {
     /// Empty if the link is unknown, used or too old.
     Optional<HttpReply> signIn(HttpCall call, String ticket) {
         var person = findTicketHolder(ticket);
-        return sessions.redeem(ticket, sessionSecret(call)).map(secret -> {
+        return sessions.redeemTicket(ticket, sessionSecret(call)).map(secret -> {
             var address = call.peer().getHostAddress();
             LOG.info("{} signed in to the page from {}", person.orElse(""), address);
             var target = call.cookies(targetCookie).stream()
-                    .filter(OWN_PAGE.asMatchPredicate())
+                    .filter(TARGET_PATH.asMatchPredicate())
                     .findFirst();
-            return withCookie(HttpReply.seeOther(target.orElse("/")), sessionCookie, secret, PageSessions.LONGEST);
+            return withCookie(
+                    HttpReply.seeOther(target.orElse("/")), sessionCookie, secret, PageSessions.MAX_SESSION_AGE);
         });
     }
 
     HttpReply signOut(HttpCall call) {
-        sessionSecret(call).ifPresent(sessions::end);
+        sessionSecret(call).ifPresent(sessions::endSession);
         return withCookie(HttpReply.seeOther("/"), sessionCookie, "", Duration.ZERO);
     }
 
     /// Lets the next sign-in lead to the page that was asked for, such as a card's run.
-    HttpReply rememberTarget(HttpCall call, HttpReply refusal) {
-        return OWN_PAGE.matcher(call.path()).matches()
-                ? withCookie(refusal, targetCookie, call.path(), SignInLinks.VALID)
+    HttpReply rememberRequestedPage(HttpCall call, HttpReply refusal) {
+        return TARGET_PATH.matcher(call.path()).matches()
+                ? withCookie(refusal, targetCookie, call.path(), SignInLinks.LINK_LIFETIME)
                 : refusal;
     }
 
@@ -115,6 +116,6 @@ final class PageAuthenticator implements SignInLinks {
     /// `Lax`, because people follow links from their chat.
     private HttpReply withCookie(HttpReply reply, String name, String value, Duration life) {
         var cookie = name + "=" + value + "; Path=/; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax";
-        return reply.withHeader("Set-Cookie", cookie + (isSecure ? "; Secure" : ""));
+        return reply.withHeader("Set-Cookie", cookie + (isHttps ? "; Secure" : ""));
     }
 }

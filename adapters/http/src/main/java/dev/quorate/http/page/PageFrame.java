@@ -13,7 +13,7 @@ import java.time.Instant;
 record PageFrame(
         String title, String person, boolean hasSession, String at, String refresh, String pause, String resume) {
 
-    private static final String PAUSED = "paused";
+    private static final String PAUSED_PARAM = "paused";
 
     static PageFrame signedOut(String title) {
         return new PageFrame(title, "", false, "", "", "", "");
@@ -25,10 +25,10 @@ record PageFrame(
 
     /// A refresh moves the keyboard's focus and interrupts a screen reader, so it can always be paused.
     PageFrame withAutoRefresh(Duration every, SiteLink self, HttpCall call) {
-        if (call.query(PAUSED).isPresent()) {
+        if (call.query(PAUSED_PARAM).isPresent()) {
             return new PageFrame(title, person, hasSession, at, "", "", self.toString());
         }
-        var pauseLink = self.withParam(PAUSED, 1).toString();
+        var pauseLink = self.withParam(PAUSED_PARAM, 1).toString();
         return new PageFrame(title, person, hasSession, at, String.valueOf(every.toSeconds()), pauseLink, "");
     }
 }

@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 /// The links that were given out, and the sessions that they became. They survive a reload and end with the process.
 public final class PageSessions {
 
-    static final Duration LONGEST = Duration.ofDays(7);
-    static final Duration LONGEST_IDLE = Duration.ofHours(12);
+    static final Duration MAX_SESSION_AGE = Duration.ofDays(7);
+    static final Duration IDLE_TIMEOUT = Duration.ofHours(12);
 
     /// Of links, and of sessions. A further one ends the person's oldest.
-    static final int MOST_PER_PERSON = 20;
+    static final int MAX_PER_PERSON = 20;
 
     private static final int SECRET_BYTES = 20;
 
@@ -39,7 +39,7 @@ public final class PageSessions {
         }
 
         private boolean isExpired(Instant now) {
-            return !now.isBefore(ends) || !now.isBefore(used.plus(LONGEST_IDLE));
+            return !now.isBefore(ends) || !now.isBefore(used.plus(IDLE_TIMEOUT));
         }
     }
 
@@ -57,7 +57,7 @@ public final class PageSessions {
     /// Returns the secret of a new link.
     synchronized String issueTicket(String person, Grant grant) {
         var now = clock.now();
-        return storeWithNewSecret(tickets, new Login(person, Set.of(grant), now.plus(SignInLinks.VALID), now));
+        return storeWithNewSecret(tickets, new Login(person, Set.of(grant), now.plus(SignInLinks.LINK_LIFETIME), now));
     }
 
     /// Does not use the ticket up.
@@ -67,17 +67,17 @@ public final class PageSessions {
 
     /// Uses the ticket up, and returns the secret of a new session. It replaces the browser's session. If that was the
     /// same person's, its rooms are kept, and so is its end: asking in one room does not prolong another.
-    synchronized Optional<String> redeem(String ticket, Optional<String> session) {
+    synchronized Optional<String> redeemTicket(String ticket, Optional<String> session) {
         return findValid(tickets, ticket).map(fresh -> {
             tickets.remove(hash(ticket));
             var earlier = session.flatMap(secret -> findValid(sessions, secret))
                     .filter(old -> old.person().equals(fresh.person())
                             && !fresh.grants().containsAll(old.grants()));
-            session.ifPresent(this::end);
+            session.ifPresent(this::endSession);
             var grants = new HashSet<>(fresh.grants());
             earlier.ifPresent(old -> grants.addAll(old.grants()));
             var now = clock.now();
-            var ends = earlier.map(Login::ends).orElse(now.plus(LONGEST));
+            var ends = earlier.map(Login::ends).orElse(now.plus(MAX_SESSION_AGE));
             return storeWithNewSecret(sessions, new Login(fresh.person(), Set.copyOf(grants), ends, now));
         });
     }
@@ -89,12 +89,12 @@ public final class PageSessions {
         return found;
     }
 
-    synchronized void end(String session) {
+    synchronized void endSession(String session) {
         sessions.remove(hash(session));
     }
 
     /// Ends every link and session with an account that is not its person's any more.
-    synchronized void revokeUnknown(People people) {
+    synchronized void revokeUnknownAccounts(People people) {
         for (var logins : List.of(tickets, sessions)) {
             logins.values()
                     .removeIf(login -> !login.grants().stream()
@@ -114,7 +114,7 @@ public final class PageSessions {
                 .filter(entry -> entry.getValue().person().equals(login.person()))
                 .map(Map.Entry::getKey)
                 .toList();
-        if (own.size() >= MOST_PER_PERSON) {
+        if (own.size() >= MAX_PER_PERSON) {
             logins.remove(own.getFirst());
         }
         var bytes = new byte[SECRET_BYTES];

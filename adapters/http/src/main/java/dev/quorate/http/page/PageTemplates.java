@@ -19,13 +19,13 @@ import java.util.Objects;
 /// Fills the templates beside this class. Every value is masked and escaped here, so no page can forget it.
 final class PageTemplates {
 
-    private static final List<String> PAGES =
+    private static final List<String> TEMPLATE_NAMES =
             List.of("overview", "cluster", "run", "quiet", "record", "login", "message");
-    private static final String POLICY =
+    private static final String SECURITY_POLICY =
             "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none';"
                     + " frame-ancestors 'none'";
 
-    private final Map<String, Template> compiled = new HashMap<>();
+    private final Map<String, Template> templates = new HashMap<>();
     private final String style = readResource("style.css");
     private final String styleVersion = Fingerprint.sha256(style).substring(0, 8);
     private final String icon = readResource("icon.svg");
@@ -34,17 +34,17 @@ final class PageTemplates {
         var compiler = Mustache.compiler()
                 .emptyStringIsFalse(true)
                 .withEscaper(text -> Escapers.HTML.escape(TextEscaper.escapeForChat(secretMask.apply(text))));
-        for (var page : PAGES) {
+        for (var page : TEMPLATE_NAMES) {
             Mustache.TemplateLoader loader = part -> new StringReader(
                     readResource((part.equals("page") ? page : part) + ".html").strip());
-            compiled.put(page, compiler.withLoader(loader).compile(readResource("frame.html")));
+            templates.put(page, compiler.withLoader(loader).compile(readResource("frame.html")));
         }
     }
 
     HttpReply render(int status, String template, PageFrame frame, Object page) {
-        var html = Objects.requireNonNull(compiled.get(template))
+        var html = Objects.requireNonNull(templates.get(template))
                 .execute(Map.of("frame", frame, "page", page, "styleVersion", styleVersion));
-        return HttpReply.of(status, "text/html", html).withHeader("Content-Security-Policy", POLICY);
+        return HttpReply.of(status, "text/html", html).withHeader("Content-Security-Policy", SECURITY_POLICY);
     }
 
     /// What browsers may keep. It is the same for everybody.

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 final class RunIndex {
 
     /// Runs beyond these are read each time.
-    private static final int MOST_KEPT = 50_000;
+    private static final int MAX_CACHED_RUNS = 50_000;
 
-    private static final int LONGEST_REASON = 500;
+    private static final int MAX_REASON_LENGTH = 500;
 
     /// Its texts are masked already. Otherwise a search could spell out what the page hides.
     record RunRow(
@@ -63,7 +63,7 @@ final class RunIndex {
     private final AuditRecord auditRecord;
     private final SecretMask secretMask;
     private final Clock clock;
-    private final Map<RunId, RunRow> over = new ConcurrentHashMap<>();
+    private final Map<RunId, RunRow> finishedRuns = new ConcurrentHashMap<>();
 
     RunIndex(AuditRecord auditRecord, SecretMask secretMask, Clock clock) {
         this.auditRecord = auditRecord;
@@ -76,8 +76,8 @@ final class RunIndex {
         return cluster.map(auditRecord::runs).orElseGet(auditRecord::runs);
     }
 
-    /// Goes through `ids` until it has `most` runs that are wanted, or the time is over.
-    SearchResult find(List<RunId> ids, Predicate<RunRow> wanted, int most, Duration time) {
+    /// Goes through `ids` until it has `maxRuns` runs that are wanted, or the time is over.
+    SearchResult find(List<RunId> ids, Predicate<RunRow> wanted, int maxRuns, Duration time) {
         var deadline = clock.elapsed().plus(time);
         var found = new ArrayList<RunRow>();
         var unreadable = false;
@@ -86,7 +86,7 @@ final class RunIndex {
             var run = loadRun(ids.get(at));
             unreadable |= run.isEmpty();
             if (run.filter(wanted).isPresent()) {
-                if (found.size() == most) {
+                if (found.size() == maxRuns) {
                     break;
                 }
                 found.add(run.get());
@@ -96,7 +96,7 @@ final class RunIndex {
     }
 
     private Optional<RunRow> loadRun(RunId id) {
-        var known = over.get(id);
+        var known = finishedRuns.get(id);
         if (known != null) {
             return Optional.of(known);
         }
@@ -104,7 +104,8 @@ final class RunIndex {
             var run = Optional.of(auditRecord.entries(id))
                     .filter(entries -> !entries.isEmpty())
                     .map(this::summarize);
-            run.filter(read -> read.state().isOver() && over.size() < MOST_KEPT).ifPresent(read -> over.put(id, read));
+            run.filter(read -> read.state().isOver() && finishedRuns.size() < MAX_CACHED_RUNS)
+                    .ifPresent(read -> finishedRuns.put(id, read));
             return run;
         } catch (AuditRecord.StoreException _) {
             return Optional.empty();
@@ -129,6 +130,6 @@ final class RunIndex {
                 secretMask.apply(CardHeadline.capitalize(title)),
                 run.request().asker(),
                 approvers.collect(Collectors.joining(", ")),
-                TextEscaper.truncate(secretMask.apply(reason.orElse("")), LONGEST_REASON));
+                TextEscaper.truncate(secretMask.apply(reason.orElse("")), MAX_REASON_LENGTH));
     }
 }

@@ -48,8 +48,8 @@ record RunPage(
         List<LogLine> journal,
         String earlier) {
 
-    static final int MOST_LINES = 150;
-    private static final int LONGEST_LINE = 600;
+    static final int MAX_LINES = 150;
+    private static final int MAX_LINE_LENGTH = 600;
 
     record Fact(String label, RichText words) {}
 
@@ -94,10 +94,10 @@ record RunPage(
                         .map(phase -> toPhaseSection(phase, plan, rows, times))
                         .toList(),
                 lines.reversed().stream()
-                        .limit(MOST_LINES)
+                        .limit(MAX_LINES)
                         .map(line -> toLogLine(line, secretMask))
                         .toList(),
-                lines.size() > MOST_LINES ? RichText.formatCount(lines.size() - MOST_LINES, "earlier line") : "");
+                lines.size() > MAX_LINES ? RichText.formatCount(lines.size() - MAX_LINES, "earlier line") : "");
     }
 
     private static List<Fact> buildFacts(CardView view, RunProgress run) {
@@ -158,7 +158,7 @@ record RunPage(
         var event = lines.entry().event();
         return new LogLine(
                 Utc.clock(lines.entry().at()).replace(" UTC", ""),
-                TextEscaper.truncate(secretMask.apply(lines.line()).replace('\n', ' '), LONGEST_LINE),
+                TextEscaper.truncate(secretMask.apply(lines.line()).replace('\n', ' '), MAX_LINE_LENGTH),
                 event instanceof RunEvent.Heard || event instanceof RunEvent.Spilled);
     }
 }

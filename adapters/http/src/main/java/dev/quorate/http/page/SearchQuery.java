@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 /// What somebody typed into a search field. Every word must occur, in any case.
 record SearchQuery(String text) {
 
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     static SearchQuery of(HttpCall call) {
         var text = call.query("q").orElse("").strip();
-        return new SearchQuery(text.substring(0, Math.min(LONGEST, text.length())));
+        return new SearchQuery(text.substring(0, Math.min(MAX_LENGTH, text.length())));
     }
 
     static Optional<Integer> intParameter(HttpCall call, String name) {

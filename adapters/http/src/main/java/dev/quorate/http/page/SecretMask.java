@@ -10,16 +10,16 @@ record SecretMask(Redactor redaction) implements UnaryOperator<String> {
 
     /// `NAME=`, but not the `CN=` of a certificate, and etcd's JSON for the same. Nothing marks the end of a value, so
     /// the rest of the line goes with it.
-    private static final Pattern VARIABLE = Pattern.compile(
+    private static final Pattern ENV_ASSIGNMENT = Pattern.compile(
             "((?<![\\w-])(?:[A-Z][A-Z0-9_]{2,200}+|[a-z]{2,5}_proxy)=|\"(?:variable|environment)-value\\\\?\":)[^\\n"
                     + "]*+");
 
     @Override
     public String apply(String text) {
-        return redaction.redactExceptHashes(withoutVariables(text));
+        return redaction.redactExceptHashes(hideEnvValues(text));
     }
 
-    static String withoutVariables(String text) {
-        return VARIABLE.matcher(text).replaceAll("$1[not shown]");
+    static String hideEnvValues(String text) {
+        return ENV_ASSIGNMENT.matcher(text).replaceAll("$1[not shown]");
     }
 }

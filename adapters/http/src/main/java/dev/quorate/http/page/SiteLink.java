@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 /// An address on our own site. Parameters without a value are left out.
 record SiteLink(String path, Map<String, String> parameters) {
 
-    static final String CLUSTERS = WebPageAddress.CLUSTERS;
-    static final String RECORD = "/record";
+    static final String CLUSTERS_PATH = WebPageAddress.CLUSTERS_PATH;
+    static final String RECORD_PATH = "/record";
 
     SiteLink {
         parameters = Map.copyOf(parameters);
@@ -24,11 +24,11 @@ record SiteLink(String path, Map<String, String> parameters) {
     }
 
     static String to(ClusterName cluster) {
-        return CLUSTERS + cluster;
+        return CLUSTERS_PATH + cluster;
     }
 
     static String to(RunId run) {
-        return WebPageAddress.RUNS + run;
+        return WebPageAddress.RUNS_PATH + run;
     }
 
     SiteLink withParam(String name, Object value) {

@@ -13,9 +13,9 @@ import java.util.Locale;
 record TimelineView(List<Track> tracks, List<Tick> ticks, String description) {
 
     /// The letters that fit into a whole bar: on a phone, and from the width at which the style sheet shows `wide`.
-    private static final int NARROW = 42;
+    private static final int NARROW_BAR_CHARS = 42;
 
-    private static final int WIDE = 115;
+    private static final int WIDE_BAR_CHARS = 115;
 
     record Track(String name, List<Bar> bars) {}
 
@@ -29,8 +29,8 @@ record TimelineView(List<Track> tracks, List<Tick> ticks, String description) {
                     toPercent(to - from),
                     tone,
                     labels.getFirst(),
-                    firstFittingLabel(labels, (to - from) * NARROW),
-                    firstFittingLabel(labels, (to - from) * WIDE));
+                    firstFittingLabel(labels, (to - from) * NARROW_BAR_CHARS),
+                    firstFittingLabel(labels, (to - from) * WIDE_BAR_CHARS));
         }
 
         private static String firstFittingLabel(List<String> labels, double letters) {

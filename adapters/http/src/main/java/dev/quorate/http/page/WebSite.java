@@ -33,15 +33,15 @@ import org.slf4j.LoggerFactory;
 /// The routes of the page. Each one that shows data requires a login.
 public final class WebSite {
     private static final Logger LOG = LoggerFactory.getLogger(WebSite.class);
-    private static final Duration WATCH = Duration.ofSeconds(10);
-    private static final Duration RUN = Duration.ofSeconds(3);
-    private static final int RUNS_OF_A_CLUSTER = 5;
-    private static final int LONGEST_FORM = 200;
+    private static final Duration PAGE_REFRESH = Duration.ofSeconds(10);
+    private static final Duration RUN_PAGE_REFRESH = Duration.ofSeconds(3);
+    private static final int MAX_RECENT_RUNS = 5;
+    private static final int MAX_FORM_BYTES = 200;
 
     /// Pages share the store and the processor with the runs, which matter more.
-    private static final int AT_ONCE = 4;
+    private static final int MAX_CONCURRENT = 4;
 
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(3);
 
     /// What the configuration says.
     public record Settings(
@@ -68,7 +68,7 @@ public final class WebSite {
     private final SecretMask secretMask;
     private final PageTemplates templates;
     private final RunIndex index;
-    private final Semaphore slots = new Semaphore(AT_ONCE, true);
+    private final Semaphore slots = new Semaphore(MAX_CONCURRENT, true);
 
     /// Ends the sessions of people whom these settings do not have any more.
     public WebSite(Settings settings, Sources sources, PageSessions sessions) {
@@ -89,12 +89,12 @@ public final class WebSite {
         return templates
                 .staticFileRoutes()
                 .get("/", requireLogin(this::serveOverview))
-                .get(SiteLink.CLUSTERS + "*", requireLogin(this::serveCluster))
-                .get(WebPageAddress.RUNS + "*", requireLogin(this::serveRun))
-                .get(SiteLink.RECORD, requireLogin(this::serveAuditRecord))
-                .get(AuditRecordPage.CSV, requireLogin(this::serveCsv))
-                .get(PageAuthenticator.LOGIN, requireHostName(this::serveLogin))
-                .post(PageAuthenticator.LOGIN, requireHostName(this::signIn))
+                .get(SiteLink.CLUSTERS_PATH + "*", requireLogin(this::serveCluster))
+                .get(WebPageAddress.RUNS_PATH + "*", requireLogin(this::serveRun))
+                .get(SiteLink.RECORD_PATH, requireLogin(this::serveAuditRecord))
+                .get(AuditRecordPage.CSV_PATH, requireLogin(this::serveCsv))
+                .get(PageAuthenticator.LOGIN_PATH, requireHostName(this::serveLogin))
+                .post(PageAuthenticator.LOGIN_PATH, requireHostName(this::signIn))
                 .post("/logout", requireHostName(this::signOut));
     }
 
@@ -108,13 +108,13 @@ public final class WebSite {
                 "It is starting, reloading or on standby. Only the active bot shows the clusters.");
         return Stream.of(
                         "/",
-                        SiteLink.CLUSTERS + "*",
-                        WebPageAddress.RUNS + "*",
-                        SiteLink.RECORD,
-                        AuditRecordPage.CSV,
-                        PageAuthenticator.LOGIN)
+                        SiteLink.CLUSTERS_PATH + "*",
+                        WebPageAddress.RUNS_PATH + "*",
+                        SiteLink.RECORD_PATH,
+                        AuditRecordPage.CSV_PATH,
+                        PageAuthenticator.LOGIN_PATH)
                 .map(path -> Routes.NONE.get(path, away))
-                .reduce(templates.staticFileRoutes().post(PageAuthenticator.LOGIN, away), Routes::and);
+                .reduce(templates.staticFileRoutes().post(PageAuthenticator.LOGIN_PATH, away), Routes::and);
     }
 
     /// The listener checks the name only on loopback. Behind a proxy, DNS rebinding could also forge its header.
@@ -125,13 +125,13 @@ public final class WebSite {
     private Routes.Handler requireLogin(PageHandler page) {
         return requireHostName(call -> pageAuthenticator
                 .authenticate(call)
-                .map(viewer -> renderInTurn(page, call, viewer))
+                .map(viewer -> renderThrottled(page, call, viewer))
                 .orElseGet(() -> signInPrompt(call)));
     }
 
-    private HttpReply renderInTurn(PageHandler page, HttpCall call, Viewer viewer) {
+    private HttpReply renderThrottled(PageHandler page, HttpCall call, Viewer viewer) {
         try {
-            if (slots.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (slots.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 try {
                     return page.render(call, viewer);
                 } finally {
@@ -155,11 +155,11 @@ public final class WebSite {
             return messageReply(403, "I do not know you", why, "Ask whoever runs me to add you.");
         }
         var how = "Say `page` to me in your cluster's room. I answer with a link that only you see.";
-        return pageAuthenticator.rememberTarget(call, messageReply(403, "Sign in from your chat", how));
+        return pageAuthenticator.rememberRequestedPage(call, messageReply(403, "Sign in from your chat", how));
     }
 
     private HttpReply serveLogin(HttpCall call) {
-        var ticket = call.query(PageAuthenticator.TICKET).orElse("");
+        var ticket = call.query(PageAuthenticator.TICKET_PARAM).orElse("");
         return pageAuthenticator
                 .findTicketHolder(ticket)
                 .map(person -> templates.render(
@@ -171,8 +171,9 @@ public final class WebSite {
         if (!PageAuthenticator.isFromOwnPage(call)) {
             return crossSiteReply();
         }
-        return call.readBody(LONGEST_FORM)
-                .flatMap(form -> FormData.findField(new String(form, StandardCharsets.UTF_8), PageAuthenticator.TICKET))
+        return call.readBody(MAX_FORM_BYTES)
+                .flatMap(form ->
+                        FormData.findField(new String(form, StandardCharsets.UTF_8), PageAuthenticator.TICKET_PARAM))
                 .flatMap(ticket -> pageAuthenticator.signIn(call, ticket))
                 .orElseGet(this::expiredLinkReply);
     }
@@ -185,7 +186,7 @@ public final class WebSite {
         return messageReply(
                 403,
                 "This link does not work any more",
-                "A link works once, within " + SignInLinks.VALID.toMinutes() + " minutes.",
+                "A link works once, within " + SignInLinks.LINK_LIFETIME.toMinutes() + " minutes.",
                 "For a new one, say `page` in your cluster's room.");
     }
 
@@ -196,27 +197,27 @@ public final class WebSite {
     private HttpReply serveOverview(HttpCall call, Viewer viewer) {
         var now = sources.clock().now();
         var page = OverviewPage.of(sources.watch(), viewer, call, now);
-        var frame = PageFrame.of(page.title(), viewer, now).withAutoRefresh(WATCH, page.self(), call);
+        var frame = PageFrame.of(page.title(), viewer, now).withAutoRefresh(PAGE_REFRESH, page.self(), call);
         return templates.render(200, "overview", frame, page);
     }
 
     private HttpReply serveCluster(HttpCall call, Viewer viewer) {
-        var found = viewer.findCluster(call.lastSegment()).flatMap(sources.watch()::cluster);
+        var found = viewer.findCluster(call.lastPathSegment()).flatMap(sources.watch()::cluster);
         if (found.isEmpty()) {
             return notFoundReply("cluster", viewer);
         }
         var view = found.get();
         var name = view.inventory().name();
-        var runs = index.find(index.listIds(Optional.of(name)), _ -> true, RUNS_OF_A_CLUSTER, LONGEST_WAIT);
+        var runs = index.find(index.listIds(Optional.of(name)), _ -> true, MAX_RECENT_RUNS, MAX_WAIT);
         var now = sources.clock().now();
         var frame = PageFrame.of(name + ": " + view.state().word(), viewer, now)
-                .withAutoRefresh(WATCH, SiteLink.to(SiteLink.to(name)), call);
+                .withAutoRefresh(PAGE_REFRESH, SiteLink.to(SiteLink.to(name)), call);
         return templates.render(200, "cluster", frame, ClusterPage.of(view, runs.runs(), now));
     }
 
     private HttpReply serveRun(HttpCall call, Viewer viewer) {
-        var entries = call.lastSegment().matches("[A-Za-z0-9-]{1,64}")
-                ? sources.auditRecord().entries(new RunId(call.lastSegment()))
+        var entries = call.lastPathSegment().matches("[A-Za-z0-9-]{1,64}")
+                ? sources.auditRecord().entries(new RunId(call.lastPathSegment()))
                 : List.<RunEntry>of();
         if (entries.isEmpty()) {
             return notFoundReply("run", viewer);
@@ -226,11 +227,11 @@ public final class WebSite {
         if (cluster == null) {
             return notFoundReply("run", viewer);
         }
-        if (QuietPage.isQuietRun(asked)) {
-            var page = QuietPage.of(asked);
+        if (QuietPeriodPage.isQuietPeriodRun(asked)) {
+            var page = QuietPeriodPage.of(asked);
             return templates.render(200, "quiet", frameFor(page.title(), viewer), page);
         }
-        var file = "run-" + call.lastSegment();
+        var file = "run-" + call.lastPathSegment();
         return switch (call.query("export").orElse("")) {
             case "md" ->
                 downloadReply(file + ".md", "text/markdown", sources.texts().toMarkdown(entries, secretMask));
@@ -239,7 +240,8 @@ public final class WebSite {
             default -> {
                 var page = RunPage.of(entries, cluster, sources.texts(), secretMask);
                 var frame = frameFor(CardHeadline.capitalize(page.badge().label()) + ": " + page.title(), viewer);
-                var shown = page.over() ? frame : frame.withAutoRefresh(RUN, SiteLink.to(page.href()), call);
+                var shown =
+                        page.over() ? frame : frame.withAutoRefresh(RUN_PAGE_REFRESH, SiteLink.to(page.href()), call);
                 yield templates.render(200, "run", shown, page);
             }
         };
@@ -282,7 +284,7 @@ public final class WebSite {
     }
 
     private static HttpReply retryReply(PageTemplates templates, HttpCall call, String title, String line) {
-        var frame = PageFrame.signedOut(title).withAutoRefresh(WATCH, SiteLink.to("/"), call);
+        var frame = PageFrame.signedOut(title).withAutoRefresh(PAGE_REFRESH, SiteLink.to("/"), call);
         return templates.render(503, "message", frame, new MessagePage(title, List.of(RichText.of(line))));
     }
 }

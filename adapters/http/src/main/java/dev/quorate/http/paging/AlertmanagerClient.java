@@ -13,10 +13,10 @@ import java.util.Optional;
 
 /// One Alertmanager, through version 2 of its API.
 public final class AlertmanagerClient implements Pager {
-    private static final String PATH = "/api/v2/alerts";
+    private static final String ALERTS_PATH = "/api/v2/alerts";
 
     /// Such a request stays below the megabyte that a proxy commonly takes.
-    private static final int MOST_IN_ONE_REQUEST = 100;
+    private static final int MAX_BATCH_SIZE = 100;
 
     /// Half a surrogate pair in a host's text is no UTF-8.
     private final JsonMapper json =
@@ -33,7 +33,7 @@ public final class AlertmanagerClient implements Pager {
     public AlertmanagerClient(
             WebClient client, URI base, Optional<SecretSource> authorization, Map<String, String> labels) {
         this.client = client;
-        url = URI.create(base.toString().replaceFirst("(/api/v2(/alerts)?)?/*$", "") + PATH);
+        url = URI.create(base.toString().replaceFirst("(/api/v2(/alerts)?)?/*$", "") + ALERTS_PATH);
         this.authorization = authorization;
         this.labels = Map.copyOf(labels);
     }
@@ -46,7 +46,7 @@ public final class AlertmanagerClient implements Pager {
     public void send(List<Alert> alerts) throws IOException, InterruptedException {
         var from = 0;
         do {
-            var to = Math.min(alerts.size(), from + MOST_IN_ONE_REQUEST);
+            var to = Math.min(alerts.size(), from + MAX_BATCH_SIZE);
             post(toJson(alerts.subList(from, to)));
             from = to;
         } while (from < alerts.size());

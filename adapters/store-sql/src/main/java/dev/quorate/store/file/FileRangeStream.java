@@ -8,16 +8,16 @@ import java.nio.file.Path;
 
 /// Reads a range of bytes from a file.
 final class FileRangeStream extends InputStream {
-    private static final int BUFFER = 64 * 1024;
+    private static final int BUFFER_BYTES = 64 * 1024;
 
     private final FileChannel file;
-    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER).limit(0);
-    private long at;
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).limit(0);
+    private long position;
     private final long end;
 
     FileRangeStream(Path path, long begin, long length) throws IOException {
         file = FileChannel.open(path);
-        at = begin;
+        position = begin;
         end = begin + length;
     }
 
@@ -41,10 +41,10 @@ final class FileRangeStream extends InputStream {
 
     @Override
     public long skip(long count) {
-        var ahead = Math.clamp(count, 0, buffer.remaining() + end - at);
+        var ahead = Math.clamp(count, 0, buffer.remaining() + end - position);
         var inBuffer = (int) Math.min(ahead, buffer.remaining());
         buffer.position(buffer.position() + inBuffer);
-        at += ahead - inBuffer;
+        position += ahead - inBuffer;
         return ahead;
     }
 
@@ -52,16 +52,16 @@ final class FileRangeStream extends InputStream {
         if (buffer.hasRemaining()) {
             return true;
         }
-        if (at >= end) {
+        if (position >= end) {
             return false;
         }
-        buffer.clear().limit((int) Math.min(BUFFER, end - at));
-        var count = file.read(buffer, at);
+        buffer.clear().limit((int) Math.min(BUFFER_BYTES, end - position));
+        var count = file.read(buffer, position);
         buffer.flip();
         if (count < 0) {
             throw new IOException("the file is shorter than it was");
         }
-        at += count;
+        position += count;
         return count > 0 || fillBuffer();
     }
 

@@ -12,15 +12,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 /// Creates the store's file and directory for our user only, because the store holds hosts, members and their log
 /// lines. SQLite gives the files that it puts next to the store the same permissions.
 public final class PrivateFiles {
-    private static final String OURS = "rw-------";
-    private static final String OUR_DIRECTORY = "rwx------";
+    private static final String FILE_MODE = "rw-------";
+    private static final String DIRECTORY_MODE = "rwx------";
 
     private PrivateFiles() {}
 
     public static void makeDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OUR_DIRECTORY)));
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(DIRECTORY_MODE)));
         }
     }
 
@@ -39,7 +39,7 @@ public final class PrivateFiles {
             throw new StoreException("the store " + file
                     + " is an empty file: restore it from a backup, or remove it to begin a new one");
         }
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(OURS));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(FILE_MODE));
         return false;
     }
 
@@ -52,7 +52,7 @@ public final class PrivateFiles {
 
     public static boolean createIfMissing(Path file) throws IOException {
         try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OURS)));
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(FILE_MODE)));
             return true;
         } catch (FileAlreadyExistsException _) {
             return false;

@@ -21,11 +21,11 @@ public final class RecordBookmark {
     private static final Logger LOG = LoggerFactory.getLogger(RecordBookmark.class);
 
     /// Every line has this length, so that one write replaces all of the last.
-    private static final int LINE = 64;
+    private static final int LINE_LENGTH = 64;
 
     private final Path file;
-    private Optional<AuditCheckpoint> kept = Optional.empty();
-    private boolean failed;
+    private Optional<AuditCheckpoint> lastSaved = Optional.empty();
+    private boolean hasWriteFailed;
 
     private RecordBookmark(Path file) {
         this.file = file;
@@ -40,7 +40,7 @@ public final class RecordBookmark {
     /// Returns what the file says, whichever process wrote it.
     public Optional<AuditCheckpoint> read() {
         try (var in = Files.newInputStream(file)) {
-            return AuditCheckpoint.parse(new String(in.readNBytes(LINE), StandardCharsets.US_ASCII).strip());
+            return AuditCheckpoint.parse(new String(in.readNBytes(LINE_LENGTH), StandardCharsets.US_ASCII).strip());
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -57,21 +57,21 @@ public final class RecordBookmark {
 
     /// Returns the furthest checkpoint that this process has set.
     public synchronized Optional<AuditCheckpoint> lastSaved() {
-        return kept;
+        return lastSaved;
     }
 
     public synchronized void advanceTo(AuditCheckpoint end) {
-        if (kept.filter(before -> before.position() >= end.position()).isPresent()) {
+        if (lastSaved.filter(before -> before.position() >= end.position()).isPresent()) {
             return;
         }
-        kept = Optional.of(new AuditCheckpoint(end.position(), end.head()));
+        lastSaved = Optional.of(new AuditCheckpoint(end.position(), end.head()));
         try {
-            write(kept.get().toShortText());
+            write(lastSaved.get().toShortText());
         } catch (IOException e) {
-            if (!failed) {
+            if (!hasWriteFailed) {
                 LOG.warn("{} cannot be written, so an older copy of the store may go unnoticed", file, e);
             }
-            failed = true;
+            hasWriteFailed = true;
         }
     }
 
@@ -80,7 +80,7 @@ public final class RecordBookmark {
         PrivateFiles.makeDirectory(PrivateFiles.parentOf(file));
         PrivateFiles.createIfMissing(file);
         try (var out = new RandomAccessFile(file.toFile(), "rw")) {
-            out.write((text + " ".repeat(LINE - 1 - text.length()) + "\n").getBytes(StandardCharsets.US_ASCII));
+            out.write((text + " ".repeat(LINE_LENGTH - 1 - text.length()) + "\n").getBytes(StandardCharsets.US_ASCII));
         }
     }
 }

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /// the highest revision once a lower one has replaced it.
 public final class RevisionFiles implements RevisionStore {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionFiles.class);
-    private static final Pattern LINE = Pattern.compile("([0-9a-f]{1,16}) (\\d{1,18}) (\\d{1,18}) (\\d{1,15})\n");
+    private static final Pattern LINE_FORMAT =
+            Pattern.compile("([0-9a-f]{1,16}) (\\d{1,18}) (\\d{1,18}) (\\d{1,15})\n");
 
     private final Path folder;
 
@@ -112,7 +113,7 @@ public final class RevisionFiles implements RevisionStore {
     }
 
     private static Optional<Sighting> parseLine(String line) {
-        var found = LINE.matcher(line);
+        var found = LINE_FORMAT.matcher(line);
         if (!found.matches()) {
             return Optional.empty();
         }

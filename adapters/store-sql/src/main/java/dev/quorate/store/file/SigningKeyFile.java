@@ -15,14 +15,14 @@ import java.util.Optional;
 /// The key of a file-based store, generated automatically in a file next to it. The file gets its final name once
 /// the whole store is signed. While no file has that name, the store is trusted as it is.
 public record SigningKeyFile(Path file, String secret, boolean isSigned) implements SignedMarker {
-    private static final int BYTES = 32;
+    private static final int KEY_BYTES = 32;
 
     public static SigningKeyFile loadOrCreate(Path store) throws IOException {
         var file = pathFor(store);
         if (Files.exists(file)) {
             return new SigningKeyFile(file, read(file), true);
         }
-        var random = new byte[BYTES];
+        var random = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(random);
         var made = new SigningKeyFile(file, HexFormat.of().formatHex(random), false);
         made.write();

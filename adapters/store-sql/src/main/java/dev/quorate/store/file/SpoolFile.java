@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// the same disk has priority.
 final class SpoolFile implements HostOutputSpool.OutputFile {
     private static final Logger LOG = LoggerFactory.getLogger(SpoolFile.class);
-    private static final int BUFFER = 256 * 1024;
+    private static final int BUFFER_BYTES = 256 * 1024;
 
     /// The number of bytes between two checks of free disk space.
     private static final long SPACE_CHECK_BYTES = 16L << 20;
@@ -29,9 +29,9 @@ final class SpoolFile implements HostOutputSpool.OutputFile {
     private final Disk disk;
     private final long maxBytes;
     private final MessageDigest digest = Sha256.newDigest();
-    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
+    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     private Slice slice;
-    private long nextCheck;
+    private long nextSpaceCheck;
     private boolean isFull;
     private boolean isBroken;
 
@@ -53,7 +53,7 @@ final class SpoolFile implements HostOutputSpool.OutputFile {
     @Override
     public synchronized void add(String line) {
         var bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
-        isFull |= slice.end() + bytes.length > maxBytes || isDiskShort();
+        isFull |= slice.end() + bytes.length > maxBytes || isDiskSpaceLow();
         if (!isFull) {
             write(bytes);
             slice = new Slice(name, slice.begin(), slice.end() + bytes.length, slice.lines() + 1, slice.left(), "");
@@ -71,11 +71,11 @@ final class SpoolFile implements HostOutputSpool.OutputFile {
         return cut;
     }
 
-    private boolean isDiskShort() {
-        if (slice.end() < nextCheck) {
+    private boolean isDiskSpaceLow() {
+        if (slice.end() < nextSpaceCheck) {
             return false;
         }
-        nextCheck = slice.end() + SPACE_CHECK_BYTES;
+        nextSpaceCheck = slice.end() + SPACE_CHECK_BYTES;
         try {
             return disk.space().isLow();
         } catch (RuntimeException e) {

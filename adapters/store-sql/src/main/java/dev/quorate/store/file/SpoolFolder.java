@@ -22,18 +22,18 @@ import org.slf4j.LoggerFactory;
 /// - `most`: the maximum size of one file, in bytes
 public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutputSpool {
     /// A GiB holds about seven million etcd log lines, more than anybody reads for one step.
-    public static final long MOST = 1L << 30;
+    public static final long MAX_FILE_BYTES = 1L << 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(SpoolFolder.class);
     private static final Duration RETENTION = Duration.ofDays(30);
-    private static final int FLOODS_OF_A_RUN = 1_000;
+    private static final int MAX_FILES_PER_RUN = 1_000;
 
     /// File names are read back from the record, and must not point outside the folder.
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9-]{1,100}\\.log");
+    private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9-]{1,100}\\.log");
 
     /// Uses a subfolder of the bot's own folder.
     public static SpoolFolder inFolder(Path own, Disk disk) {
-        return new SpoolFolder(own.resolve("host-logs"), disk, MOST);
+        return new SpoolFolder(own.resolve("host-logs"), disk, MAX_FILE_BYTES);
     }
 
     @Override
@@ -50,7 +50,7 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutp
     }
 
     private Path createNextFile(RunId run) throws IOException {
-        for (var flood = 1; flood <= FLOODS_OF_A_RUN; flood++) {
+        for (var flood = 1; flood <= MAX_FILES_PER_RUN; flood++) {
             var file = folder.resolve(String.format(Locale.ROOT, "%s-%d.log", run, flood));
             if (PrivateFiles.createIfMissing(file)) {
                 return file;
@@ -72,7 +72,7 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutp
 
     @Override
     public Optional<InputStream> open(Slice slice) {
-        if (!NAME.matcher(slice.file()).matches()) {
+        if (!FILE_NAME.matcher(slice.file()).matches()) {
             return Optional.empty();
         }
         var file = folder.resolve(slice.file());

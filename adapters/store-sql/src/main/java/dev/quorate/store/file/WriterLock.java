@@ -14,34 +14,34 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class WriterLock implements AutoCloseable {
     /// The locks that this process holds. With POSIX locks, closing any channel to a file drops all of the process's
     /// locks on it. So a second open in this process must be refused without touching the file.
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> HELD_LOCKS = ConcurrentHashMap.newKeySet();
 
-    private final Path lock;
+    private final Path lockFile;
     private final FileChannel channel;
 
-    private WriterLock(Path lock, FileChannel channel) {
-        this.lock = lock;
+    private WriterLock(Path lockFile, FileChannel channel) {
+        this.lockFile = lockFile;
         this.channel = channel;
     }
 
     public static WriterLock acquire(Path store) throws IOException {
-        var lock = lockPath(store);
-        if (!HELD.add(lock)) {
+        var lockFile = lockPath(store);
+        if (!HELD_LOCKS.add(lockFile)) {
             throw inUseException(store);
         }
         var held = false;
         try {
-            PrivateFiles.createIfMissing(lock);
-            var channel = FileChannel.open(lock, StandardOpenOption.WRITE);
+            PrivateFiles.createIfMissing(lockFile);
+            var channel = FileChannel.open(lockFile, StandardOpenOption.WRITE);
             held = channel.tryLock() != null;
             if (!held) {
                 channel.close();
                 throw inUseException(store);
             }
-            return new WriterLock(lock, channel);
+            return new WriterLock(lockFile, channel);
         } finally {
             if (!held) {
-                HELD.remove(lock);
+                HELD_LOCKS.remove(lockFile);
             }
         }
     }
@@ -62,6 +62,6 @@ public final class WriterLock implements AutoCloseable {
     @Override
     public void close() throws IOException {
         channel.close();
-        HELD.remove(lock);
+        HELD_LOCKS.remove(lockFile);
     }
 }

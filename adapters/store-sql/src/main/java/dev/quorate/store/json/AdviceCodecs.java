@@ -46,7 +46,7 @@ final class AdviceCodecs {
                         ? one.text()
                         : new StoredRemark(one.kind(), one.label(), one.words(), one.host()),
                 textOrObjectReader(
-                        Remark::ofText,
+                        Remark::parse,
                         StoredRemark.class,
                         one -> new Remark(one.kind(), one.label(), one.words(), one.host())));
         register(

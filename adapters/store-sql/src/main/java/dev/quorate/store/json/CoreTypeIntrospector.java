@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
     private static final long serialVersionUID = 1;
 
-    static final String KIND = "kind";
+    static final String KIND_PROPERTY = "kind";
 
-    private static final Set<Class<?>> ORDERS = Set.of(
+    private static final Set<Class<?>> TYPES_WITH_ACCOUNT = Set.of(
             RunEvent.StopAsked.class, RunEvent.Resumed.class, RunEvent.RetryAsked.class, RunEvent.AbortAsked.class);
 
     private record FieldDefault(String name, Object value, Predicate<AnnotatedMember> appliesTo) {}
@@ -51,11 +51,12 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     Cure.Turn.NEXT,
                     part -> part instanceof AnnotatedParameter && part.getRawType() == Cure.Turn.class),
             new FieldDefault("WAL directory", "", part -> isComponent(part, HostFocus.class, 3)),
-            new FieldDefault("account", "", part -> ORDERS.stream().anyMatch(type -> isComponent(part, type, 1))),
+            new FieldDefault(
+                    "account", "", part -> TYPES_WITH_ACCOUNT.stream().anyMatch(type -> isComponent(part, type, 1))),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
     /// Turns RemoveDropIn into `remove-drop-in`.
-    public static String kindOf(Class<?> shape) {
+    public static String kebabCaseName(Class<?> shape) {
         return shape.getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
     }
 
@@ -74,7 +75,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
             MapperConfig<?> config, AnnotatedClass shape, JavaType declared) {
         return declared.getRawClass().isSealed()
                 ? new StdTypeResolverBuilder(JsonTypeInfo.Value.construct(
-                        JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, KIND, null, false, true, null))
+                        JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, KIND_PROPERTY, null, false, true, null))
                 : null;
     }
 
@@ -82,7 +83,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
     public @Nullable List<NamedType> findSubtypes(Annotated shape) {
         return shape.getRawType().isSealed()
                 ? listRecordTypes(shape.getRawType())
-                        .map(type -> new NamedType(type, kindOf(type)))
+                        .map(type -> new NamedType(type, kebabCaseName(type)))
                         .toList()
                 : null;
     }

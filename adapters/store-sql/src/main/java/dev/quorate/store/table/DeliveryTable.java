@@ -20,11 +20,11 @@ import org.jdbi.v3.core.Jdbi;
 public final class DeliveryTable {
     private final Jdbi database;
     private final RowSigner signatures;
-    private final StartedDeliveries begun = new StartedDeliveries();
+    private final StartedDeliveries startedDeliveries = new StartedDeliveries();
     /// Rows that no bot wrote and that have not been reported yet.
-    private final Map<Long, DeliveryRow> forged = new ConcurrentSkipListMap<>();
+    private final Map<Long, DeliveryRow> unreportedForgeries = new ConcurrentSkipListMap<>();
     /// The number of the latest delivery that an earlier bot started.
-    private volatile long before;
+    private volatile long startedByEarlierBot;
 
     public DeliveryTable(Jdbi database, RowSigner signatures) {
         this.database = database;
@@ -70,8 +70,8 @@ public final class DeliveryTable {
                 .execute();
     }
 
-    /// The caller must call `rememberBegun` after it commits this change.
-    public Optional<DeliveryRow> markBegun(IncomingMessage incoming) {
+    /// The caller must call `rememberStarted` after it commits this change.
+    public Optional<DeliveryRow> markStarted(IncomingMessage incoming) {
         return database.inTransaction(transaction -> {
             var row = transaction
                     .createQuery("select * from delivery where chat = :chat and id = :id and stage = 'kept'")
@@ -85,8 +85,8 @@ public final class DeliveryTable {
         });
     }
 
-    public void rememberBegun(DeliveryRow row) {
-        begun.add(row);
+    public void rememberStarted(DeliveryRow row) {
+        startedDeliveries.add(row);
     }
 
     public boolean markDone(IncomingMessage incoming) {
@@ -109,7 +109,7 @@ public final class DeliveryTable {
     }
 
     public List<UnfinishedMessage> listUnfinished(Instant now) {
-        before = readLatestStarted();
+        startedByEarlierBot = readLastStartedNumber();
         return database.inTransaction(transaction -> {
             deleteExpired(transaction, now);
             return transaction
@@ -118,7 +118,7 @@ public final class DeliveryTable {
                     .filter(staged -> isSigned(staged.row()))
                     .map(staged -> new UnfinishedMessage(
                             staged.row().toIncoming(),
-                            staged.stage().equals("begun") || staged.row().number() <= before))
+                            staged.stage().equals("begun") || staged.row().number() <= startedByEarlierBot))
                     .list();
         });
     }
@@ -126,11 +126,11 @@ public final class DeliveryTable {
     private record StagedRow(DeliveryRow row, String stage) {}
 
     /// Returns the number of the latest started delivery, to be stored with the next event.
-    public long latestStarted() {
-        return Math.max(before, begun.highestNumber());
+    public long lastStartedNumber() {
+        return Math.max(startedByEarlierBot, startedDeliveries.highestNumber());
     }
 
-    private long readLatestStarted() {
+    private long readLastStartedNumber() {
         if (!signatures.hasKey()) {
             return 0;
         }
@@ -141,13 +141,14 @@ public final class DeliveryTable {
     }
 
     private boolean mayBeStarted(DeliveryRow row) {
-        return isSigned(row) && (!signatures.hasKey() || (row.number() > before && !begun.contains(row)));
+        return isSigned(row)
+                && (!signatures.hasKey() || (row.number() > startedByEarlierBot && !startedDeliveries.contains(row)));
     }
 
     private boolean isSigned(DeliveryRow row) {
         var isSigned = row.isSigned(signatures);
         if (!isSigned) {
-            forged.put(row.number(), row);
+            unreportedForgeries.put(row.number(), row);
         }
         return isSigned;
     }
@@ -155,10 +156,10 @@ public final class DeliveryTable {
     /// Marks the forged rows found since the last call as `forged`, and returns one sentence for each.
     public List<String> reportForged() {
         var told = new ArrayList<String>();
-        forged.forEach((number, row) -> {
+        unreportedForgeries.forEach((number, row) -> {
             database.useHandle(handle -> handle.execute(
                     "update delivery set stage = 'forged' where number = ? and mac = ?", number, row.mac()));
-            forged.remove(number);
+            unreportedForgeries.remove(number);
             told.add("The delivery " + TextEscaper.escapeLine(row.id()) + ", which claims that "
                     + TextEscaper.escapeLine(row.accountChat())
                     + ":" + TextEscaper.escapeLine(row.accountId()) + " said something in "
@@ -169,7 +170,7 @@ public final class DeliveryTable {
     }
 
     public boolean hasForged() {
-        return !forged.isEmpty();
+        return !unreportedForgeries.isEmpty();
     }
 
     /// Signs all existing rows as they are.
@@ -185,6 +186,6 @@ public final class DeliveryTable {
     private static void deleteExpired(Handle transaction, Instant now) {
         transaction.execute(
                 "delete from delivery where kept_millis < ?",
-                now.minus(Inbox.REMEMBERED).toEpochMilli());
+                now.minus(Inbox.DELIVERY_RETENTION).toEpochMilli());
     }
 }

@@ -9,7 +9,7 @@ import org.jdbi.v3.core.config.ConfigRegistry;
 /// Replaces NUL with the Unicode replacement character, because a chat may send NUL and PostgreSQL cannot store it in
 /// text. Bodies are stored unchanged, because JSON escapes NUL.
 public final class NulReplacer extends AbstractArgumentFactory<String> {
-    private static final char SIGN = '\ufffd';
+    private static final char REPLACEMENT = '\ufffd';
 
     private NulReplacer() {
         super(Types.VARCHAR);
@@ -20,7 +20,7 @@ public final class NulReplacer extends AbstractArgumentFactory<String> {
     }
 
     public static String replaceNul(String text) {
-        return text.replace('\0', SIGN);
+        return text.replace('\0', REPLACEMENT);
     }
 
     @Override

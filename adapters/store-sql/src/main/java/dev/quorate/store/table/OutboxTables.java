@@ -25,7 +25,7 @@ public final class OutboxTables {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxTables.class);
 
     /// Entry numbers count milliseconds from here. People see them, and a late start keeps them short.
-    private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant NUMBERING_EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
     private final Jdbi database;
     private final RowSigner signatures;
@@ -52,7 +52,7 @@ public final class OutboxTables {
         }
     }
 
-    public void put(Instant at, List<Outgoing> outgoing) {
+    public void enqueue(Instant at, List<Outgoing> outgoing) {
         database.useTransaction(transaction -> insert(transaction, at, outgoing));
     }
 
@@ -100,7 +100,7 @@ public final class OutboxTables {
     }
 
     static long toEntryNumber(Instant at) {
-        return Duration.between(BEGINNING, at).toMillis();
+        return Duration.between(NUMBERING_EPOCH, at).toMillis();
     }
 
     public List<OutboxEntry> listWaiting(String chat, long number, int atMost) {
@@ -141,7 +141,7 @@ public final class OutboxTables {
         try {
             var notice = json.read(describeEntry(row.number()), row.body());
             if (!isSigned) {
-                throw new StoreException(describeEntry(row.number()) + SealTable.FORGED);
+                throw new StoreException(describeEntry(row.number()) + SealTable.FORGED_SUFFIX);
             }
             return notice;
         } catch (StoreException e) {
@@ -165,7 +165,7 @@ public final class OutboxTables {
         });
     }
 
-    public void keepNewest(String chat, int atMost) {
+    public void deleteAllButNewest(String chat, int atMost) {
         database.useHandle(handle ->
                 handle.createUpdate("""
                     delete from letter where chat = :chat and number <= (

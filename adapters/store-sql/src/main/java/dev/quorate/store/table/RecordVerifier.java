@@ -63,7 +63,7 @@ public record RecordVerifier(SealTable seals, RowSigner signatures, Optional<Aud
                 return Optional.of(describeMismatch(before.position() + 1, seals.readEventAt(link.position())));
             }
             if (!link.isSigned(signatures)) {
-                return Optional.of(seals.readEventAt(link.position()).describe() + SealTable.FORGED + ".");
+                return Optional.of(seals.readEventAt(link.position()).describe() + SealTable.FORGED_SUFFIX + ".");
             }
             before = link.checkpoint();
         }

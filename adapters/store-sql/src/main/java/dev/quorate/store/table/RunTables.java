@@ -46,7 +46,7 @@ public final class RunTables {
     public RunEntry append(RunEntry entry, AuditRecord.NoticeFactory about) {
         var body = codec.write(entry.run(), entry.sequence(), entry.event());
         database.useTransaction(transaction -> {
-            requireNext(transaction, entry.run(), entry.sequence());
+            requireNextSequence(transaction, entry.run(), entry.sequence());
             if (entry.event() instanceof RunEvent.Proposed(var request, var place, _)) {
                 if (entry.sequence() != 1) {
                     throw refusalException(entry, "a run is proposed once");
@@ -68,7 +68,7 @@ public final class RunTables {
         return entry;
     }
 
-    public static void requireNext(Handle transaction, RunId run, long sequence) {
+    public static void requireNextSequence(Handle transaction, RunId run, long sequence) {
         var last = transaction
                 .select("select coalesce(max(sequence), 0) from run_event where run_id = ?", run.value())
                 .mapTo(Long.class)
@@ -81,7 +81,7 @@ public final class RunTables {
 
     private static StoreException refusalException(RunEntry entry, String why) {
         return new StoreException(EventCodec.describeEvent(entry.run(), entry.sequence()) + " cannot be `"
-                + CoreTypeIntrospector.kindOf(entry.event().getClass()) + "`: " + why);
+                + CoreTypeIntrospector.kebabCaseName(entry.event().getClass()) + "`: " + why);
     }
 
     public static void insertRun(Handle transaction, RunId run, String cluster, Place place, String digest) {
@@ -100,7 +100,7 @@ public final class RunTables {
 
     public AuditCheckpoint insertSealed(
             Handle transaction, RunId run, long sequence, Instant at, Class<?> event, String body) {
-        var kind = CoreTypeIntrospector.kindOf(event);
+        var kind = CoreTypeIntrospector.kebabCaseName(event);
         var insert = "insert into run_event (run_id, sequence, at, kind, body) values (?, ?, ?, ?, ?)";
         transaction.execute(insert, run.value(), sequence, at.toString(), kind, body);
         return seals.sealEvent(transaction, run.value(), sequence, at.toString(), kind, body, lastDelivery.getAsLong());
@@ -141,7 +141,7 @@ public final class RunTables {
         var heads = seals.readEventChecks(run.value());
         for (var row : rows) {
             if (!heads.getOrDefault(row.sequence(), _ -> false).test(row)) {
-                throw new StoreException(EventCodec.describeEvent(run, row.sequence()) + SealTable.FORGED);
+                throw new StoreException(EventCodec.describeEvent(run, row.sequence()) + SealTable.FORGED_SUFFIX);
             }
         }
     }

@@ -15,9 +15,9 @@ import org.jdbi.v3.core.Jdbi;
 /// The table `seal` and every statement on it, in the SQL that SQLite and PostgreSQL share.
 public record SealTable(Jdbi database, RowSigner signatures) {
     /// Appended to the description of an event.
-    static final String FORGED = " was not written by a bot: its signature does not fit";
+    static final String FORGED_SUFFIX = " was not written by a bot: its signature does not fit";
 
-    private static final int PAGE = 1_000;
+    private static final int PAGE_SIZE = 1_000;
 
     /// Seals an event in the transaction that wrote it. Refuses to write after an event that no bot wrote, because
     /// that would vouch for it.
@@ -27,10 +27,10 @@ public record SealTable(Jdbi database, RowSigner signatures) {
             Handle transaction, String run, long sequence, String at, String kind, String body, long lastDelivery) {
         var last = readLastSeal(transaction);
         if (!last.isSigned(signatures)) {
-            throw new StoreException(last.describe() + FORGED + ", and nothing is written after it");
+            throw new StoreException(last.describe() + FORGED_SUFFIX + ", and nothing is written after it");
         }
         var position = last.position() + 1;
-        var head = SealedEvent.computeHead(position, last.head(), run, sequence, at, kind, body);
+        var head = SealedEvent.computeChainHash(position, last.head(), run, sequence, at, kind, body);
         var latest = Math.max(lastDelivery, last.lastDelivery());
         var mac = EventSeal.sign(signatures, position, head, latest);
         var insert = "insert into seal (position, run_id, sequence, head, heard, mac) values (?, ?, ?, ?, ?, ?)";
@@ -90,7 +90,7 @@ public record SealTable(Jdbi database, RowSigner signatures) {
     }
 
     private static List<EventSeal> readPage(Handle handle, long position) {
-        return handle.select("select * from seal where position > ? order by position limit ?", position, PAGE)
+        return handle.select("select * from seal where position > ? order by position limit ?", position, PAGE_SIZE)
                 .map((row, _) -> EventSeal.of(row))
                 .list();
     }
@@ -104,7 +104,7 @@ public record SealTable(Jdbi database, RowSigner signatures) {
                 var forged =
                         page.stream().filter(seal -> !seal.isSigned(signatures)).findFirst();
                 if (forged.isPresent()) {
-                    return new ForgeryScan(last, forged.map(seal -> seal.describe() + FORGED + "."));
+                    return new ForgeryScan(last, forged.map(seal -> seal.describe() + FORGED_SUFFIX + "."));
                 }
             }
             return new ForgeryScan(last, findUnsealed(handle).map(event -> event + " was put in beside the record."));
@@ -115,9 +115,10 @@ public record SealTable(Jdbi database, RowSigner signatures) {
     public record ForgeryScan(long to, Optional<String> forged) {}
 
     public List<SealedEvent> listSealedEvents(String run) {
-        return database.withHandle(handle -> handle.select(SELECT + " where s.run_id = ? order by s.position", run)
-                .map((row, _) -> toSealedEvent(row))
-                .list());
+        return database.withHandle(
+                handle -> handle.select(SELECT_EVENTS + " where s.run_id = ? order by s.position", run)
+                        .map((row, _) -> toSealedEvent(row))
+                        .list());
     }
 
     /// Returns a test for each sequence number of a run: whether an event is the one that a bot sealed there.
@@ -138,14 +139,14 @@ public record SealTable(Jdbi database, RowSigner signatures) {
 
     private record LinkedSeal(EventSeal seal, String previous) {
         boolean matchesEvent(StoredEvent event) {
-            var head = SealedEvent.computeHead(
+            var head = SealedEvent.computeChainHash(
                     seal.position(), previous, seal.run(), seal.sequence(), event.at(), event.kind(), event.body());
             return seal.head().equals(head);
         }
     }
 
     SealedEvent readEventAt(long position) {
-        return database.withHandle(handle -> handle.select(SELECT + " where s.position = ?", position)
+        return database.withHandle(handle -> handle.select(SELECT_EVENTS + " where s.position = ?", position)
                 .map((row, _) -> toSealedEvent(row))
                 .one());
     }
@@ -161,7 +162,7 @@ public record SealTable(Jdbi database, RowSigner signatures) {
                     where s.position > :position order by s.position limit :most\
                     """.formatted(signatures.hasKey() ? "s.heard, s.mac" : "0, ''"))
                         .bind("position", position)
-                        .bind("most", PAGE)
+                        .bind("most", PAGE_SIZE)
                         .map((row, _) -> new HashChainLink(
                                 row.getLong(1), row.getString(2), row.getString(3), row.getLong(4), row.getString(5)))
                         .list());
@@ -225,7 +226,7 @@ public record SealTable(Jdbi database, RowSigner signatures) {
     }
 
     /// The event or the previous seal may be missing. Their columns are then empty.
-    private static final String SELECT = """
+    private static final String SELECT_EVENTS = """
         select s.position, coalesce(p.head, '') as previous, s.run_id, s.sequence, coalesce(e.at, '') as at,
             coalesce(e.kind, '') as kind, coalesce(e.body, '') as body, s.head
         from seal s

@@ -11,7 +11,7 @@ public record SealedEvent(
         long position, String previous, String run, long sequence, String at, String kind, String body, String head) {
     /// Returns the SHA-256 of the previous head and all fields, one per line. Only the last field can contain a line
     /// break, so no two events give the same text.
-    public static String computeHead(
+    public static String computeChainHash(
             long position, String previous, String run, long sequence, String at, String kind, String body) {
         return Fingerprint.sha256(
                 String.join("\n", String.valueOf(position), previous, run, String.valueOf(sequence), at, kind, body));
@@ -27,7 +27,7 @@ public record SealedEvent(
     }
 
     boolean isIntact() {
-        return head.equals(computeHead(position, previous, run, sequence, at, kind, body));
+        return head.equals(computeChainHash(position, previous, run, sequence, at, kind, body));
     }
 
     String describe() {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /// older version or by a bot without a key is signed once, as it is. `store` is the store's name in messages.
 public record SigningTable(String store, Jdbi database, RowSigner signatures) {
     private static final Logger LOG = LoggerFactory.getLogger(SigningTable.class);
-    private static final String MARK = "everything here is signed";
+    private static final String SIGNED_MARK = "everything here is signed";
 
     /// Refuses a signed database if this bot has no key or a different one.
     public void requireSameKey() {
@@ -22,7 +22,7 @@ public record SigningTable(String store, Jdbi database, RowSigner signatures) {
                 throw new StoreException("the store " + store + " is signed, and this bot has no key for it; write"
                         + " store-key-file, with the key that the other bots have");
             }
-            if (!isOurMark(mark)) {
+            if (!isSignedWithOurKey(mark)) {
                 throw new StoreException("the store " + store + " is signed with another key than this bot has;"
                         + " give each bot the same store-key-file");
             }
@@ -34,7 +34,7 @@ public record SigningTable(String store, Jdbi database, RowSigner signatures) {
         if (!signatures.hasKey()) {
             return;
         }
-        if (readMark().filter(this::isOurMark).isEmpty()) {
+        if (readMark().filter(this::isSignedWithOurKey).isEmpty()) {
             if (marker.isSigned() && hasEvents()) {
                 throw new StoreException("the store " + store + " was signed and is not any more: somebody changed"
                         + " it, or put an older copy back. " + marker.howToTrust());
@@ -64,7 +64,7 @@ public record SigningTable(String store, Jdbi database, RowSigner signatures) {
         pages.write(() -> {
             new DeliveryTable(database, signatures).signAll();
             new OutboxTables(database, signatures).signAll();
-            database.useTransaction(this::setMark);
+            database.useTransaction(this::writeSignedMark);
             return Optional.empty();
         });
         if (events > 0) {
@@ -72,13 +72,13 @@ public record SigningTable(String store, Jdbi database, RowSigner signatures) {
         }
     }
 
-    private void setMark(Handle transaction) {
+    private void writeSignedMark(Handle transaction) {
         transaction.execute("delete from signing");
-        transaction.execute("insert into signing (id, mac) values (1, ?)", signatures.sign(MARK));
+        transaction.execute("insert into signing (id, mac) values (1, ?)", signatures.sign(SIGNED_MARK));
     }
 
-    private boolean isOurMark(String mark) {
-        return signatures.verify(mark, MARK);
+    private boolean isSignedWithOurKey(String mark) {
+        return signatures.verify(mark, SIGNED_MARK);
     }
 
     private Optional<String> readMark() {

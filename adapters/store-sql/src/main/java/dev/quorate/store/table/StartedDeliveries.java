@@ -9,18 +9,18 @@ import java.util.Set;
 /// The deliveries that this bot has started since it became leader. A row that somebody puts back into the table still
 /// has a valid signature, and must not take effect twice.
 final class StartedDeliveries {
-    private final Deque<DeliveryRow> inOrder = new ArrayDeque<>();
+    private final Deque<DeliveryRow> rowsInOrder = new ArrayDeque<>();
     private final Set<Long> numbers = new HashSet<>();
-    private long highest;
-    private long latest;
+    private long highestNumber;
+    private long newestMillis;
 
     synchronized void add(DeliveryRow row) {
-        inOrder.add(row);
+        rowsInOrder.add(row);
         numbers.add(row.number());
-        highest = Math.max(highest, row.number());
-        latest = Math.max(latest, row.kept());
-        while (isExpired(inOrder.getFirst())) {
-            numbers.remove(inOrder.removeFirst().number());
+        highestNumber = Math.max(highestNumber, row.number());
+        newestMillis = Math.max(newestMillis, row.kept());
+        while (isExpired(rowsInOrder.getFirst())) {
+            numbers.remove(rowsInOrder.removeFirst().number());
         }
     }
 
@@ -30,11 +30,11 @@ final class StartedDeliveries {
     }
 
     private boolean isExpired(DeliveryRow row) {
-        return row.kept() < latest - Inbox.REMEMBERED.toMillis();
+        return row.kept() < newestMillis - Inbox.DELIVERY_RETENTION.toMillis();
     }
 
     /// Returns the highest started delivery number, or 0 if there is none.
     synchronized long highestNumber() {
-        return highest;
+        return highestNumber;
     }
 }

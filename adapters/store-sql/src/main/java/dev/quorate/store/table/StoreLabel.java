@@ -13,7 +13,7 @@ public enum StoreLabel {
     /// A bot has dealt with this being an older copy. The other bots need not do that again.
     ACCEPTED;
 
-    private static final String ROW = " from memo where chat = 'record' and name = ?";
+    private static final String FROM_CLAUSE = " from memo where chat = 'record' and name = ?";
 
     /// Keeps an earlier time: a copy of a backup is as old as that.
     public void add(Handle handle, Instant at) {
@@ -22,14 +22,14 @@ public enum StoreLabel {
     }
 
     public Optional<Instant> read(Handle handle) {
-        return handle.select("select word" + ROW, name())
+        return handle.select("select word" + FROM_CLAUSE, name())
                 .mapTo(String.class)
                 .findOne()
                 .map(StoreLabel::parseTime);
     }
 
     public void remove(Handle handle) {
-        handle.execute("delete" + ROW, name());
+        handle.execute("delete" + FROM_CLAUSE, name());
     }
 
     private static Instant parseTime(String word) {

@@ -28,7 +28,7 @@ public record StoredEvent(RunId run, long sequence, String at, String kind, Stri
                     EventCodec.describeEvent(run, expected) + " is missing: the next one is " + sequence);
         }
         var event = reader.apply(body);
-        if (!CoreTypeIntrospector.kindOf(event.getClass()).equals(kind)) {
+        if (!CoreTypeIntrospector.kebabCaseName(event.getClass()).equals(kind)) {
             throw corruptException("its kind is `" + kind + "` and its body that of another");
         }
         return event;

@@ -64,7 +64,7 @@ final class EventCodecTest {
 
     @Test
     void kinds_are_the_names_of_the_records_and_nested_families_are_flat() {
-        assertThat(CoreTypeIntrospector.listRecordTypes(Action.class).map(CoreTypeIntrospector::kindOf))
+        assertThat(CoreTypeIntrospector.listRecordTypes(Action.class).map(CoreTypeIntrospector::kebabCaseName))
                 .contains("look", "remove-member", "write-drop-in", "unmask-and-reload")
                 .doesNotContain("on-host", "on-cluster")
                 .doesNotHaveDuplicates();

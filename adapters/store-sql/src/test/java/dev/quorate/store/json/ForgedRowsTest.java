@@ -56,7 +56,7 @@ final class ForgedRowsTest {
         address = server.database();
         ada = standby("ada", "a key that both of them have in common");
         bob = standby("bob", "a key that both of them have in common");
-        leading = ada.tryLead().orElseThrow();
+        leading = ada.tryAcquireLease().orElseThrow();
         leading.append(RUN, 0, NOW, new EventSamples(1).proposed());
     }
 
@@ -122,7 +122,7 @@ final class ForgedRowsTest {
         assertThat(leading.inbox().unclaimed()).isEmpty();
         assertThat(leading.inbox().claim(approval("Ev1"))).isFalse();
         leading.releaseLease();
-        var next = bob.tryLead().orElseThrow();
+        var next = bob.tryAcquireLease().orElseThrow();
         assertThat(next.inbox().unfinished(NOW))
                 .singleElement()
                 .satisfies(unfinishedMessage ->
@@ -159,7 +159,7 @@ final class ForgedRowsTest {
                 "no"));
         var body = new EventCodec().write(RUN, 2, vote);
         var last = leading.listSealedEvents(RUN).getLast();
-        var head = SealedEvent.computeHead(2, last.head(), RUN.value(), 2, NOW.toString(), "voted", body);
+        var head = SealedEvent.computeChainHash(2, last.head(), RUN.value(), 2, NOW.toString(), "voted", body);
         sql("insert into run_event values ('" + RUN + "', 2, '" + NOW + "', 'voted', '" + body.replace("'", "''")
                 + "')");
         sql("insert into seal (position, run_id, sequence, head) values (2, '" + RUN + "', 2, '" + head + "')");
@@ -187,7 +187,7 @@ final class ForgedRowsTest {
         leading.releaseLease();
         sql("delete from signing");
         sql("update seal set mac = ''");
-        assertThatThrownBy(() -> ada.tryLead())
+        assertThatThrownBy(() -> ada.tryAcquireLease())
                 .isInstanceOf(StoreException.class)
                 .hasMessageContaining("was signed and is not any more")
                 .hasMessageContaining("remove " + folder.resolve("ada.signed"));
@@ -207,13 +207,13 @@ final class ForgedRowsTest {
     void a_record_that_bots_without_a_key_wrote_is_signed_once_as_it_is() {
         address = postgres.database();
         try (var old = standby("old", Optional.empty())) {
-            var before = old.tryLead().orElseThrow();
+            var before = old.tryAcquireLease().orElseThrow();
             before.append(RUN, 0, NOW, new EventSamples(1).proposed());
             before.inbox().add(approval("Ev1"), NOW);
             before.releaseLease();
         }
         try (var next = standby("next", "a key that they get later, all of them")) {
-            var journal = next.tryLead().orElseThrow();
+            var journal = next.tryAcquireLease().orElseThrow();
             assertThat(journal.entries(RUN)).hasSize(1);
             assertThat(journal.inbox().unclaimed()).containsExactly(approval("Ev1"));
             assertThat(journal.verify(Optional.empty())).isInstanceOf(RecordVerification.Intact.class);

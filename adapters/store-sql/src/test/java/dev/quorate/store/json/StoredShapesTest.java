@@ -48,7 +48,7 @@ final class StoredShapesTest {
                     shape.getTypeName(),
                     "one of "
                             + CoreTypeIntrospector.listRecordTypes(shape)
-                                    .map(CoreTypeIntrospector::kindOf)
+                                    .map(CoreTypeIntrospector::kebabCaseName)
                                     .toList());
             CoreTypeIntrospector.listRecordTypes(shape).forEach(part -> add(part, shapes));
         } else if (shape.isEnum()) {

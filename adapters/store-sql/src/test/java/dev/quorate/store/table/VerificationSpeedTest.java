@@ -70,7 +70,7 @@ final class VerificationSpeedTest {
             var sequence = 1 + (position - 1) % (EVENTS / RUNS);
             var at = Instant.EPOCH.plusMillis(position).toString();
             var body = "{\"kind\":\"recovered\",\"was\":\"" + TEXT + position + "\"}";
-            head = SealedEvent.computeHead(position, head, run, sequence, at, "recovered", body);
+            head = SealedEvent.computeChainHash(position, head, run, sequence, at, "recovered", body);
             events.add(run, sequence, at, body);
             seals.add(position, run, sequence, head, EventSeal.sign(signatures, position, head, 0));
             if (position % 10_000 == 0) {

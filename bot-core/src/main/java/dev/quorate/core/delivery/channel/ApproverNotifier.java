@@ -27,32 +27,32 @@ final class ApproverNotifier<M> {
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
-    private final ChatRenderer<M> rendering;
+    private final ChatRenderer<M> renderer;
     private final Function<Request, List<String>> approvers;
-    private final Map<RunId, Card> open = new LinkedHashMap<>();
+    private final Map<RunId, Card> openCards = new LinkedHashMap<>();
 
     ApproverNotifier(
             ChatCaller<M> chatCaller,
             ChannelMetadata channelMetadata,
-            ChatRenderer<M> rendering,
+            ChatRenderer<M> renderer,
             Function<Request, List<String>> approvers) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
-        this.rendering = rendering;
+        this.renderer = renderer;
         this.approvers = approvers;
     }
 
     /// Tracks whether this card still waits for votes.
     void track(Card card) {
         if (card.state() == RunState.WAITING) {
-            open.put(card.run(), card);
+            openCards.put(card.run(), card);
         } else {
-            open.remove(card.run());
+            openCards.remove(card.run());
         }
     }
 
     /// Mentions the approvers of a waiting card once. Returns empty if there is nothing to wait for.
-    Optional<Instant> mentionApprovers(Card card, long entry, Instant written, Optional<CommandOrigin> asked) {
+    Optional<Instant> mentionApprovers(Card card, long entry, Instant queuedAt, Optional<CommandOrigin> asked) {
         if (card.state() != RunState.WAITING) {
             return Optional.empty();
         }
@@ -61,13 +61,13 @@ final class ApproverNotifier<M> {
             return Optional.empty();
         }
         var key = MessageKey.of(entry, "call");
-        return postOnce("called", card, () -> rendering.renderMention(card, members), key, written);
+        return postOnce("called", card, () -> renderer.renderMention(card, members), key, queuedAt);
     }
 
     /// Sends the reminders that are due. Returns the time of the next turn.
     Instant sendDueReminders() {
         var next = NextTurn.NEVER;
-        for (var card : List.copyOf(open.values())) {
+        for (var card : List.copyOf(openCards.values())) {
             var due = reminderTime(card);
             var left = Duration.between(chatCaller.wallTime(), due);
             if (left.isPositive()) {
@@ -75,7 +75,7 @@ final class ApproverNotifier<M> {
             } else {
                 var until = remind(card);
                 if (until.isEmpty()) {
-                    open.remove(card.run());
+                    openCards.remove(card.run());
                     return chatCaller.now();
                 }
                 next = NextTurn.earlierOf(next, until.get());
@@ -93,26 +93,26 @@ final class ApproverNotifier<M> {
             return Optional.empty();
         }
         var key = MessageKey.of(0, "reminder " + card.run());
-        return postOnce("reminded", card, () -> rendering.renderReminder(card, members), key, reminderTime(card));
+        return postOnce("reminded", card, () -> renderer.renderReminder(card, members), key, reminderTime(card));
     }
 
     private boolean isExpired(Card card) {
         return !chatCaller.wallTime().isBefore(card.request().expires());
     }
 
-    private Optional<Instant> postOnce(String what, Card card, Supplier<M> message, MessageKey key, Instant written) {
+    private Optional<Instant> postOnce(String what, Card card, Supplier<M> message, MessageKey key, Instant queuedAt) {
         var metadataKey = what + "/" + card.run();
         if (channelMetadata.has(metadataKey)) {
             return Optional.empty();
         }
-        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, message, key, written)) {
+        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, message, key, queuedAt)) {
             case Result.Done<PostedMessage>(var sent) -> {
                 channelMetadata.store(Map.of(metadataKey, channelMetadata.prefixWithChannel(sent.id())));
                 yield Optional.empty();
             }
             case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> no -> {
-                var until = chatCaller.retryTimeIfUnclear(no, written);
+                var until = chatCaller.retryTimeIfUnclear(no, queuedAt);
                 if (until.isEmpty()) {
                     LOG.error("nobody was called for {}: {}", card.run(), no.error());
                 }

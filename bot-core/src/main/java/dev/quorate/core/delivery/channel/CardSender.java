@@ -28,39 +28,39 @@ final class CardSender<M> {
     /// The undelivered cards of one run.
     private static final class PendingCard {
         private final List<Long> entries = new ArrayList<>();
-        private final long first;
+        private final long firstEntry;
         private final Place place;
         private Card newest;
-        private Instant written;
-        private boolean opens;
+        private Instant queuedAt;
+        private boolean isFirstCard;
         private boolean isShown;
 
         /// Why the chat refused the card. If present, only plain text is posted.
-        private Optional<String> refused = Optional.empty();
+        private Optional<String> refusalError = Optional.empty();
 
-        PendingCard(OutboxEntry entry, Card card, boolean opens) {
-            first = entry.number();
+        PendingCard(OutboxEntry entry, Card card, boolean isFirstCard) {
+            firstEntry = entry.number();
             place = entry.outgoing().place();
             newest = card;
-            written = entry.at();
-            this.opens = opens;
+            queuedAt = entry.at();
+            this.isFirstCard = isFirstCard;
         }
 
         void add(OutboxEntry entry, Card card) {
             entries.add(entry.number());
             newest = card;
-            written = entry.at();
+            queuedAt = entry.at();
             isShown = false;
         }
     }
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
-    private final ChatRenderer<M> rendering;
+    private final ChatRenderer<M> renderer;
     private final String chat;
     private final ApproverNotifier<M> approverNotifier;
     private final WholePlanSender<M> plans;
-    private final Map<RunId, PendingCard> waiting = new LinkedHashMap<>();
+    private final Map<RunId, PendingCard> pendingCards = new LinkedHashMap<>();
 
     CardSender(
             ChatCaller<M> chatCaller,
@@ -69,7 +69,7 @@ final class CardSender<M> {
             ApproverNotifier<M> approverNotifier) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
-        rendering = context.rendering();
+        renderer = context.rendering();
         chat = context.dialect().name();
         this.approverNotifier = approverNotifier;
         plans = new WholePlanSender<>(chatCaller, channelMetadata, context);
@@ -77,45 +77,46 @@ final class CardSender<M> {
 
     /// Queues a card. Returns true if it needs a first post, which must be made in order with the lines.
     boolean add(OutboxEntry entry, Card card) {
-        var known = waiting.get(card.run());
-        var opens = known == null && channelMetadata.cardMessage(card.run()).isEmpty();
+        var known = pendingCards.get(card.run());
+        var isFirstCard =
+                known == null && channelMetadata.cardMessage(card.run()).isEmpty();
         if (known == null) {
-            known = new PendingCard(entry, card, opens);
-            waiting.put(card.run(), known);
+            known = new PendingCard(entry, card, isFirstCard);
+            pendingCards.put(card.run(), known);
         }
         known.add(entry, card);
         approverNotifier.track(card);
-        return opens;
+        return isFirstCard;
     }
 
     /// Posts the card of a run. Returns the next turn: now once it is posted, later if it must wait.
-    Instant postFirstCard(RunId run, Runnable opened) {
-        var card = waiting.get(run);
+    Instant postFirstCard(RunId run, Runnable onOpened) {
+        var card = pendingCards.get(run);
         if (card == null) {
-            opened.run();
+            onOpened.run();
             return chatCaller.now();
         }
-        if (card.refused.isPresent()) {
-            return postFallback(card, card.refused.get(), opened);
+        if (card.refusalError.isPresent()) {
+            return postFallback(card, card.refusalError.get(), onOpened);
         }
         var inThread = channelMetadata.originOf(card.place).flatMap(CommandOrigin::cardIn);
         channelMetadata.registerPlan(card.newest);
-        var key = MessageKey.of(card.first);
+        var key = MessageKey.of(card.firstEntry);
         var posted =
-                chatCaller.post(inThread, inThread.isPresent(), () -> renderSafely(card.newest), key, card.written);
+                chatCaller.post(inThread, inThread.isPresent(), () -> renderSafely(card.newest), key, card.queuedAt);
         return switch (posted) {
             case Result.Done<PostedMessage>(var sent) -> {
-                storePosted(card, sent, inThread);
-                card.opens = false;
-                opened.run();
+                storeCardLocation(card, sent, inThread);
+                card.isFirstCard = false;
+                onOpened.run();
                 yield chatCaller.now();
             }
             case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
-            case Result.Refused<PostedMessage> no -> markRefused(card, no.error());
+            case Result.Refused<PostedMessage> refusal -> markRefused(card, refusal.error());
         };
     }
 
-    private void storePosted(PendingCard card, PostedMessage sent, Optional<String> thread) {
+    private void storeCardLocation(PendingCard card, PostedMessage sent, Optional<String> thread) {
         var metadata = new HashMap<>(
                 channelMetadata.cardMetadata(card.newest, card.place, sent.id(), thread.orElse(sent.id())));
         metadata.putAll(plans.metadataForCard(card.newest, sent));
@@ -125,58 +126,58 @@ final class CardSender<M> {
 
     private Instant markRefused(PendingCard card, String error) {
         LOG.error("{} refused the card of {}: {}. Words take its place.", chat, card.newest.run(), error);
-        card.refused = Optional.of(error);
+        card.refusalError = Optional.of(error);
         return chatCaller.now();
     }
 
     /// Posts text instead of a refused card. The run is still reported in lines, and in the other chats.
-    private Instant postFallback(PendingCard card, String error, Runnable opened) {
+    private Instant postFallback(PendingCard card, String error, Runnable onOpened) {
         var plan = card.newest.request().plan();
-        var words = rendering.renderText(FallbackText.truncate(
+        var words = renderer.renderText(FallbackText.truncate(
                 chat + " refused the card of this plan, " + error + ". All of it is in the file below, and"
                         + " typed commands still work. "
                         + plan.title() + ": say `approve "
                         + plan.digest().brief() + "` or `deny "
                         + plan.digest().brief() + " because ...`."));
         return switch (chatCaller.post(
-                Optional.empty(), false, () -> words, MessageKey.of(card.first, "plain"), card.written)) {
+                Optional.empty(), false, () -> words, MessageKey.of(card.firstEntry, "plain"), card.queuedAt)) {
             case Result.Done<PostedMessage>(var sent) -> {
                 var metadata =
                         new HashMap<>(channelMetadata.cardMetadata(card.newest, card.place, sent.id(), sent.id()));
                 metadata.putAll(WholePlanSender.metadataWithoutCard(card.newest));
                 channelMetadata.store(metadata);
-                card.opens = false;
+                card.isFirstCard = false;
                 card.isShown = true;
-                opened.run();
+                onOpened.run();
                 yield chatCaller.now();
             }
             case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
-            case Result.Refused<PostedMessage> no ->
-                retryTime(card, no).orElseGet(() -> {
+            case Result.Refused<PostedMessage> refusal ->
+                retryTime(card, refusal).orElseGet(() -> {
                     channelMetadata.markDelivered(card.entries, Map.of());
-                    return dropCard(card, opened);
+                    return dropCard(card, onOpened);
                 });
         };
     }
 
     /// Returns when to retry the card itself, if the chat refuses even plain text.
-    private Optional<Instant> retryTime(PendingCard card, Result.Refused<?> no) {
-        var until = chatCaller.retryTimeIfUnclear(no, card.written);
-        until.ifPresent(_ -> card.refused = Optional.empty());
+    private Optional<Instant> retryTime(PendingCard card, Result.Refused<?> refusal) {
+        var until = chatCaller.retryTimeIfUnclear(refusal, card.queuedAt);
+        until.ifPresent(_ -> card.refusalError = Optional.empty());
         return until;
     }
 
-    private Instant dropCard(PendingCard card, Runnable opened) {
-        waiting.remove(card.newest.run());
-        opened.run();
+    private Instant dropCard(PendingCard card, Runnable onOpened) {
+        pendingCards.remove(card.newest.run());
+        onOpened.run();
         return chatCaller.now();
     }
 
     /// Edits the card that has waited longest, and mentions the people who must be notified of it.
     Instant sendNext() {
         var next = NextTurn.NEVER;
-        for (var card : List.copyOf(waiting.values())) {
-            if (!card.opens) {
+        for (var card : List.copyOf(pendingCards.values())) {
+            if (!card.isFirstCard) {
                 var turn = card.isShown ? sendFollowUps(card) : editCard(card);
                 if (!turn.isAfter(chatCaller.now())) {
                     return turn;
@@ -192,13 +193,13 @@ final class CardSender<M> {
         if (sent.isEmpty()) {
             return repostCard(card);
         }
-        var isRefused = card.refused.isPresent();
+        var isRefused = card.refusalError.isPresent();
         if (isRefused && card.newest.state() == RunState.WAITING) {
             // The posted message shows the plan or says where it is. It must stay until the plan is decided.
             return markShown(card);
         }
         return switch (chatCaller.update(
-                sent.get(), () -> isRefused ? renderState(card.newest) : renderSafely(card.newest), 0, card.written)) {
+                sent.get(), () -> isRefused ? renderState(card.newest) : renderSafely(card.newest), 0, card.queuedAt)) {
             case Result.Done<String> _ -> {
                 if (!isRefused) {
                     plans.markShown(card.newest);
@@ -206,12 +207,19 @@ final class CardSender<M> {
                 yield markShown(card);
             }
             case Result.Later<String>(var pause) -> chatCaller.timeAfter(pause);
-            case Result.Refused<String> no
-            when no.reach() == Result.Scope.UNCLEAR ->
-                isRefused ? retryTime(card, no).orElseGet(() -> markShown(card)) : markRefused(card, no.error());
-            case Result.Refused<String> no -> {
+            case Result.Refused<String> refusal
+            when refusal.reach() == Result.Scope.UNCLEAR ->
+                isRefused
+                        ? retryTime(card, refusal).orElseGet(() -> markShown(card))
+                        : markRefused(card, refusal.error());
+            case Result.Refused<String> refusal -> {
                 var run = card.newest.run();
-                LOG.error("{} refused the edit of the card of {}: {}. {}", chat, run, no.error(), no.whatToDo());
+                LOG.error(
+                        "{} refused the edit of the card of {}: {}. {}",
+                        chat,
+                        run,
+                        refusal.error(),
+                        refusal.whatToDo());
                 yield repostCard(card);
             }
         };
@@ -223,14 +231,14 @@ final class CardSender<M> {
         var before = channelMetadata.cardMessage(card.newest.run());
         var root = channelMetadata.threadRoot(card.newest.run()).filter(at -> !before.equals(Optional.of(at)));
         var key = MessageKey.of(card.entries.getFirst(), "again");
-        return switch (chatCaller.post(root, root.isPresent(), () -> renderSafely(card.newest), key, card.written)) {
+        return switch (chatCaller.post(root, root.isPresent(), () -> renderSafely(card.newest), key, card.queuedAt)) {
             case Result.Done<PostedMessage>(var sent) -> {
-                storePosted(card, sent, root);
+                storeCardLocation(card, sent, root);
                 yield chatCaller.now();
             }
             case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
-            case Result.Refused<PostedMessage> no -> {
-                LOG.error("no card of {} could be posted in {}: {}", card.newest.run(), chat, no.error());
+            case Result.Refused<PostedMessage> refusal -> {
+                LOG.error("no card of {} could be posted in {}: {}", card.newest.run(), chat, refusal.error());
                 yield markShown(card);
             }
         };
@@ -242,35 +250,35 @@ final class CardSender<M> {
     }
 
     private Instant sendFollowUps(PendingCard card) {
-        var whole = plans.sendNext(card.newest, card.first, card.written);
+        var whole = plans.sendNext(card.newest, card.firstEntry, card.queuedAt);
         if (whole.isPresent()) {
             return whole.get();
         }
         var until = approverNotifier.mentionApprovers(
-                card.newest, card.first, card.written, channelMetadata.originOf(card.place));
+                card.newest, card.firstEntry, card.queuedAt, channelMetadata.originOf(card.place));
         if (until.isPresent()) {
             return until.get();
         }
         channelMetadata.markDelivered(card.entries, Map.of());
-        waiting.remove(card.newest.run());
+        pendingCards.remove(card.newest.run());
         return chatCaller.now();
     }
 
     private M renderState(Card card) {
-        return rendering.renderText(card.request().plan().title() + ": " + card.stateLabel() + ".");
+        return renderer.renderText(card.request().plan().title() + ": " + card.stateLabel() + ".");
     }
 
     private M renderSafely(Card card) {
         try {
-            return rendering.renderCard(card);
+            return renderer.renderCard(card);
         } catch (RuntimeException e) {
             LOG.error("the card of {} cannot be laid out", card.run(), e);
-            return rendering.renderText(FallbackText.truncate(
+            return renderer.renderText(FallbackText.truncate(
                     card.request().plan().title() + ": " + card.stateLabel() + ". " + card.last()));
         }
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty();
+        return pendingCards.isEmpty();
     }
 }

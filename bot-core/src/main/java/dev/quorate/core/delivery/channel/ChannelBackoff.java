@@ -10,19 +10,19 @@ import org.slf4j.LoggerFactory;
 /// Tracks whether one channel's sender can reach the chat, and how long to back off when it cannot.
 final class ChannelBackoff {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelBackoff.class);
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(15);
-    private static final Duration SOMEBODY_MUST_ACT = Duration.ofMinutes(1);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
+    private static final Duration REFUSAL_PAUSE = Duration.ofMinutes(1);
 
     /// An outage lasts from the first call that failed to the first that did not, by the wall clock.
     record Outage(Instant from, Instant to) {}
 
     private final String chat;
     private final String channel;
-    private Instant restingUntil = Instant.MIN;
+    private Instant pausedUntil = Instant.MIN;
     private int failures;
     private Optional<Instant> downSince = Optional.empty();
-    private Optional<Outage> last = Optional.empty();
+    private Optional<Outage> lastOutage = Optional.empty();
 
     ChannelBackoff(String chat, String channel) {
         this.chat = chat;
@@ -30,38 +30,38 @@ final class ChannelBackoff {
     }
 
     Instant pausedUntil() {
-        return restingUntil;
+        return pausedUntil;
     }
 
     Optional<Outage> lastOutage() {
-        return last;
+        return lastOutage;
     }
 
-    void onAnswer(Instant wall) {
-        downSince.ifPresent(since -> last = Optional.of(new Outage(since, wall)));
+    void onChatResponse(Instant wallTime) {
+        downSince.ifPresent(since -> lastOutage = Optional.of(new Outage(since, wallTime)));
         downSince = Optional.empty();
         failures = 0;
     }
 
     /// When to try again.
-    Instant onFailure(Instant now, Instant wall, String why) {
+    Instant onFailure(Instant now, Instant wallTime, String why) {
         if (downSince.isEmpty()) {
-            downSince = Optional.of(wall);
+            downSince = Optional.of(wallTime);
             LOG.warn("{} was not reached for {}: {}; what is to be told waits", chat, channel, why);
         }
-        var pause = FIRST.multipliedBy(1L << Math.min(failures, 4));
+        var pause = FIRST_PAUSE.multipliedBy(1L << Math.min(failures, 4));
         failures++;
-        return pauseFor(now, pause.compareTo(LONGEST) > 0 ? LONGEST : pause);
+        return pauseFor(now, pause.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause);
     }
 
     /// Returns when to retry after a refusal that only a person can fix.
-    Instant onRefusal(Instant now, Result.Refused<?> no) {
-        LOG.error("{} refuses everything for {}: {}. {}", chat, channel, no.error(), no.whatToDo());
-        return pauseFor(now, SOMEBODY_MUST_ACT);
+    Instant onRefusal(Instant now, Result.Refused<?> refusal) {
+        LOG.error("{} refuses everything for {}: {}. {}", chat, channel, refusal.error(), refusal.whatToDo());
+        return pauseFor(now, REFUSAL_PAUSE);
     }
 
     Instant pauseFor(Instant now, Duration pause) {
-        restingUntil = now.plus(pause);
-        return restingUntil;
+        pausedUntil = now.plus(pause);
+        return pausedUntil;
     }
 }

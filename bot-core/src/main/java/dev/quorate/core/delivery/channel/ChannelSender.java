@@ -22,10 +22,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 ///
 /// Each turn does one thing and returns the time of the next turn. The caller does the scheduling.
 public final class ChannelSender<M> {
-    private static final int ROOM = 2_000;
+    private static final int QUEUE_CAPACITY = 2_000;
 
     /// The summary calls people and holds up the channel's other lines, so it waits no longer after the run's end.
-    private static final Duration SUMMARY_WAITS = Duration.ofSeconds(10);
+    private static final Duration MAX_SUMMARY_WAIT = Duration.ofSeconds(10);
 
     /// An item that must be posted in order.
     private sealed interface QueuedItem {
@@ -45,8 +45,8 @@ public final class ChannelSender<M> {
     private final HostLogSender<M> logs;
     private final QuorumPictureSender<M> pictures;
     private final LateDeliveryReporter<M> late;
-    private final Deque<QueuedItem> waiting = new ArrayDeque<>();
-    private final Queue<OutboxEntry> arrived = new LinkedBlockingQueue<>(ROOM);
+    private final Deque<QueuedItem> sendQueue = new ArrayDeque<>();
+    private final Queue<OutboxEntry> unroutedEntries = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
 
     public ChannelSender(String channel, DeliveryContext<M> context) {
         chatCaller = new ChatCaller<>(context, channel);
@@ -62,14 +62,14 @@ public final class ChannelSender<M> {
     }
 
     /// Adds an entry that was already waiting when this process started.
-    public void addFromEarlierStart(OutboxEntry entry) {
-        chatCaller.markFromEarlierStart(entry.number());
+    public void addBacklogEntry(OutboxEntry entry) {
+        chatCaller.markBacklogEntry(entry.number());
         route(entry);
     }
 
     /// Adds an entry. Returns false if the queue is full.
     public boolean add(OutboxEntry entry) {
-        return arrived.offer(entry);
+        return unroutedEntries.offer(entry);
     }
 
     /// Registers a card that was shown before this process started and is still waiting.
@@ -83,7 +83,7 @@ public final class ChannelSender<M> {
 
     /// Does one thing, if allowed. Returns the time of the next turn: now or earlier if more work is ready.
     public Instant sendNext() {
-        routeArrived();
+        routeNewEntries();
         var now = chatCaller.now();
         if (now.isBefore(chatCaller.pausedUntil())) {
             return chatCaller.pausedUntil();
@@ -95,7 +95,7 @@ public final class ChannelSender<M> {
         var shown = NextTurn.earlierOf(
                 incidents.sendNext(), NextTurn.earlierOf(cards.sendNext(), approverNotifier.sendDueReminders()));
         var next = NextTurn.earlierOf(told, shown);
-        if (!next.isAfter(now) || !waiting.isEmpty()) {
+        if (!next.isAfter(now) || !sendQueue.isEmpty()) {
             return next;
         }
         var rest = logs.isEmpty() ? pictures.sendNext() : logs.sendNext();
@@ -106,10 +106,10 @@ public final class ChannelSender<M> {
     }
 
     /// Sorting reads stored metadata. If that fails, the outbox entry stays queued for the next turn.
-    private void routeArrived() {
-        for (var entry = arrived.peek(); entry != null; entry = arrived.peek()) {
+    private void routeNewEntries() {
+        for (var entry = unroutedEntries.peek(); entry != null; entry = unroutedEntries.peek()) {
             route(entry);
-            arrived.remove();
+            unroutedEntries.remove();
         }
     }
 
@@ -117,7 +117,7 @@ public final class ChannelSender<M> {
         switch (entry.outgoing().notice()) {
             case Notice.CardShown(var card) -> {
                 if (cards.add(entry, card)) {
-                    waiting.addLast(new QueuedItem.FirstCard(card.run()));
+                    sendQueue.addLast(new QueuedItem.FirstCard(card.run()));
                 }
             }
             case Notice.Incident incident -> incidents.add(entry, incident);
@@ -127,17 +127,17 @@ public final class ChannelSender<M> {
                 if (endsStep(step)) {
                     logs.endLogs(step.run(), entry.number());
                 }
-                waiting.addLast(new QueuedItem.Line(entry));
+                sendQueue.addLast(new QueuedItem.Line(entry));
             }
             case Notice.RunChanged run -> {
                 if (pausesOrEndsRun(run)) {
                     logs.endLogs(run.run(), entry.number());
                 }
                 if (run.state().isOver()) {
-                    var until = chatCaller.deadlineAfter(SUMMARY_WAITS, entry.at());
-                    waiting.addLast(new QueuedItem.Attachments(run.run(), until));
+                    var until = chatCaller.deadlineAfter(MAX_SUMMARY_WAIT, entry.at());
+                    sendQueue.addLast(new QueuedItem.Attachments(run.run(), until));
                 }
-                waiting.addLast(new QueuedItem.Line(entry));
+                sendQueue.addLast(new QueuedItem.Line(entry));
             }
             case Notice.VoteCast _,
                     Notice.HealthSeen _,
@@ -149,7 +149,7 @@ public final class ChannelSender<M> {
                     Notice.AlreadyAsked _,
                     Notice.Timed _,
                     Notice.Abridged _,
-                    Notice.Broken _ -> waiting.addLast(new QueuedItem.Line(entry));
+                    Notice.Broken _ -> sendQueue.addLast(new QueuedItem.Line(entry));
         }
     }
 
@@ -176,35 +176,35 @@ public final class ChannelSender<M> {
             if (pausesOrEndsRun(run)) {
                 metadata.putAll(logs.endMetadata(run.run(), entry.number()));
             }
-            if (run.state().isOver() && !pictures.isSettled(run.run())) {
-                metadata.put(QuorumPictureSender.metadataKey(run.run()), QuorumPictureSender.OWED);
+            if (run.state().isOver() && !pictures.isSentOrSkipped(run.run())) {
+                metadata.put(QuorumPictureSender.metadataKey(run.run()), QuorumPictureSender.PENDING);
             }
         }
         return metadata;
     }
 
     private Instant sendNextInOrder() {
-        return switch (waiting.peekFirst()) {
+        return switch (sendQueue.peekFirst()) {
             case null -> NextTurn.NEVER;
-            case QueuedItem.FirstCard(var run) -> cards.postFirstCard(run, waiting::removeFirst);
+            case QueuedItem.FirstCard(var run) -> cards.postFirstCard(run, sendQueue::removeFirst);
             case QueuedItem.Attachments(var run, var until) -> sendAttachments(run, until);
             case QueuedItem.Line _ -> lines.sendNext(leadingLineEntries());
         };
     }
 
     private Instant sendAttachments(RunId run, Instant until) {
-        if (chatCaller.now().isBefore(until) && (logs.hasLogsOf(run) || !pictures.isSettled(run))) {
+        if (chatCaller.now().isBefore(until) && (logs.hasLogsOf(run) || !pictures.isSentOrSkipped(run))) {
             pictures.enqueue(run);
             return NextTurn.earlierOf(until, logs.hasLogsOf(run) ? logs.sendNext() : pictures.sendNext());
         }
-        waiting.removeFirst();
+        sendQueue.removeFirst();
         return chatCaller.now();
     }
 
     private List<OutboxEntry> leadingLineEntries() {
         var first = new ArrayList<OutboxEntry>();
-        for (var item : waiting) {
-            if (first.size() == LineBatch.MOST || !(item instanceof QueuedItem.Line(var entry))) {
+        for (var item : sendQueue) {
+            if (first.size() == LineBatch.MAX_ENTRIES || !(item instanceof QueuedItem.Line(var entry))) {
                 break;
             }
             first.add(entry);
@@ -214,7 +214,7 @@ public final class ChannelSender<M> {
 
     private void onDelivered(List<OutboxEntry> entries) {
         entries.forEach(entry -> {
-            waiting.remove(new QueuedItem.Line(entry));
+            sendQueue.remove(new QueuedItem.Line(entry));
             if (entry.outgoing().notice() instanceof Notice.RunChanged run
                     && run.state().isOver()) {
                 pictures.enqueue(run.run());

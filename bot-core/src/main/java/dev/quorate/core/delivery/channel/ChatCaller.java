@@ -35,12 +35,12 @@ public final class ChatCaller<M> {
     private final ChatClient<M> api;
     private final ChatDialect dialect;
     private final Clock clock;
-    private final Clock steady;
+    private final Clock monotonicClock;
     private final ChatLimits.SharedLimiters limits;
     private final String channel;
-    private final RateLimiter posts;
+    private final RateLimiter postLimiter;
     private final ChannelBackoff backoff;
-    private final UploadBackoff uploads = new UploadBackoff();
+    private final UploadBackoff uploadBackoff = new UploadBackoff();
     private final UnconfirmedPosts unconfirmed = new UnconfirmedPosts();
     private final SentMessageCache messageCache = new SentMessageCache();
 
@@ -48,10 +48,10 @@ public final class ChatCaller<M> {
         api = new LeaderOnlyClient<>(context.api(), context.outbox()::isLeader);
         dialect = context.dialect();
         clock = context.clock();
-        steady = clock.monotonic();
+        monotonicClock = clock.monotonic();
         limits = context.limits();
         this.channel = channel;
-        posts = dialect.limits().posts().newLimiter();
+        postLimiter = dialect.limits().posts().newLimiter();
         backoff = new ChannelBackoff(context.dialect().name(), channel);
     }
 
@@ -61,7 +61,7 @@ public final class ChatCaller<M> {
 
     /// Returns steady time, for turns and pauses. Setting the wall clock back ten minutes must not silence a channel.
     Instant now() {
-        return steady.now();
+        return monotonicClock.now();
     }
 
     Instant timeAfter(Duration pause) {
@@ -87,39 +87,39 @@ public final class ChatCaller<M> {
         return backoff.lastOutage();
     }
 
-    void markFromEarlierStart(long entry) {
-        unconfirmed.markFromEarlierStart(entry);
+    void markBacklogEntry(long entry) {
+        unconfirmed.markBacklogEntry(entry);
     }
 
     /// - `message`: rendered only when it can be sent, because most turns end in waiting
-    /// - `written`: when its outbox entry was written
+    /// - `queuedAt`: when its outbox entry was written
     Resolved<PostedMessage> post(
-            Optional<String> thread, boolean broadcast, Supplier<M> message, MessageKey key, Instant written) {
+            Optional<String> thread, boolean broadcast, Supplier<M> message, MessageKey key, Instant queuedAt) {
         var already = messageCache.find(key);
         if (already.isPresent()) {
             return new Result.Done<>(already.get());
         }
-        var free = posts.freeAt(now());
+        var free = postLimiter.nextAllowedAt(now());
         if (free.isAfter(now())) {
             return retryAt(free);
         }
-        var since = unconfirmed.maybePostedSince(key, written);
+        var since = unconfirmed.maybePostedSince(key, queuedAt);
         if (since.isPresent()) {
             Predicate<OwnMessage> hasKey =
                     own -> own.key().filter(key::isSameMessage).isPresent();
-            var lookup = readBack(thread, since.get(), written, hasKey);
+            var lookup = searchOwnMessages(thread, since.get(), queuedAt, hasKey);
             var answer = confirmByLookup(
                     key, lookup, own -> new PostedMessage(own.id(), own.key().orElse(key), true));
             if (answer.isPresent()) {
                 return answer.get();
             }
         }
-        posts.tryTake(now());
+        postLimiter.tryTakeToken(now());
         var outcome = api.post(new ChatClient.Post<>(channel, thread, broadcast, message.get(), key));
-        return recordPost(outcome, key, written);
+        return recordPost(outcome, key, queuedAt);
     }
 
-    private Resolved<PostedMessage> recordPost(Result<String> outcome, MessageKey key, Instant written) {
+    private Resolved<PostedMessage> recordPost(Result<String> outcome, MessageKey key, Instant queuedAt) {
         switch (outcome) {
             case Result.Done<String>(var id) -> {
                 unconfirmed.markSettled(key);
@@ -128,57 +128,58 @@ public final class ChatCaller<M> {
             case Result.Unknown<String> _ -> unconfirmed.markInterrupted(key, wallTime());
             case Result.Later<String> _, Result.Unreached<String> _, Result.Refused<String> _ -> {}
         }
-        return resolveOutcome(outcome.map(id -> new PostedMessage(id, key, false)), posts, written);
+        return resolveOutcome(outcome.map(id -> new PostedMessage(id, key, false)), postLimiter, queuedAt);
     }
 
     /// An edit replaces the whole message, so it is safe to repeat.
-    public Resolved<String> update(String id, Supplier<M> message, int reserve, Instant written) {
+    public Resolved<String> update(String id, Supplier<M> message, int reserve, Instant queuedAt) {
         var limiter = dialect.isOldMessage(id, wallTime()) ? limits.oldUpdates() : limits.updates();
-        if (!limiter.tryTake(now(), reserve)) {
-            return retryAt(limiter.freeAt(now(), reserve));
+        if (!limiter.tryTakeToken(now(), reserve)) {
+            return retryAt(limiter.nextAllowedAt(now(), reserve));
         }
-        var edited = resolveOutcome(api.update(channel, id, message.get()), limiter, written);
-        if (edited instanceof Result.Refused<String> no && no.reach() != Result.Scope.UNCLEAR) {
+        var edited = resolveOutcome(api.update(channel, id, message.get()), limiter, queuedAt);
+        if (edited instanceof Result.Refused<String> refusal && refusal.reach() != Result.Scope.UNCLEAR) {
             messageCache.forget(id);
         }
         return edited;
     }
 
     /// Chats do not store ephemeral messages, so after an interrupted call the same person may see one twice.
-    Resolved<Boolean> postEphemeral(String user, Optional<String> thread, M message, Instant written) {
-        if (!posts.tryTake(now())) {
-            return retryAt(posts.freeAt(now()));
+    Resolved<Boolean> postEphemeral(String user, Optional<String> thread, M message, Instant queuedAt) {
+        if (!postLimiter.tryTakeToken(now())) {
+            return retryAt(postLimiter.nextAllowedAt(now()));
         }
-        return resolveOutcome(api.postEphemeral(channel, user, thread, message), posts, written);
+        return resolveOutcome(api.postEphemeral(channel, user, thread, message), postLimiter, queuedAt);
     }
 
     /// The file's title must be unique in its thread, because it identifies the file when reading back.
-    Resolved<String> upload(ChatClient.Upload file, FileBody body, MessageKey key, Instant written) {
+    Resolved<String> upload(ChatClient.Upload file, FileBody body, MessageKey key, Instant queuedAt) {
         var already = messageCache.find(key);
         if (already.isPresent()) {
             return new Result.Done<>(already.get().id());
         }
         var free = laterOf(
-                uploads.pausedUntil(),
-                laterOf(posts.freeAt(now()), limits.uploads().freeAt(now())));
+                uploadBackoff.pausedUntil(),
+                laterOf(postLimiter.nextAllowedAt(now()), limits.uploads().nextAllowedAt(now())));
         if (free.isAfter(now())) {
             return retryAt(free);
         }
         // After a failed upload, the lookup also shows whether the whole chat is down.
         var since = unconfirmed
-                .maybePostedSince(key, written)
-                .or(() -> Optional.of(wallTime()).filter(_ -> uploads.isFailing()));
+                .maybePostedSince(key, queuedAt)
+                .or(() -> Optional.of(wallTime()).filter(_ -> uploadBackoff.isFailing()));
         if (since.isPresent()) {
             Predicate<OwnMessage> hasFile = own -> own.fileTitles().contains(file.title());
-            var answer = confirmByLookup(key, readBack(file.thread(), since.get(), written, hasFile), OwnMessage::id);
+            var answer = confirmByLookup(
+                    key, searchOwnMessages(file.thread(), since.get(), queuedAt, hasFile), OwnMessage::id);
             if (answer.isPresent()) {
                 return answer.get();
             }
         }
-        if (!limits.uploads().tryTake(now())) {
-            return retryAt(limits.uploads().freeAt(now()));
+        if (!limits.uploads().tryTakeToken(now())) {
+            return retryAt(limits.uploads().nextAllowedAt(now()));
         }
-        posts.tryTake(now());
+        postLimiter.tryTakeToken(now());
         var outcome = api.upload(file, body);
         if (outcome instanceof Result.Unknown<String>) {
             unconfirmed.markInterrupted(key, wallTime());
@@ -186,13 +187,13 @@ public final class ChatCaller<M> {
             unconfirmed.markSettled(key);
         }
         if (outcome instanceof Result.Unknown<String> || outcome instanceof Result.Unreached<String>) {
-            if (!uploads.isFailing()) {
+            if (!uploadBackoff.isFailing()) {
                 LOG.warn("an upload to {} failed, and is tried again: {}", dialect.name(), outcome);
             }
-            return retryAt(uploads.onFailure(now()));
+            return retryAt(uploadBackoff.onFailure(now()));
         }
-        uploads.onAnswer();
-        var uploaded = resolveOutcome(outcome, limits.uploads(), written);
+        uploadBackoff.resetFailures();
+        var uploaded = resolveOutcome(outcome, limits.uploads(), queuedAt);
         if (uploaded instanceof Result.Done<String>(var id)) {
             messageCache.markPosted(id, key);
         }
@@ -201,7 +202,7 @@ public final class ChatCaller<M> {
 
     /// Whether uploads keep failing while other calls work.
     boolean areUploadsBlocked() {
-        return uploads.isBlocked(now());
+        return uploadBackoff.isBlocked(now());
     }
 
     /// Returns the URL of one of our messages; empty if the chat does not tell it at once.
@@ -210,17 +211,18 @@ public final class ChatCaller<M> {
     }
 
     /// Returns our first message there that matches; empty if there is none or reading is not allowed.
-    Resolved<Optional<OwnMessage>> findMessage(Optional<String> thread, Instant written, Predicate<OwnMessage> wanted) {
-        return readBack(thread, UnconfirmedPosts.minusClockSkew(written), written, wanted);
+    Resolved<Optional<OwnMessage>> findMessage(
+            Optional<String> thread, Instant queuedAt, Predicate<OwnMessage> wanted) {
+        return searchOwnMessages(thread, UnconfirmedPosts.minusClockSkew(queuedAt), queuedAt, wanted);
     }
 
     /// Treats a refused read as "not found": posting twice is better than not posting.
-    private Resolved<Optional<OwnMessage>> readBack(
-            Optional<String> thread, Instant since, Instant written, Predicate<OwnMessage> wanted) {
-        if (!limits.reads().tryTake(now())) {
-            return retryAt(limits.reads().freeAt(now()));
+    private Resolved<Optional<OwnMessage>> searchOwnMessages(
+            Optional<String> thread, Instant since, Instant queuedAt, Predicate<OwnMessage> wanted) {
+        if (!limits.reads().tryTakeToken(now())) {
+            return retryAt(limits.reads().nextAllowedAt(now()));
         }
-        return switch (resolveOutcome(api.listOwnMessages(channel, thread, since), limits.reads(), written)) {
+        return switch (resolveOutcome(api.listOwnMessages(channel, thread, since), limits.reads(), queuedAt)) {
             case Result.Done<List<OwnMessage>>(var there) ->
                 new Result.Done<>(there.stream().filter(wanted).findFirst());
             case Result.Later<List<OwnMessage>>(var pause) -> new Result.Later<>(pause);
@@ -228,47 +230,47 @@ public final class ChatCaller<M> {
         };
     }
 
-    private <T> Resolved<T> resolveOutcome(Result<T> outcome, RateLimiter limiter, Instant written) {
+    private <T> Resolved<T> resolveOutcome(Result<T> outcome, RateLimiter limiter, Instant queuedAt) {
         var now = now();
         return switch (outcome) {
             case Result.Done<T>(var value) -> {
-                backoff.onAnswer(wallTime());
+                backoff.onChatResponse(wallTime());
                 yield new Result.Done<>(value);
             }
             case Result.Later<T>(var pause) -> {
-                backoff.onAnswer(wallTime());
+                backoff.onChatResponse(wallTime());
                 limiter.blockUntil(now.plus(pause));
                 yield new Result.Later<>(pause);
             }
             case Result.Unreached<T>(var why) -> retryAt(backoff.onFailure(now, wallTime(), why));
             case Result.Unknown<T>(var why) -> retryAt(backoff.onFailure(now, wallTime(), why));
-            case Result.Refused<T> no -> resolveRefusal(no, written);
+            case Result.Refused<T> refusal -> resolveRefusal(refusal, queuedAt);
         };
     }
 
-    private <T> Resolved<T> resolveRefusal(Result.Refused<T> no, Instant written) {
+    private <T> Resolved<T> resolveRefusal(Result.Refused<T> refusal, Instant queuedAt) {
         var now = now();
-        backoff.onAnswer(wallTime());
-        return switch (no.reach()) {
-            case ACCOUNT -> retryAt(backoff.onRefusal(now, no));
+        backoff.onChatResponse(wallTime());
+        return switch (refusal.reach()) {
+            case ACCOUNT -> retryAt(backoff.onRefusal(now, refusal));
             case CHANNEL ->
-                retryTimeWhileDenied(no, written)
+                retryTimeWhileDenied(refusal, queuedAt)
                         .<Resolved<T>>map(this::retryAt)
-                        .orElse(no);
-            case MESSAGE, UNCLEAR, THREAD -> no;
+                        .orElse(refusal);
+            case MESSAGE, UNCLEAR, THREAD -> refusal;
         };
     }
 
     /// Handles a refusal of the plainest fallback text, whose content cannot be the cause. If the reason is
     /// unclear, the channel accepts nothing for now, and this returns when to retry the original. Returns empty if
     /// the refusal is known to be about this text, or has lasted too long.
-    Optional<Instant> retryTimeIfUnclear(Result.Refused<?> no, Instant written) {
-        return no.reach() == Result.Scope.UNCLEAR ? retryTimeWhileDenied(no, written) : Optional.empty();
+    Optional<Instant> retryTimeIfUnclear(Result.Refused<?> refusal, Instant queuedAt) {
+        return refusal.reach() == Result.Scope.UNCLEAR ? retryTimeWhileDenied(refusal, queuedAt) : Optional.empty();
     }
 
-    private Optional<Instant> retryTimeWhileDenied(Result.Refused<?> no, Instant written) {
-        return wallTime().isBefore(written.plus(DENIED_RETRY_WINDOW))
-                ? Optional.of(backoff.onRefusal(now(), no))
+    private Optional<Instant> retryTimeWhileDenied(Result.Refused<?> refusal, Instant queuedAt) {
+        return wallTime().isBefore(queuedAt.plus(DENIED_RETRY_WINDOW))
+                ? Optional.of(backoff.onRefusal(now(), refusal))
                 : Optional.empty();
     }
 

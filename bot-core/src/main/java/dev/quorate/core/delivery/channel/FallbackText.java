@@ -5,14 +5,14 @@ import dev.quorate.core.run.RunState;
 
 /// Replacement texts for a notice that cannot be posted as it is.
 final class FallbackText {
-    private static final int MOST = 600;
+    private static final int MAX_LENGTH = 600;
 
     private FallbackText() {}
 
     /// Truncates a long text to a readable length.
     static String truncate(String text) {
         var points = text.codePointCount(0, text.length());
-        return points <= MOST ? text : text.substring(0, text.offsetByCodePoints(0, MOST)) + " ...";
+        return points <= MAX_LENGTH ? text : text.substring(0, text.offsetByCodePoints(0, MAX_LENGTH)) + " ...";
     }
 
     /// Summarizes a notice in our own words only. Text from people, hosts or commands is left out, because a proxy

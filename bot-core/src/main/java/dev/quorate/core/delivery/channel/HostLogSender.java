@@ -17,8 +17,8 @@ final class HostLogSender<M> {
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
     private final LiveLogSender<M> liveLog;
-    private final LogFileUploader<M> files;
-    private final Deque<PendingHostLog> logs = new ArrayDeque<>();
+    private final LogFileUploader<M> fileUploader;
+    private final Deque<PendingHostLog> pendingLogs = new ArrayDeque<>();
 
     HostLogSender(
             ChatCaller<M> chatCaller,
@@ -28,13 +28,13 @@ final class HostLogSender<M> {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
         liveLog = new LiveLogSender<>(chatCaller, channelMetadata, context.rendering(), late);
-        files = new LogFileUploader<>(chatCaller, channelMetadata, context, late, liveLog);
+        fileUploader = new LogFileUploader<>(chatCaller, channelMetadata, context, late, liveLog);
     }
 
     /// `slice` locates all of the lines, if `output` has only the last ones.
     void add(OutboxEntry entry, Notice.HostLines output, Optional<Slice> slice) {
-        var log = logs.stream()
-                .filter(known -> known.belongsTo(output) && known.isOpenFor(entry))
+        var log = pendingLogs.stream()
+                .filter(known -> known.belongsTo(output) && known.acceptsEntry(entry))
                 .findFirst()
                 .orElseGet(() -> startLog(entry, output));
         log.add(entry, output, slice);
@@ -47,17 +47,17 @@ final class HostLogSender<M> {
         var onItsWay = uploading.map(LogFileRange::upTo).orElse(0L);
         var over = entry.number() < onItsWay ? onItsWay : channelMetadata.lastStepEnd(output.run());
         if (entry.number() < over) {
-            log.end(over);
+            log.markStepEnded(over);
         }
-        logs.addLast(log);
+        pendingLogs.addLast(log);
         return log;
     }
 
     /// Ends the run's open logs when a step or the run ends or pauses. Steps never overlap, so the logs are complete.
     void endLogs(RunId run, long entry) {
-        logs.stream()
-                .filter(log -> !log.isOver() && log.source().run().equals(run))
-                .forEach(log -> log.end(entry));
+        pendingLogs.stream()
+                .filter(log -> !log.hasStepEnded() && log.source().run().equals(run))
+                .forEach(log -> log.markStepEnded(entry));
     }
 
     /// Returns the metadata to store once that outbox entry is delivered. Only a waiting log needs them.
@@ -66,23 +66,23 @@ final class HostLogSender<M> {
     }
 
     boolean hasLogsOf(RunId run) {
-        return logs.stream().anyMatch(log -> log.source().run().equals(run));
+        return pendingLogs.stream().anyMatch(log -> log.source().run().equals(run));
     }
 
     boolean isEmpty() {
-        return logs.isEmpty();
+        return pendingLogs.isEmpty();
     }
 
     Instant sendNext() {
         var next = NextTurn.NEVER;
-        for (var log : List.copyOf(logs)) {
-            var turn = log.isOver() ? NextTurn.NEVER : liveLog.sendNext(log);
+        for (var log : List.copyOf(pendingLogs)) {
+            var turn = log.hasStepEnded() ? NextTurn.NEVER : liveLog.sendNext(log);
             if (!turn.isAfter(chatCaller.now())) {
                 return turn;
             }
             next = NextTurn.earlierOf(next, turn);
         }
-        var over = logs.stream().filter(PendingHostLog::isOver).toList();
-        return over.isEmpty() ? next : NextTurn.earlierOf(next, files.sendNext(over, logs::removeAll));
+        var over = pendingLogs.stream().filter(PendingHostLog::hasStepEnded).toList();
+        return over.isEmpty() ? next : NextTurn.earlierOf(next, fileUploader.sendNext(over, pendingLogs::removeAll));
     }
 }

@@ -35,15 +35,15 @@ final class IncidentSender<M> {
 
     private final ChatCaller<M> chatCaller;
     private final MessageIds messageIds;
-    private final ChatRenderer<M> rendering;
+    private final ChatRenderer<M> renderer;
     private final Map<String, PendingIncident> pending = new LinkedHashMap<>();
     /// The messages that the chat has refused as they are.
-    private final Set<String> plain = new HashSet<>();
+    private final Set<String> headlineOnlyIds = new HashSet<>();
 
-    IncidentSender(ChatCaller<M> chatCaller, MessageIds messageIds, ChatRenderer<M> rendering) {
+    IncidentSender(ChatCaller<M> chatCaller, MessageIds messageIds, ChatRenderer<M> renderer) {
         this.chatCaller = chatCaller;
         this.messageIds = messageIds;
-        this.rendering = rendering;
+        this.renderer = renderer;
     }
 
     void add(OutboxEntry entry, Notice.Incident incident) {
@@ -73,7 +73,7 @@ final class IncidentSender<M> {
         if (incident.stage() == Notice.Incident.Stage.REPLACED) {
             return markDelivered(one, Map.of());
         }
-        var key = MessageKey.of(one.entries().getFirst(), plain.contains(incident.id()) ? "plain" : "");
+        var key = MessageKey.of(one.entries().getFirst(), headlineOnlyIds.contains(incident.id()) ? "plain" : "");
         return switch (chatCaller.post(Optional.empty(), false, () -> render(incident), key, one.firstWritten())) {
             case Result.Done<PostedMessage>(var sent) -> {
                 var where = Map.of(incident.id(), sent.id());
@@ -85,7 +85,7 @@ final class IncidentSender<M> {
                 yield chatCaller.now();
             }
             case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
-            case Result.Refused<PostedMessage> no -> onRefused(one, no);
+            case Result.Refused<PostedMessage> refusal -> onRefused(one, refusal);
         };
     }
 
@@ -94,7 +94,7 @@ final class IncidentSender<M> {
         return switch (chatCaller.update(message, () -> render(incident), 0, one.firstWritten())) {
             case Result.Done<String> _ -> markDelivered(one, Map.of());
             case Result.Later<String>(var pause) -> chatCaller.timeAfter(pause);
-            case Result.Refused<String> no when no.reach() == Result.Scope.UNCLEAR -> onRefused(one, no);
+            case Result.Refused<String> refusal when refusal.reach() == Result.Scope.UNCLEAR -> onRefused(one, refusal);
             case Result.Refused<String> _ -> {
                 // Somebody has deleted it, so it is posted again.
                 messageIds.markIncidentsShown(List.of(), Map.of(incident.id(), ""));
@@ -103,23 +103,24 @@ final class IncidentSender<M> {
         };
     }
 
-    private Instant onRefused(PendingIncident one, Result.Refused<?> no) {
-        LOG.error("a message of the watch was refused: {}. {}", no.error(), no.whatToDo());
-        return plain.add(one.newest().id())
+    private Instant onRefused(PendingIncident one, Result.Refused<?> refusal) {
+        LOG.error("a message of the watch was refused: {}. {}", refusal.error(), refusal.whatToDo());
+        return headlineOnlyIds.add(one.newest().id())
                 ? chatCaller.now()
-                : chatCaller.retryTimeIfUnclear(no, one.firstWritten()).orElseGet(() -> markDelivered(one, Map.of()));
+                : chatCaller
+                        .retryTimeIfUnclear(refusal, one.firstWritten())
+                        .orElseGet(() -> markDelivered(one, Map.of()));
     }
 
     private M render(Notice.Incident incident) {
-        return rendering
-                .renderNotice(plain.contains(incident.id()) ? incident.headlineOnly() : incident)
+        return renderer.renderNotice(headlineOnlyIds.contains(incident.id()) ? incident.headlineOnly() : incident)
                 .message();
     }
 
     private Instant markDelivered(PendingIncident one, Map<String, String> messages) {
         messageIds.markIncidentsShown(one.entries(), messages);
         pending.remove(one.newest().id());
-        plain.remove(one.newest().id());
+        headlineOnlyIds.remove(one.newest().id());
         return chatCaller.now();
     }
 }

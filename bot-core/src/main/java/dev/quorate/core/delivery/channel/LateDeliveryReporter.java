@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /// stored with every late outbox entry, so it survives a restart.
 final class LateDeliveryReporter<M> {
     private static final Logger LOG = LoggerFactory.getLogger(LateDeliveryReporter.class);
-    static final Duration LATE = Duration.ofMinutes(3);
-    private static final Duration BEHIND = Duration.ofSeconds(1);
+    static final Duration LATE_AFTER = Duration.ofMinutes(3);
+    private static final Duration BACKLOGGED_AFTER = Duration.ofSeconds(1);
 
     /// - `thread`: the thread that got all late lines; `-` if there were several threads, or none
     private record Delay(Instant from, Instant to, long lines, long entry, String thread) {
@@ -39,65 +39,65 @@ final class LateDeliveryReporter<M> {
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
-    private final ChatRenderer<M> rendering;
+    private final ChatRenderer<M> renderer;
     private final String chat;
-    private Optional<Delay> gap;
+    private Optional<Delay> unreportedDelay;
 
     LateDeliveryReporter(ChatCaller<M> chatCaller, ChannelMetadata channelMetadata, DeliveryContext<M> context) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
-        rendering = context.rendering();
+        renderer = context.rendering();
         chat = context.dialect().name();
-        gap = channelMetadata.get(metadataKey()).flatMap(Delay::parse);
+        unreportedDelay = channelMetadata.get(metadataKey()).flatMap(Delay::parse);
     }
 
     /// Checks whether an entry written at this time has been waiting for earlier ones.
-    boolean isBehind(Instant written) {
-        return chatCaller.wallTime().isAfter(written.plus(BEHIND));
+    boolean isBacklogged(Instant queuedAt) {
+        return chatCaller.wallTime().isAfter(queuedAt.plus(BACKLOGGED_AFTER));
     }
 
-    boolean isLate(Instant written) {
-        return chatCaller.wallTime().isAfter(written.plus(LATE));
+    boolean isLate(Instant queuedAt) {
+        return chatCaller.wallTime().isAfter(queuedAt.plus(LATE_AFTER));
     }
 
     /// Counts an entry that is being delivered, if it is late. Returns the metadata to store with it.
-    Map<String, String> countIfLate(Instant written, long entry, long lines, Optional<String> thread) {
-        if (!isLate(written)) {
+    Map<String, String> countIfLate(Instant queuedAt, long entry, long lines, Optional<String> thread) {
+        if (!isLate(queuedAt)) {
             return Map.of();
         }
         var here = thread.orElse("-");
-        gap = Optional.of(gap.map(known -> new Delay(
-                        written.isBefore(known.from()) ? written : known.from(),
+        unreportedDelay = Optional.of(unreportedDelay
+                .map(known -> new Delay(
+                        queuedAt.isBefore(known.from()) ? queuedAt : known.from(),
                         known.to(),
                         known.lines() + lines,
                         entry,
                         known.thread().equals(here) ? here : "-"))
-                .orElse(new Delay(written, chatCaller.wallTime(), lines, entry, here)));
-        return Map.of(metadataKey(), gap.get().toMetadata());
+                .orElse(new Delay(queuedAt, chatCaller.wallTime(), lines, entry, here)));
+        return Map.of(metadataKey(), unreportedDelay.get().toMetadata());
     }
 
     /// Posts the report, after everything else is delivered. Returns the next turn; NEVER if there is no report.
     Instant sendNext() {
-        if (gap.isEmpty()) {
+        if (unreportedDelay.isEmpty()) {
             return NextTurn.NEVER;
         }
-        var now = gap.get();
+        var now = unreportedDelay.get();
         var thread = now.thread().equals("-") ? Optional.<String>empty() : Optional.of(now.thread());
         var key = MessageKey.of(now.entry(), "gap");
-        return switch (chatCaller.post(
-                thread, false, () -> rendering.renderText(describeDelay(now)), key, now.from())) {
-            case Result.Done<PostedMessage> _ -> finish();
+        return switch (chatCaller.post(thread, false, () -> renderer.renderText(describeDelay(now)), key, now.from())) {
+            case Result.Done<PostedMessage> _ -> clearDelay();
             case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<PostedMessage> no -> {
                 LOG.error("no report of what came late to {}: {}", chatCaller.channel(), no.error());
-                yield finish();
+                yield clearDelay();
             }
         };
     }
 
-    private Instant finish() {
+    private Instant clearDelay() {
         channelMetadata.store(Map.of(metadataKey(), ""));
-        gap = Optional.empty();
+        unreportedDelay = Optional.empty();
         return chatCaller.now();
     }
 

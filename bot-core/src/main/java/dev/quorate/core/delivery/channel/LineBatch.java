@@ -11,7 +11,7 @@ import java.util.function.Function;
 /// Several waiting lines combined in one message, each still on its own line. Chats accept about one message a second,
 /// and people must not wait a minute for the last line of a run, or an hour after an outage.
 record LineBatch<M>(M message, MessageKey key) {
-    static final int MOST = 12;
+    static final int MAX_ENTRIES = 12;
 
     /// Combines as many outbox entries as one message holds, at least the first.
     ///

@@ -31,7 +31,7 @@ final class LineSender<M> {
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
-    private final ChatRenderer<M> rendering;
+    private final ChatRenderer<M> renderer;
     private final LateDeliveryReporter<M> late;
     private final String chat;
     private final DeliveryContext<M> context;
@@ -40,10 +40,10 @@ final class LineSender<M> {
 
     private final Consumer<List<OutboxEntry>> onDelivered;
 
-    private final Map<Long, List<String>> called = new HashMap<>();
+    private final Map<Long, List<String>> mentionsByEntry = new HashMap<>();
 
     /// The links to cards that waiting answers point to. The chat is asked once for each answer.
-    private final Map<Long, Optional<String>> links = new HashMap<>();
+    private final Map<Long, Optional<String>> cardLinksByEntry = new HashMap<>();
 
     /// The first waiting message, once it is posted and while its file is not.
     private Optional<PostedMessage> alreadySent = Optional.empty();
@@ -52,7 +52,7 @@ final class LineSender<M> {
     private Optional<Result.Refused<?>> refused = Optional.empty();
 
     /// Set when a combined message was refused. Any of its entries may be the cause, so the first is retried alone.
-    private boolean goesAlone;
+    private boolean sendUnbatched;
 
     LineSender(
             ChatCaller<M> chatCaller,
@@ -63,7 +63,7 @@ final class LineSender<M> {
             Consumer<List<OutboxEntry>> onDelivered) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
-        rendering = context.rendering();
+        renderer = context.rendering();
         chat = context.dialect().name();
         this.late = late;
         this.context = context;
@@ -128,8 +128,8 @@ final class LineSender<M> {
     /// Posts the message. Returns empty once it is posted, otherwise the time of the next turn.
     private Optional<Instant> postBatch(
             OutboxEntry entry, List<OutboxEntry> first, M message, Optional<String> thread, boolean mayShare) {
-        var together = mayShare && !goesAlone && late.isBehind(entry.at())
-                ? LineBatch.of(first, one -> renderIfJoinable(one, thread), rendering::tryJoin, message)
+        var together = mayShare && !sendUnbatched && late.isBacklogged(entry.at())
+                ? LineBatch.of(first, one -> renderIfJoinable(one, thread), renderer::tryJoin, message)
                 : new LineBatch<>(message, MessageKey.of(entry.number()));
         return switch (chatCaller.post(thread, false, together::message, together.key(), entry.at())) {
             case Result.Done<PostedMessage>(var sent) -> {
@@ -139,7 +139,7 @@ final class LineSender<M> {
             case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> _
             when !together.key().with().isEmpty() -> {
-                goesAlone = true;
+                sendUnbatched = true;
                 yield Optional.of(chatCaller.now());
             }
             case Result.Refused<PostedMessage> no -> {
@@ -220,7 +220,7 @@ final class LineSender<M> {
         var words = why.reach() == Result.Scope.UNCLEAR
                 ? FallbackText.summarize(notice)
                 : FallbackText.truncate(notice.text());
-        return rendering.renderText(
+        return renderer.renderText(
                 words + " (" + chat + " refused the whole of it, " + why.error() + "; it is in the record.)");
     }
 
@@ -234,9 +234,9 @@ final class LineSender<M> {
         channelMetadata.markDelivered(numbers, metadata);
         alreadySent = Optional.empty();
         refused = Optional.empty();
-        goesAlone = false;
-        numbers.forEach(called::remove);
-        numbers.forEach(links::remove);
+        sendUnbatched = false;
+        numbers.forEach(mentionsByEntry::remove);
+        numbers.forEach(cardLinksByEntry::remove);
         onDelivered.accept(entries);
         return chatCaller.now();
     }
@@ -246,18 +246,18 @@ final class LineSender<M> {
         var link = cardLink(entry);
         try {
             return noticeOf(entry) instanceof Notice.AlreadyAsked asked && link.isPresent()
-                    ? rendering.renderCardLink(asked, link.get())
-                    : rendering.renderNotice(noticeOf(entry), entry.at(), calls);
+                    ? renderer.renderCardLink(asked, link.get())
+                    : renderer.renderNotice(noticeOf(entry), entry.at(), calls);
         } catch (RuntimeException e) {
             LOG.error("outbox entry {} cannot be laid out", entry.number(), e);
             return RenderedNotice.of(
-                    rendering.renderText(FallbackText.truncate(noticeOf(entry).text())));
+                    renderer.renderText(FallbackText.truncate(noticeOf(entry).text())));
         }
     }
 
     private Optional<String> cardLink(OutboxEntry entry) {
         return noticeOf(entry) instanceof Notice.AlreadyAsked(var card)
-                ? links.computeIfAbsent(
+                ? cardLinksByEntry.computeIfAbsent(
                         entry.number(),
                         _ -> channelMetadata.cardMessage(card.run()).flatMap(chatCaller::permalink))
                 : Optional.empty();
@@ -269,7 +269,7 @@ final class LineSender<M> {
                 || !(state.isOver() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED)) {
             return List.of();
         }
-        return called.computeIfAbsent(entry.number(), _ -> {
+        return mentionsByEntry.computeIfAbsent(entry.number(), _ -> {
             var entries = context.auditRecord().entries(run);
             var users = new LinkedHashSet<String>();
             channelMetadata.requesterOf(run).ifPresent(users::add);

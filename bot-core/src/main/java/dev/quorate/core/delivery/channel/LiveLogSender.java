@@ -14,27 +14,28 @@ import org.slf4j.LoggerFactory;
 record LiveLogSender<M>(
         ChatCaller<M> sender, ChannelMetadata threads, ChatRenderer<M> rendering, LateDeliveryReporter<M> late) {
     private static final Logger LOG = LoggerFactory.getLogger(LiveLogSender.class);
-    private static final Duration BETWEEN_EDITS = Duration.ofSeconds(3);
+    private static final Duration EDIT_INTERVAL = Duration.ofSeconds(3);
 
     /// This many edits are reserved for the cards.
-    private static final int RESERVE = 3;
+    private static final int EDITS_KEPT_FOR_CARDS = 3;
 
     /// Updates the log of a step that runs.
     Instant sendNext(PendingHostLog log) {
         if (log.isShown || log.isFinished) {
             return NextTurn.NEVER;
         }
-        if (log.notBefore.isAfter(sender.now())) {
-            return log.notBefore;
+        if (log.nextEditAt.isAfter(sender.now())) {
+            return log.nextEditAt;
         }
-        if (isTooLate(log)) {
+        if (isTooLateToStart(log)) {
             return NextTurn.NEVER;
         }
-        return postOrEdit(log, rendering.renderLiveLog(log.source(), log.lastLines(), log.lineCount()), RESERVE);
+        return postOrEdit(
+                log, rendering.renderLiveLog(log.source(), log.lastLines(), log.lineCount()), EDITS_KEPT_FOR_CARDS);
     }
 
     /// Gives the message its final content.
-    Instant finish(PendingHostLog log, M excerpt) {
+    Instant showFinalExcerpt(PendingHostLog log, M excerpt) {
         log.isShown = false;
         var turn = postOrEdit(log, excerpt, 1);
         log.isFinished |= log.isShown;
@@ -42,7 +43,7 @@ record LiveLogSender<M>(
     }
 
     /// Checks whether the log was never shown live and it is too late to start.
-    boolean isTooLate(PendingHostLog log) {
+    boolean isTooLateToStart(PendingHostLog log) {
         return !hasMessage(log) && late.isLate(log.lastEntryTime());
     }
 
@@ -89,7 +90,7 @@ record LiveLogSender<M>(
 
     private Instant markShown(PendingHostLog log) {
         log.isShown = true;
-        log.notBefore = sender.now().plus(BETWEEN_EDITS);
+        log.nextEditAt = sender.now().plus(EDIT_INTERVAL);
         return sender.now();
     }
 }

@@ -20,10 +20,10 @@ import java.util.TreeSet;
 /// Streams a journal as one text, with little of it in memory: lines from outbox entries, and slices of the spool
 /// between them. If the text exceeds the chat's file size limit, its middle is left out.
 final class LogFileContent {
-    private static final int BUFFER = 64 * 1024;
+    private static final int BUFFER_BYTES = 64 * 1024;
 
     /// For the sentences that say what is missing, and for the rest of a line.
-    private static final int MARGIN = 64 * 1024;
+    private static final int MARGIN_BYTES = 64 * 1024;
 
     private final HostOutputSpool spool;
     private final List<Slice> slices = new ArrayList<>();
@@ -42,8 +42,8 @@ final class LogFileContent {
         var parts = new ArrayList<FileBody>();
         pieces.forEach(piece -> add(piece, parts));
         body = new ConcatenatedBody(parts);
-        if (body.length() > remaining - MARGIN) {
-            body = cutOutMiddle(body, chat, (remaining - MARGIN) / 2);
+        if (body.length() > remaining - MARGIN_BYTES) {
+            body = cutOutMiddle(body, chat, (remaining - MARGIN_BYTES) / 2);
         }
     }
 
@@ -158,7 +158,7 @@ final class LogFileContent {
 
     private static long countLines(FileBody body) throws IOException {
         try (var stream = body.open()) {
-            var buffer = new byte[BUFFER];
+            var buffer = new byte[BUFFER_BYTES];
             var lines = 0L;
             for (var count = stream.read(buffer); count >= 0; count = stream.read(buffer)) {
                 for (var at = 0; at < count; at++) {

@@ -25,9 +25,9 @@ final class LogFileUploader<M> {
     private static final Logger LOG = LoggerFactory.getLogger(LogFileUploader.class);
 
     /// A file with several journals is put together in memory.
-    private static final long MOST_LINES = 100_000;
+    private static final long MAX_LINES = 100_000;
 
-    private static final long MOST_CHARACTERS = 8L << 20;
+    private static final long MAX_CHARACTERS = 8L << 20;
 
     /// The file being uploaded. `message` is posted in the thread for journals that were not shown live. `text` holds
     /// the lines if the file has a single journal.
@@ -55,11 +55,11 @@ final class LogFileUploader<M> {
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
-    private final ChatRenderer<M> rendering;
+    private final ChatRenderer<M> renderer;
     private final LateDeliveryReporter<M> late;
     private final DeliveryContext<M> context;
     private final LiveLogSender<M> liveLog;
-    private Optional<PendingUpload<M>> current = Optional.empty();
+    private Optional<PendingUpload<M>> currentUpload = Optional.empty();
 
     LogFileUploader(
             ChatCaller<M> chatCaller,
@@ -69,26 +69,27 @@ final class LogFileUploader<M> {
             LiveLogSender<M> liveLog) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
-        rendering = context.rendering();
+        renderer = context.rendering();
         this.late = late;
         this.context = context;
         this.liveLog = liveLog;
     }
 
-    /// `finished` holds the logs of all finished steps, in order, at least one. `done` receives the delivered ones.
-    Instant sendNext(List<PendingHostLog> finished, Consumer<List<PendingHostLog>> done) {
-        if (current.isEmpty()) {
-            current = Optional.of(prepareNextFile(finished));
+    /// `finished` holds the logs of all finished steps, in order, at least one. `onDelivered` receives the delivered
+    /// ones.
+    Instant sendNext(List<PendingHostLog> finished, Consumer<List<PendingHostLog>> onDelivered) {
+        if (currentUpload.isEmpty()) {
+            currentUpload = Optional.of(prepareNextFile(finished));
         }
-        var file = current.get();
+        var file = currentUpload.get();
         if (file.message().isPresent()) {
-            return announceLateLogs(file, file.message().get()).orElseGet(() -> upload(file, done));
+            return announceLateLogs(file, file.message().get()).orElseGet(() -> upload(file, onDelivered));
         }
         var log = file.first();
-        if (!log.isFinished && !liveLog.isTooLate(log)) {
-            return liveLog.finish(log, file.excerpt());
+        if (!log.isFinished && !liveLog.isTooLateToStart(log)) {
+            return liveLog.showFinalExcerpt(log, file.excerpt());
         }
-        return upload(file, done);
+        return upload(file, onDelivered);
     }
 
     /// Picks the next file. An upload interrupted by a restart goes first: only it can already be in the chat.
@@ -101,7 +102,7 @@ final class LogFileUploader<M> {
                 .filter(log -> log.source().run().equals(first.source().run()))
                 .toList();
         var range = known.flatMap(this::findStoredRange).orElseGet(() -> chooseRange(ofRun));
-        var inRange = ofRun.stream().filter(log -> log.endEntry() <= range.upTo());
+        var inRange = ofRun.stream().filter(log -> log.stepEndEntry() <= range.upTo());
         return range.isAlone() ? singleLogUpload(first, range) : combinedUpload(inRange.toList(), range);
     }
 
@@ -117,12 +118,12 @@ final class LogFileUploader<M> {
         if (late.isLate(first.lastEntryTime())) {
             var end = findRangeEnd(ofRun);
             upTo = ofRun.stream()
-                    .mapToLong(PendingHostLog::endEntry)
+                    .mapToLong(PendingHostLog::stepEndEntry)
                     .filter(overAt -> overAt < end)
                     .max()
                     .orElse(0);
         }
-        var range = new LogFileRange(first.firstEntry(), upTo == 0 ? first.endEntry() : upTo, upTo == 0);
+        var range = new LogFileRange(first.firstEntry(), upTo == 0 ? first.stepEndEntry() : upTo, upTo == 0);
         channelMetadata.store(Map.of("file/" + first.source().run(), range.toMetadata()));
         return range;
     }
@@ -134,8 +135,8 @@ final class LogFileUploader<M> {
         for (var log : ofRun) {
             lines += log.lineCount();
             characters += log.characterCount();
-            if (liveLog.hasMessage(log) || log.isSpilled() || lines > MOST_LINES || characters > MOST_CHARACTERS) {
-                return log.endEntry();
+            if (liveLog.hasMessage(log) || log.isSpilled() || lines > MAX_LINES || characters > MAX_CHARACTERS) {
+                return log.stepEndEntry();
             }
         }
         return Long.MAX_VALUE;
@@ -152,15 +153,15 @@ final class LogFileUploader<M> {
                 List.of(log),
                 range,
                 Optional.empty(),
-                rendering.renderExcerpt(log.source(), log.excerptLines(), log.lineCount()),
+                renderer.renderExcerpt(log.source(), log.excerptLines(), log.lineCount()),
                 Optional.of(text),
-                rendering.describeLogFile(log.source(), log.lineCount(), text.sha256()));
+                renderer.describeLogFile(log.source(), log.lineCount(), text.sha256()));
     }
 
     private PendingUpload<M> combinedUpload(List<PendingHostLog> logs, LogFileRange range) {
         List<HostJournal> output =
                 logs.stream().map(log -> log.readAllLines(context)).toList();
-        var rendered = rendering.renderLateLogs(output);
+        var rendered = renderer.renderLateLogs(output);
         var message = rendered.message();
         var document = rendered.file().orElseThrow();
         return new PendingUpload<>(logs, range, Optional.of(message), message, Optional.empty(), document);
@@ -187,9 +188,9 @@ final class LogFileUploader<M> {
         return Optional.of(chatCaller.now());
     }
 
-    private Instant upload(PendingUpload<M> file, Consumer<List<PendingHostLog>> done) {
+    private Instant upload(PendingUpload<M> file, Consumer<List<PendingHostLog>> onDelivered) {
         if (file.text().filter(text -> !text.isReadable()).isPresent()) {
-            current = Optional.empty();
+            currentUpload = Optional.empty();
             return chatCaller.now();
         }
         var name = file.document().fileName();
@@ -198,17 +199,17 @@ final class LogFileUploader<M> {
         var upload = new Upload(chatCaller.channel(), channelMetadata.threadRoot(file.run()), name, title, "", "");
         var key = MessageKey.of(first, "log");
         return switch (chatCaller.upload(upload, file.body(), key, file.first().firstEntryTime())) {
-            case Result.Done<String> _ -> markDelivered(file, done);
+            case Result.Done<String> _ -> markDelivered(file, onDelivered);
             case Result.Later<String>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<String> no -> {
                 var chat = context.dialect().name();
                 LOG.error("{} refused the file {}: {}. Its lines are in the record.", chat, name, no.error());
-                yield markDelivered(file, done);
+                yield markDelivered(file, onDelivered);
             }
         };
     }
 
-    private Instant markDelivered(PendingUpload<M> file, Consumer<List<PendingHostLog>> done) {
+    private Instant markDelivered(PendingUpload<M> file, Consumer<List<PendingHostLog>> onDelivered) {
         var metadata = new HashMap<String, String>();
         var thread = channelMetadata.threadRoot(file.run());
         for (var log : file.logs()) {
@@ -220,8 +221,8 @@ final class LogFileUploader<M> {
         metadata.put("file/" + file.run(), "");
         channelMetadata.markDelivered(
                 file.logs().stream().flatMap(log -> log.entries().stream()).toList(), metadata);
-        done.accept(file.logs());
-        current = Optional.empty();
+        onDelivered.accept(file.logs());
+        currentUpload = Optional.empty();
         return chatCaller.now();
     }
 }

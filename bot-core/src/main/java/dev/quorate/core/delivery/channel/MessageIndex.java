@@ -10,7 +10,7 @@ import java.util.Optional;
 public interface MessageIndex {
     Duration POLL_INTERVAL = Duration.ofMillis(20);
     /// The lookups take half of the time within which Slack and Discord expect an answer.
-    int MOST_POLLS = 75;
+    int MAX_POLLS = 75;
 
     /// The message that shows a card.
     record CardLocation(String channel, String id) {}
@@ -27,7 +27,7 @@ public interface MessageIndex {
         var card = findCard(digest);
         try {
             for (var polls = 0;
-                    card.isEmpty() && polls < MOST_POLLS && findRun(digest).isPresent();
+                    card.isEmpty() && polls < MAX_POLLS && findRun(digest).isPresent();
                     polls++) {
                 clock.pause(POLL_INTERVAL);
                 card = findCard(digest);

@@ -20,27 +20,27 @@ import java.util.Optional;
 /// outbox until the file with all lines is uploaded.
 final class PendingHostLog {
     /// This many first lines are shown, and as many last ones.
-    private static final int SHOWN = 20;
-    private static final int PAGE = 500;
+    private static final int EXCERPT_LINES = 20;
+    private static final int PAGE_SIZE = 500;
 
     /// Limits the remarks about gaps that are kept from the hidden middle lines.
-    private static final int MOST_REMARKS = 10;
+    private static final int MAX_REMARKS = 10;
 
-    private final Notice.HostLines about;
+    private final Notice.HostLines source;
     private final List<Long> entries = new ArrayList<>();
     private final List<String> first = new ArrayList<>();
-    private final Deque<String> last = new ArrayDeque<>();
+    private final Deque<String> lastLines = new ArrayDeque<>();
     private final List<String> gapMarkers = new ArrayList<>();
-    private final Map<String, String> errors = new LinkedHashMap<>();
-    private final Instant begun;
-    private Instant newest;
+    private final Map<String, String> hiddenErrors = new LinkedHashMap<>();
+    private final Instant firstEntryTime;
+    private Instant lastEntryTime;
     private long lines;
-    private long left;
-    private long characters;
+    private long droppedLines;
+    private long characterCount;
     private boolean isSpilled;
 
     /// The outbox entry that ended the step; 0 while the step is running.
-    private long overAt;
+    private long stepEndEntry;
 
     /// Whether the live log is up to date.
     boolean isShown;
@@ -48,65 +48,65 @@ final class PendingHostLog {
     /// True when no more edits are due.
     boolean isFinished;
 
-    Instant notBefore = Instant.MIN;
+    Instant nextEditAt = Instant.MIN;
 
-    PendingHostLog(OutboxEntry first, Notice.HostLines about) {
-        this.about = about;
-        begun = first.at();
-        newest = first.at();
+    PendingHostLog(OutboxEntry first, Notice.HostLines source) {
+        this.source = source;
+        firstEntryTime = first.at();
+        lastEntryTime = first.at();
     }
 
     String name() {
-        var mark = about.mark();
-        return about.run() + "/" + (mark.isUndo() ? "-" : "") + mark.step();
+        var mark = source.mark();
+        return source.run() + "/" + (mark.isUndo() ? "-" : "") + mark.step();
     }
 
     Notice.HostLines source() {
-        return about;
+        return source;
     }
 
     void add(OutboxEntry entry, Notice.HostLines output, Optional<Slice> slice) {
         entries.add(entry.number());
-        newest = entry.at();
+        lastEntryTime = entry.at();
         lines += slice.map(Slice::receivedLines).orElse((long) output.lines().size());
-        left += slice.map(Slice::left).orElse(0L);
+        droppedLines += slice.map(Slice::left).orElse(0L);
         isSpilled |= slice.isPresent();
         isShown = false;
         output.lines().forEach(this::add);
     }
 
     private void add(String line) {
-        characters += line.length();
-        if (first.size() < SHOWN && !isSpilled) {
+        characterCount += line.length();
+        if (first.size() < EXCERPT_LINES && !isSpilled) {
             first.add(line);
             return;
         }
-        last.addLast(line);
-        if (last.size() > SHOWN) {
-            var hidden = last.removeFirst();
-            if (OutputGapMarker.isMarker(hidden) && gapMarkers.size() < MOST_REMARKS) {
+        lastLines.addLast(line);
+        if (lastLines.size() > EXCERPT_LINES) {
+            var hidden = lastLines.removeFirst();
+            if (OutputGapMarker.isMarker(hidden) && gapMarkers.size() < MAX_REMARKS) {
                 gapMarkers.add(hidden);
-            } else if (errors.size() < MOST_REMARKS && HostOutputLayout.isError(hidden)) {
-                errors.putIfAbsent(HostOutputLayout.similarityKey(hidden), hidden);
+            } else if (hiddenErrors.size() < MAX_REMARKS && HostOutputLayout.isError(hidden)) {
+                hiddenErrors.putIfAbsent(HostOutputLayout.similarityKey(hidden), hidden);
             }
         }
     }
 
     /// Marks the step as ended by this outbox entry. Later entries belong to another attempt.
-    void end(long entry) {
-        overAt = entry;
+    void markStepEnded(long entry) {
+        stepEndEntry = entry;
     }
 
-    boolean isOver() {
-        return overAt > 0;
+    boolean hasStepEnded() {
+        return stepEndEntry > 0;
     }
 
-    long endEntry() {
-        return overAt;
+    long stepEndEntry() {
+        return stepEndEntry;
     }
 
-    boolean isOpenFor(OutboxEntry entry) {
-        return !isOver() || entry.number() < overAt;
+    boolean acceptsEntry(OutboxEntry entry) {
+        return !hasStepEnded() || entry.number() < stepEndEntry;
     }
 
     List<Long> entries() {
@@ -123,18 +123,18 @@ final class PendingHostLog {
 
     List<String> lastLines() {
         var some = excerptLines();
-        return some.subList(Math.max(0, some.size() - SHOWN), some.size());
+        return some.subList(Math.max(0, some.size() - EXCERPT_LINES), some.size());
     }
 
     /// Returns the first and last lines, or all if they are few. Between them go errors and our remarks on gaps.
     List<String> excerptLines() {
         var some = new ArrayList<>(first);
-        some.addAll(errors.values());
+        some.addAll(hiddenErrors.values());
         some.addAll(gapMarkers);
-        if (left > 0) {
-            some.add(OutputGapMarker.of(left + " lines came that were not kept; read them on the host"));
+        if (droppedLines > 0) {
+            some.add(OutputGapMarker.of(droppedLines + " lines came that were not kept; read them on the host"));
         }
-        some.addAll(last);
+        some.addAll(lastLines);
         return List.copyOf(some);
     }
 
@@ -145,7 +145,7 @@ final class PendingHostLog {
 
     /// Counts the characters that are in outbox entries.
     long characterCount() {
-        return characters;
+        return characterCount;
     }
 
     long lineCount() {
@@ -153,11 +153,11 @@ final class PendingHostLog {
     }
 
     Instant firstEntryTime() {
-        return begun;
+        return firstEntryTime;
     }
 
     Instant lastEntryTime() {
-        return newest;
+        return lastEntryTime;
     }
 
     /// All lines that are in outbox entries.
@@ -168,7 +168,7 @@ final class PendingHostLog {
                 all.addAll(said);
             }
         });
-        return new HostJournal(about, all);
+        return new HostJournal(source, all);
     }
 
     /// Returns the whole journal as pieces, read from the outbox entries.
@@ -176,7 +176,7 @@ final class PendingHostLog {
         var all = new ArrayList<Piece>();
         var after = firstEntry() - 1;
         while (after < lastEntry()) {
-            var page = context.outbox().pending(context.dialect().chat(), after, PAGE);
+            var page = context.outbox().pending(context.dialect().chat(), after, PAGE_SIZE);
             if (page.isEmpty()) {
                 break;
             }
@@ -197,8 +197,8 @@ final class PendingHostLog {
     }
 
     boolean belongsTo(Notice.HostLines output) {
-        return output.run().equals(about.run())
-                && output.mark().equals(about.mark())
-                && output.host().equals(about.host());
+        return output.run().equals(source.run())
+                && output.mark().equals(source.mark())
+                && output.host().equals(source.host());
     }
 }

@@ -22,13 +22,13 @@ import org.slf4j.LoggerFactory;
 /// Posts a picture of the quorum over time in the thread of each finished run.
 public final class QuorumPictureSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumPictureSender.class);
-    public static final String OWED = "owed";
+    public static final String PENDING = "owed";
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
     private final AuditRecord auditRecord;
     private final String chat;
-    private final Deque<RunId> owed = new ArrayDeque<>();
+    private final Deque<RunId> pendingRuns = new ArrayDeque<>();
     /// The next picture to post. It is cached while it waits for its turn, because drawing is expensive.
     private Optional<DrawnPicture> drawn = Optional.empty();
 
@@ -46,24 +46,24 @@ public final class QuorumPictureSender<M> {
     }
 
     /// Whether the picture is posted, or never will be.
-    boolean isSettled(RunId run) {
-        return !channelMetadata.get(metadataKey(run)).orElse(OWED).equals(OWED);
+    boolean isSentOrSkipped(RunId run) {
+        return !channelMetadata.get(metadataKey(run)).orElse(PENDING).equals(PENDING);
     }
 
     void enqueue(RunId run) {
-        if (!owed.contains(run) && !isSettled(run)) {
-            owed.addLast(run);
+        if (!pendingRuns.contains(run) && !isSentOrSkipped(run)) {
+            pendingRuns.addLast(run);
         }
     }
 
     Instant sendNext() {
-        if (owed.isEmpty()) {
+        if (pendingRuns.isEmpty()) {
             return NextTurn.NEVER;
         }
-        var run = owed.getFirst();
+        var run = pendingRuns.getFirst();
         drawn = drawn.or(() -> draw(run, auditRecord.entries(run)));
         return drawn.map(there -> uploadPicture(run, there.picture(), there.ended()))
-                .orElseGet(() -> markSettled(run, "none"));
+                .orElseGet(() -> recordOutcome(run, "none"));
     }
 
     private Instant uploadPicture(RunId run, PngImage picture, Instant ended) {
@@ -72,11 +72,11 @@ public final class QuorumPictureSender<M> {
         var upload = new Upload(chatCaller.channel(), thread, picture.fileName(), title, picture.altText(), "");
         var key = MessageKey.of(0, "picture " + run);
         return switch (chatCaller.upload(upload, FileBody.of(picture.png()), key, ended)) {
-            case Result.Done<String> _ -> markSettled(run, "posted");
+            case Result.Done<String> _ -> recordOutcome(run, "posted");
             case Result.Later<String>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<String> no -> {
                 LOG.error("{} refused the picture of {}: {}", chat, run, no.error());
-                yield markSettled(run, "refused");
+                yield recordOutcome(run, "refused");
             }
         };
     }
@@ -99,9 +99,9 @@ public final class QuorumPictureSender<M> {
         return entries.stream().anyMatch(entry -> entry.event() instanceof RunEvent.Permitted);
     }
 
-    private Instant markSettled(RunId run, String how) {
+    private Instant recordOutcome(RunId run, String how) {
         channelMetadata.store(Map.of(metadataKey(run), how));
-        owed.removeFirst();
+        pendingRuns.removeFirst();
         drawn = Optional.empty();
         return chatCaller.now();
     }

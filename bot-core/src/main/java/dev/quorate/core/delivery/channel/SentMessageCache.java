@@ -9,13 +9,13 @@ import java.util.Optional;
 /// The messages that this process posted recently. A caller that failed to record a post will request it again, and
 /// must not cause a duplicate.
 final class SentMessageCache {
-    private static final int MOST = 200;
+    private static final int MAX_MESSAGES = 200;
 
     private final Map<String, PostedMessage> posted = new LinkedHashMap<>();
 
     void markPosted(String id, MessageKey key) {
         posted.put(key.messageName(), new PostedMessage(id, key, true));
-        if (posted.size() > MOST) {
+        if (posted.size() > MAX_MESSAGES) {
             posted.remove(posted.keySet().iterator().next());
         }
     }

@@ -20,36 +20,37 @@ public final class UnstoredIncidentSender<M> implements IncidentSender.MessageId
     private static final Logger LOG = LoggerFactory.getLogger(UnstoredIncidentSender.class);
 
     /// Bounds what can arrive during one call: several messages for each cluster of the largest configuration.
-    private static final int MOST_WAITING = 10_000;
+    private static final int QUEUE_CAPACITY = 10_000;
 
     private record QueuedIncident(Place place, Notice.Incident incident) {}
 
-    private final Queue<QueuedIncident> arrived = new LinkedBlockingQueue<>(MOST_WAITING);
-    private final Map<String, String> posted = new HashMap<>();
+    private final Queue<QueuedIncident> newIncidents = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
+    private final Map<String, String> postedMessageIds = new HashMap<>();
     private final ChatCaller<M> chatCaller;
-    private final ChannelMetadata stored;
+    private final ChannelMetadata channelMetadata;
     private final IncidentSender<M> incidents;
-    private long number;
+    private long lastEntryNumber;
 
     public UnstoredIncidentSender(String channel, DeliveryContext<M> context) {
         chatCaller = new ChatCaller<>(context, channel);
-        stored = new ChannelMetadata(context.outbox(), context.dialect(), channel);
+        channelMetadata = new ChannelMetadata(context.outbox(), context.dialect(), channel);
         incidents = new IncidentSender<>(chatCaller, this, context.rendering());
     }
 
     public void add(Place place, Notice.Incident incident) {
-        if (!arrived.offer(new QueuedIncident(place, incident))) {
+        if (!newIncidents.offer(new QueuedIncident(place, incident))) {
             LOG.error("too many messages wait for {}; not told: {}", place.room(), incident.text());
         }
     }
 
     /// Does one thing, if allowed. Returns the time of the next turn.
     public Instant sendNext() {
-        for (var next = arrived.poll(); next != null; next = arrived.poll()) {
+        for (var next = newIncidents.poll(); next != null; next = newIncidents.poll()) {
             // Chats recognize a message by its number. The outbox counts from a much later date.
-            number = Math.max(number + 1, chatCaller.wallTime().toEpochMilli());
+            lastEntryNumber =
+                    Math.max(lastEntryNumber + 1, chatCaller.wallTime().toEpochMilli());
             var outgoing = new Outbox.Outgoing(next.place(), next.incident());
-            incidents.add(new Outbox.OutboxEntry(number, chatCaller.wallTime(), outgoing), next.incident());
+            incidents.add(new Outbox.OutboxEntry(lastEntryNumber, chatCaller.wallTime(), outgoing), next.incident());
         }
         return chatCaller.now().isBefore(chatCaller.pausedUntil()) ? chatCaller.pausedUntil() : incidents.sendNext();
     }
@@ -57,8 +58,8 @@ public final class UnstoredIncidentSender<M> implements IncidentSender.MessageId
     @Override
     public Optional<String> findIncidentMessage(String id) {
         try {
-            return Optional.ofNullable(posted.get(id))
-                    .or(() -> stored.findIncidentMessage(id))
+            return Optional.ofNullable(postedMessageIds.get(id))
+                    .or(() -> channelMetadata.findIncidentMessage(id))
                     .filter(message -> !message.isEmpty());
         } catch (AuditRecord.StoreException _) {
             return Optional.empty();
@@ -67,9 +68,9 @@ public final class UnstoredIncidentSender<M> implements IncidentSender.MessageId
 
     @Override
     public void markIncidentsShown(List<Long> entries, Map<String, String> messages) {
-        posted.putAll(messages);
+        postedMessageIds.putAll(messages);
         try {
-            stored.markIncidentsShown(List.of(), posted);
+            channelMetadata.markIncidentsShown(List.of(), postedMessageIds);
         } catch (AuditRecord.StoreException e) {
             LOG.debug("the next bot will not know this message", e);
         }

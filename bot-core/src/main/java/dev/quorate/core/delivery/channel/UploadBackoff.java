@@ -6,27 +6,27 @@ import java.time.Instant;
 /// The pause after failed uploads. Files can go to another host than messages, and a proxy can block only that one.
 /// So a failed upload pauses uploads, not the channel.
 final class UploadBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(1);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
     /// The pause doubles this often, up to 64 s. An upload that hangs holds up the channel until its deadline.
-    private static final int DOUBLINGS = 6;
+    private static final int MAX_DOUBLINGS = 6;
 
-    private static final int BLOCKED_AFTER = 4;
+    private static final int FAILURES_TO_BLOCK = 4;
 
     private int failures;
-    private Instant until = Instant.MIN;
+    private Instant pausedUntil = Instant.MIN;
 
     Instant pausedUntil() {
-        return until;
+        return pausedUntil;
     }
 
     /// Returns when to try again.
     Instant onFailure(Instant now) {
-        until = now.plus(FIRST.multipliedBy(1L << Math.min(failures++, DOUBLINGS)));
-        return until;
+        pausedUntil = now.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(failures++, MAX_DOUBLINGS)));
+        return pausedUntil;
     }
 
-    void onAnswer() {
+    void resetFailures() {
         failures = 0;
     }
 
@@ -36,6 +36,6 @@ final class UploadBackoff {
 
     /// True if uploads fail while other calls succeed. The sender repeats an upload only after another call worked.
     boolean isBlocked(Instant now) {
-        return failures >= BLOCKED_AFTER && now.isBefore(until);
+        return failures >= FAILURES_TO_BLOCK && now.isBefore(pausedUntil);
     }
 }

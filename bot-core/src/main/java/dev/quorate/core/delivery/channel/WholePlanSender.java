@@ -28,28 +28,28 @@ import org.slf4j.LoggerFactory;
 /// not appear within a minute, the plan is posted as messages.
 final class WholePlanSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(WholePlanSender.class);
-    private static final Duration TO_APPEAR = Duration.ofMinutes(1);
+    private static final Duration FILE_APPEAR_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
-    private final ChatRenderer<M> rendering;
+    private final ChatRenderer<M> renderer;
     private final Outbox outbox;
     private final ChatDialect dialect;
 
     /// Why the chat refused a plan's file. Kept until that has been reported.
-    private final Map<RunId, String> refused = new HashMap<>();
+    private final Map<RunId, String> uploadErrors = new HashMap<>();
 
     /// Since when a file is awaited in its thread.
-    private final Map<RunId, Instant> awaited = new HashMap<>();
+    private final Map<RunId, Instant> awaitedSince = new HashMap<>();
 
     /// The messages posted so far of a plan that is posted as messages.
-    private final Map<RunId, List<String>> pages = new HashMap<>();
+    private final Map<RunId, List<String>> postedPartIds = new HashMap<>();
 
     WholePlanSender(ChatCaller<M> chatCaller, ChannelMetadata channelMetadata, DeliveryContext<M> context) {
         this.chatCaller = chatCaller;
         this.channelMetadata = channelMetadata;
-        rendering = context.rendering();
+        renderer = context.rendering();
         outbox = context.outbox();
         dialect = context.dialect();
     }
@@ -68,7 +68,7 @@ final class WholePlanSender<M> {
     }
 
     private PlanVisibility visibilityOn(Card card) {
-        return showsAll(card) ? new PlanVisibility.OnCard() : new PlanVisibility.Nowhere();
+        return showsWholePlan(card) ? new PlanVisibility.OnCard() : new PlanVisibility.Nowhere();
     }
 
     /// Records that the card was just updated successfully, although it had been marked as missing.
@@ -79,9 +79,9 @@ final class WholePlanSender<M> {
     }
 
     /// A card that cannot be rendered shows nothing.
-    private boolean showsAll(Card card) {
+    private boolean showsWholePlan(Card card) {
         try {
-            return rendering.showsAll(card);
+            return renderer.showsWholePlan(card);
         } catch (RuntimeException e) {
             LOG.error("the card of {} cannot be laid out", card.run(), e);
             return false;
@@ -95,30 +95,30 @@ final class WholePlanSender<M> {
 
     /// Posts the file if it is needed and missing. Returns empty if there is nothing to wait for. A card that showed
     /// the whole plan may show less later, because votes take up space on it.
-    Optional<Instant> sendNext(Card card, long entry, Instant written) {
+    Optional<Instant> sendNext(Card card, long entry, Instant queuedAt) {
         if (card.state() != RunState.WAITING) {
             return Optional.empty();
         }
         return switch (visibilityOf(card.run())) {
             case PlanVisibility.InThread _ -> Optional.empty();
-            case PlanVisibility.OnCard _ when showsAll(card) -> Optional.empty();
-            case PlanVisibility.FileSent(var named) -> verifyFileShown(card, named, entry, written);
+            case PlanVisibility.OnCard _ when showsWholePlan(card) -> Optional.empty();
+            case PlanVisibility.FileSent(var titleEntry) -> verifyFileShown(card, titleEntry, entry, queuedAt);
             case PlanVisibility.OnCard _, PlanVisibility.Nowhere _, PlanVisibility.Missing _ -> {
-                var no = refused.get(card.run());
-                yield no == null ? uploadPlan(card, entry, written) : explainRefusal(card, entry, written, no);
+                var no = uploadErrors.get(card.run());
+                yield no == null ? uploadPlan(card, entry, queuedAt) : explainRefusal(card, entry, queuedAt, no);
             }
         };
     }
 
-    private Optional<Instant> uploadPlan(Card card, long entry, Instant written) {
+    private Optional<Instant> uploadPlan(Card card, long entry, Instant queuedAt) {
         var plan = FullPlanLayout.toAttachment(card);
         var thread = channelMetadata.threadRoot(card.run());
         var comment = "All of plan " + shortDigest(card) + ", which its card cannot show. Read it before you approve.";
         var file = new Upload(chatCaller.channel(), thread, plan.fileName(), fileTitle(card, entry), "", comment);
-        return switch (chatCaller.upload(file, FileBody.of(plan.text()), MessageKey.of(entry, "whole"), written)) {
+        return switch (chatCaller.upload(file, FileBody.of(plan.text()), MessageKey.of(entry, "whole"), queuedAt)) {
             case Result.Done<String> _ -> {
                 storeVisibility(card.run(), new PlanVisibility.FileSent(entry));
-                awaited.put(card.run(), chatCaller.now());
+                awaitedSince.put(card.run(), chatCaller.now());
                 yield Optional.of(chatCaller.now());
             }
             case Result.Later<String>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
@@ -138,17 +138,17 @@ final class WholePlanSender<M> {
         var digest = card.request().plan().digest();
         var text = "plan {} can be approved from another chat only: it was refused here, {}. {}";
         LOG.error(text, digest, no.error(), no.whatToDo());
-        refused.put(card.run(), no.error());
+        uploadErrors.put(card.run(), no.error());
         storeVisibility(card.run(), new PlanVisibility.Nowhere());
         return chatCaller.now();
     }
 
     /// Checks whether the file can be read in the thread.
-    private Optional<Instant> verifyFileShown(Card card, long named, long entry, Instant written) {
-        if (pages.containsKey(card.run())) {
-            return postNextPart(card, entry, written);
+    private Optional<Instant> verifyFileShown(Card card, long titleEntry, long entry, Instant queuedAt) {
+        if (postedPartIds.containsKey(card.run())) {
+            return postNextPart(card, entry, queuedAt);
         }
-        var title = fileTitle(card, named);
+        var title = fileTitle(card, titleEntry);
         var found = chatCaller.findMessage(
                 channelMetadata.threadRoot(card.run()),
                 card.request().posted(),
@@ -161,12 +161,12 @@ final class WholePlanSender<M> {
             }
             case Result.Later<Optional<OwnMessage>>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Done<Optional<OwnMessage>> _, Result.Refused<Optional<OwnMessage>> _ -> {
-                var since = awaited.computeIfAbsent(card.run(), _ -> chatCaller.now());
-                if (chatCaller.now().isBefore(since.plus(TO_APPEAR))) {
+                var since = awaitedSince.computeIfAbsent(card.run(), _ -> chatCaller.now());
+                if (chatCaller.now().isBefore(since.plus(FILE_APPEAR_TIMEOUT))) {
                     yield Optional.of(chatCaller.now().plus(POLL_INTERVAL));
                 }
                 LOG.warn("{} took the file with plan {} and does not show it", dialect.name(), shortDigest(card));
-                pages.put(card.run(), List.of());
+                postedPartIds.put(card.run(), List.of());
                 yield Optional.of(chatCaller.now());
             }
         };
@@ -174,21 +174,21 @@ final class WholePlanSender<M> {
 
     private void markInThread(RunId run, List<String> ids) {
         storeVisibility(run, new PlanVisibility.InThread(ids));
-        awaited.remove(run);
-        pages.remove(run);
+        awaitedSince.remove(run);
+        postedPartIds.remove(run);
     }
 
     /// Posts the next part of the plan.
-    private Optional<Instant> postNextPart(Card card, long entry, Instant written) {
+    private Optional<Instant> postNextPart(Card card, long entry, Instant queuedAt) {
         var parts = FullPlanLayout.splitIntoMessages(card, dialect.limits().longestText());
-        var alreadySent = pages.getOrDefault(card.run(), List.of());
-        var words = rendering.renderText(parts.get(alreadySent.size()));
+        var alreadySent = postedPartIds.getOrDefault(card.run(), List.of());
+        var words = renderer.renderText(parts.get(alreadySent.size()));
         var key = MessageKey.of(entry, "whole " + (alreadySent.size() + 1));
-        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, () -> words, key, written)) {
+        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, () -> words, key, queuedAt)) {
             case Result.Done<PostedMessage>(var sent) -> {
                 var ids = Stream.concat(alreadySent.stream(), Stream.of(sent.id()))
                         .toList();
-                pages.put(card.run(), ids);
+                postedPartIds.put(card.run(), ids);
                 if (ids.size() < parts.size()) {
                     yield Optional.of(chatCaller.now());
                 }
@@ -197,36 +197,36 @@ final class WholePlanSender<M> {
             }
             case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> no -> {
-                pages.remove(card.run());
+                postedPartIds.remove(card.run());
                 yield Optional.of(markRefused(card, no));
             }
         };
     }
 
     /// Explains once why approvals do not count in this chat, so that nobody waits for a file that will not come.
-    private Optional<Instant> explainRefusal(Card card, long entry, Instant written, String error) {
+    private Optional<Instant> explainRefusal(Card card, long entry, Instant queuedAt, String error) {
         var metadataKey = "unreadable/" + card.run();
         if (channelMetadata.has(metadataKey)) {
             return clearRefusal(card);
         }
-        var words = rendering.renderText(
+        var words = renderer.renderText(
                 dialect.name() + " refused the file with all of plan " + shortDigest(card) + ", " + error
                         + ". So no approval counts here: read and approve it in another chat of this cluster, a"
                         + " terminal for example.");
         var key = MessageKey.of(entry, "unreadable");
-        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, () -> words, key, written)) {
+        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, () -> words, key, queuedAt)) {
             case Result.Done<PostedMessage>(var sent) -> {
                 channelMetadata.store(Map.of(metadataKey, channelMetadata.prefixWithChannel(sent.id())));
                 yield clearRefusal(card);
             }
             case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> no ->
-                clearRefusal(card).or(() -> chatCaller.retryTimeIfUnclear(no, written));
+                clearRefusal(card).or(() -> chatCaller.retryTimeIfUnclear(no, queuedAt));
         };
     }
 
     private Optional<Instant> clearRefusal(Card card) {
-        refused.remove(card.run());
+        uploadErrors.remove(card.run());
         return Optional.empty();
     }
 }

@@ -16,13 +16,13 @@ public interface ChatRenderer<M> {
     M renderCard(Card card);
 
     /// Checks whether the card shows every step and every note of the plan.
-    boolean showsAll(Card card);
+    boolean showsWholePlan(Card card);
 
     /// A notice as a message of its own, and a file where that cannot hold everything.
     RenderedNotice<M> renderNotice(Notice notice);
 
     /// Renders a notice for a run's thread, with its time and the people to mention.
-    RenderedNotice<M> renderNotice(Notice notice, Instant at, List<String> calls);
+    RenderedNotice<M> renderNotice(Notice notice, Instant at, List<String> mentions);
 
     /// Renders the answer to a repeated request for a plan, with a link to the card at `url`.
     RenderedNotice<M> renderCardLink(Notice.AlreadyAsked asked, String url);
@@ -45,9 +45,9 @@ public interface ChatRenderer<M> {
     TextAttachment describeLogFile(Notice.HostLines about, long lines, String sha256);
 
     /// Mentions these users, who may approve.
-    M renderMention(Card card, List<String> members);
+    M renderMention(Card card, List<String> users);
 
-    M renderReminder(Card card, List<String> members);
+    M renderReminder(Card card, List<String> users);
 
     /// A sentence of our own.
     M renderText(String text);

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /// The base of the checks that `quorate check` makes in a chat. It collects their results.
 public abstract class ChatSetupCheck {
     /// More rooms would take longer than people wait, and could use up a running bot's lookups for that minute.
-    private static final int MOST_ROOMS = 20;
+    private static final int MAX_ROOMS = 20;
 
     private final List<SetupCheckResult> results = new ArrayList<>();
 
@@ -18,10 +18,10 @@ public abstract class ChatSetupCheck {
 
     /// `adviceForOthers` is reported if there are too many rooms to check.
     protected final void checkRooms(List<String> channels, Consumer<String> check, String adviceForOthers) {
-        channels.stream().limit(MOST_ROOMS).forEach(check);
-        if (channels.size() > MOST_ROOMS) {
+        channels.stream().limit(MAX_ROOMS).forEach(check);
+        if (channels.size() > MAX_ROOMS) {
             reportWarning(
-                    "rooms: only the first " + MOST_ROOMS + " of " + channels.size() + " were tried", adviceForOthers);
+                    "rooms: only the first " + MAX_ROOMS + " of " + channels.size() + " were tried", adviceForOthers);
         }
     }
 

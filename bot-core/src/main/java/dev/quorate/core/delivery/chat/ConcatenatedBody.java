@@ -42,70 +42,70 @@ public record ConcatenatedBody(List<FileBody> parts) implements FileBody {
     }
 
     private static final class ConcatenatedStream extends InputStream {
-        private final Iterator<FileBody> next;
-        private InputStream now = InputStream.nullInputStream();
+        private final Iterator<FileBody> remainingParts;
+        private InputStream currentStream = InputStream.nullInputStream();
 
         ConcatenatedStream(Iterator<FileBody> parts) {
-            next = parts;
+            remainingParts = parts;
         }
 
         @Override
         public int read() throws IOException {
-            var b = now.read();
+            var b = currentStream.read();
             while (b < 0 && openNext()) {
-                b = now.read();
+                b = currentStream.read();
             }
             return b;
         }
 
         @Override
         public int read(byte[] into, int from, int most) throws IOException {
-            var count = now.read(into, from, most);
+            var count = currentStream.read(into, from, most);
             while (count < 0 && openNext()) {
-                count = now.read(into, from, most);
+                count = currentStream.read(into, from, most);
             }
             return count;
         }
 
         private boolean openNext() throws IOException {
-            if (!next.hasNext()) {
+            if (!remainingParts.hasNext()) {
                 return false;
             }
-            now.close();
-            now = next.next().open();
+            currentStream.close();
+            currentStream = remainingParts.next().open();
             return true;
         }
 
         @Override
         public void close() throws IOException {
-            now.close();
+            currentStream.close();
         }
     }
 
     private static final class LimitedStream extends FilterInputStream {
-        private long left;
+        private long remainingBytes;
 
         LimitedStream(InputStream stream, long length) {
             super(stream);
-            left = length;
+            remainingBytes = length;
         }
 
         @Override
         public int read() throws IOException {
-            if (left == 0) {
+            if (remainingBytes == 0) {
                 return -1;
             }
-            left--;
+            remainingBytes--;
             return super.read();
         }
 
         @Override
         public int read(byte[] into, int from, int most) throws IOException {
-            if (left == 0) {
+            if (remainingBytes == 0) {
                 return -1;
             }
-            var count = super.read(into, from, (int) Math.min(most, left));
-            left -= Math.max(count, 0);
+            var count = super.read(into, from, (int) Math.min(most, remainingBytes));
+            remainingBytes -= Math.max(count, 0);
             return count;
         }
     }

@@ -101,23 +101,23 @@ public abstract class LayoutChatRenderer<M> implements ChatRenderer<M> {
 
     @Override
     public TextAttachment describeLogFile(Notice.HostLines about, long lines, String sha256) {
-        return HostOutputLayout.logFileFooter(about, lines, sha256);
+        return HostOutputLayout.outputFileFooter(about, lines, sha256);
     }
 
     @Override
-    public M renderMention(Card card, List<String> members) {
-        return renderWithMentions(MentionText.callApprovers(card), members);
+    public M renderMention(Card card, List<String> users) {
+        return renderWithMentions(MentionText.approvalRequestLine(card), users);
     }
 
     @Override
-    public M renderReminder(Card card, List<String> members) {
-        return renderWithMentions(MentionText.reminder(card), members);
+    public M renderReminder(Card card, List<String> users) {
+        return renderWithMentions(MentionText.reminderLine(card), users);
     }
 
-    private M renderWithMentions(Line line, List<String> members) {
+    private M renderWithMentions(Line line, List<String> users) {
         return renderLayout(
                         limits -> MessageLayout.of(List.of(line.truncate(limits.line())))
-                                .withMentions(members),
+                                .withMentions(users),
                         false)
                 .message();
     }

@@ -11,10 +11,10 @@ import org.slf4j.LoggerFactory;
 /// until the chat answers, with growing waits of at most a minute.
 public final class Reconnector {
     private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
-    private static final Duration FIRST = Duration.ofMillis(250);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-    private static final Duration SHORT_LIFE = Duration.ofSeconds(30);
+    private static final Duration MIN_STABLE_UPTIME = Duration.ofSeconds(30);
 
     private final String chat;
     private final Clock clock;
@@ -70,9 +70,9 @@ public final class Reconnector {
     }
 
     /// Retries until the chat answers. Returns empty if it refuses.
-    public <T> Optional<T> retryUntilAnswered(Supplier<Result<T>> question) throws InterruptedException {
+    public <T> Optional<T> retryUntilAnswered(Supplier<Result<T>> call) throws InterruptedException {
         for (var tries = 1; ; tries++) {
-            switch (question.get()) {
+            switch (call.get()) {
                 case Result.Done<T>(var value) -> {
                     return Optional.of(value);
                 }
@@ -96,11 +96,11 @@ public final class Reconnector {
     }
 
     /// Also retries a refusal, every minute. For problems that can be fixed without restarting the bot.
-    public <T> T retryUntilAllowed(Supplier<Result<T>> question) throws InterruptedException {
-        var answer = retryUntilAnswered(question);
+    public <T> T retryUntilAllowed(Supplier<Result<T>> call) throws InterruptedException {
+        var answer = retryUntilAnswered(call);
         while (answer.isEmpty()) {
-            clock.pause(LONGEST);
-            answer = retryUntilAnswered(question);
+            clock.pause(MAX_PAUSE);
+            answer = retryUntilAnswered(call);
         }
         return answer.get();
     }
@@ -113,12 +113,12 @@ public final class Reconnector {
     }
 
     /// Returns the number of failed tries after a session has ended. A short session counts as one more.
-    public static int countFailedTries(int before, Duration lived) {
-        return lived.compareTo(SHORT_LIFE) >= 0 ? 0 : before + 1;
+    public static int countFailedTries(int before, Duration uptime) {
+        return uptime.compareTo(MIN_STABLE_UPTIME) >= 0 ? 0 : before + 1;
     }
 
     public static Duration backoffAfter(int tries) {
-        var wait = FIRST.multipliedBy(1L << Math.min(tries - 1, 10));
-        return wait.compareTo(LONGEST) > 0 ? LONGEST : wait;
+        var wait = FIRST_PAUSE.multipliedBy(1L << Math.min(tries - 1, 10));
+        return wait.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : wait;
     }
 }

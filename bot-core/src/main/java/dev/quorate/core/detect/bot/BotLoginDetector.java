@@ -19,14 +19,14 @@ import java.util.Optional;
 
 /// etcd answers, and turns the bot away.
 public final class BotLoginDetector implements Detector {
-    static final Code PASSWORD = new Code(
+    static final Code LOGIN_REFUSED = new Code(
             "bot-login-refused",
             Layer.BOT,
             Severity.CRITICAL,
             "The bot gets `permission denied` from members that run.",
             "Authentication is on, and the bot has no user, a wrong password, or a token that etcd does not take.",
             "Correct `auth` in the bot's configuration.");
-    static final Code ROLE = new Code(
+    static final Code LACKS_ROLE = new Code(
             "bot-lacks-role",
             Layer.BOT,
             Severity.CRITICAL,
@@ -34,11 +34,11 @@ public final class BotLoginDetector implements Detector {
             "The bot's user does not have the role `root`.",
             "Grant the role.");
 
-    private static final String OWN_FAULT = "This is my own trouble. The cluster may be well.";
+    private static final String BOT_FAULT_NOTE = "This is my own trouble. The cluster may be well.";
 
     @Override
     public List<Code> codes() {
-        return List.of(PASSWORD, ROLE);
+        return List.of(LOGIN_REFUSED, LACKS_ROLE);
     }
 
     @Override
@@ -59,7 +59,8 @@ public final class BotLoginDetector implements Detector {
                 .filter(silent -> silent.kind() == EndpointView.Silence.DENIED
                         && seen.exam().of(silent.endpoint()).isPresent())
                 .findFirst()
-                .map(silent -> PASSWORD.at(new Subject.Bot(), "etcd does not let me in.")
+                .map(silent -> LOGIN_REFUSED
+                        .at(new Subject.Bot(), "etcd does not let me in.")
                         .shownBy(Clue.read(silent.evidence().at(), silent.endpoint() + ": " + silent.why() + "."))
                         .curedBy(new Cure.ByHand("Check auth.username and auth.password-file in my configuration, and"
                                 + " that this user has the role root. If the login was only slow, ask again.")));
@@ -67,7 +68,7 @@ public final class BotLoginDetector implements Detector {
 
     private static Finding toFinding(Vitals.Denial denial, ObservedMember member) {
         var credentials = member.vitals().credentials();
-        var user = Formats.printable(credentials
+        var user = Formats.sanitizeName(credentials
                 .user()
                 .or(() ->
                         credentials.identity().flatMap(own -> own.certificate().commonName()))
@@ -75,22 +76,26 @@ public final class BotLoginDetector implements Detector {
         var bot = new Subject.Bot();
         var found = switch (denial) {
             case NO_USER ->
-                PASSWORD.at(bot, "etcd asks for a login, and my configuration has none.")
+                LOGIN_REFUSED
+                        .at(bot, "etcd asks for a login, and my configuration has none.")
                         .curedBy(new Cure.ByHand("Add auth.username and auth.password-file to this cluster in my"
                                 + " configuration, and restart me. The user needs the role root."));
             case WRONG_PASSWORD ->
-                PASSWORD.at(bot, "etcd refuses my password for the user " + user + ".")
+                LOGIN_REFUSED
+                        .at(bot, "etcd refuses my password for the user " + user + ".")
                         .curedBy(new Cure.ByHand("Check that this user exists, and put its password into the file that"
                                 + " auth.password-file names in my configuration. I read it at each login."));
             case TOKEN_REFUSED ->
-                PASSWORD.at(bot, "etcd takes my password, and then refuses the token that it gave me.")
+                LOGIN_REFUSED
+                        .at(bot, "etcd takes my password, and then refuses the token that it gave me.")
                         .curedBy(new Cure.ByHand("Check that all members have the same --auth-token, and that their"
                                 + " clocks are right."));
             case NOT_ROOT ->
-                ROLE.at(bot, "My user " + user + " does not have etcd's role root.")
+                LACKS_ROLE
+                        .at(bot, "My user " + user + " does not have etcd's role root.")
                         .curedBy(new Cure.ByHand(
                                 "Grant it as etcd's root, with the endpoint and certificates that you always use.",
-                                "etcdctl --user=root user grant-role " + Formats.shellWord(user) + " root"));
+                                "etcdctl --user=root user grant-role " + Formats.quoteForShell(user) + " root"));
         };
         return found.shownBy(
                 Clue.read(member.view().evidence().at(), member.view().endpoint() + " denies me access."));
@@ -100,7 +105,8 @@ public final class BotLoginDetector implements Detector {
     private static String describeImpact(ClusterState seen) {
         return !seen.lineage().setAside().isEmpty()
                         && seen.snapshots().stream().anyMatch(one -> one.login() instanceof SnapshotLogin.Fails)
-                ? OWN_FAULT + " If this began with a restore, etcd now has the users and passwords of that snapshot."
-                : OWN_FAULT;
+                ? BOT_FAULT_NOTE
+                        + " If this began with a restore, etcd now has the users and passwords of that snapshot."
+                : BOT_FAULT_NOTE;
     }
 }

@@ -25,28 +25,28 @@ import java.util.stream.Stream;
 
 /// The bot does not get through to members that may be well.
 public final class BotNetworkDetector implements Detector {
-    static final Code SCHEME = new Code(
+    static final Code WRONG_SCHEME = new Code(
             "bot-wrong-scheme",
             Layer.BOT,
             Severity.CRITICAL,
             "A member closes each connection of the bot.",
             "The endpoint says http where the member speaks https, or the reverse.",
             "Correct `endpoints` in the bot's configuration.");
-    static final Code NAME = new Code(
+    static final Code CANNOT_RESOLVE = new Code(
             "bot-cannot-resolve",
             Layer.BOT,
             Severity.CRITICAL,
             "The name of an endpoint does not resolve.",
             "The bot's DNS fails, or the name is wrong or gone.",
             "Repair the name, or configure the address.");
-    static final Code NOTHING = new Code(
+    static final Code REACHES_NOTHING = new Code(
             "bot-reaches-nothing",
             Layer.BOT,
             Severity.CRITICAL,
             "No endpoint and no host answers.",
             "The bot's own network is down, or all hosts are.",
             "Ask etcd from another machine, before anything is changed.");
-    static final Code CLIENT_PORT = new Code(
+    static final Code CLIENT_PORT_BLOCKED = new Code(
             "bot-blocked-from-client-port",
             Layer.BOT,
             Severity.CRITICAL,
@@ -54,11 +54,11 @@ public final class BotNetworkDetector implements Detector {
             "A firewall closes the client port to the bot, or etcd listens elsewhere.",
             "Open the way, or correct the endpoint. Stop nothing.");
 
-    private static final String OWN_FAULT = "I cannot see what is behind it. The cluster may be well.";
+    private static final String BOT_FAULT_NOTE = "I cannot see what is behind it. The cluster may be well.";
 
     @Override
     public List<Code> codes() {
-        return List.of(SCHEME, NAME, NOTHING, CLIENT_PORT);
+        return List.of(WRONG_SCHEME, CANNOT_RESOLVE, REACHES_NOTHING, CLIENT_PORT_BLOCKED);
     }
 
     @Override
@@ -82,7 +82,7 @@ public final class BotNetworkDetector implements Detector {
         return Stream.of(
                         detectWrongScheme(silent),
                         detectDnsFailure(silent),
-                        detectTotalSilence(seen, silent),
+                        detectNothingReachable(seen, silent),
                         detectBlockedPort(silent))
                 .flatMap(Optional::stream);
     }
@@ -102,8 +102,9 @@ public final class BotNetworkDetector implements Detector {
         var rest = right.equals("https")
                 ? "add tls with etcd's CA, and restart me."
                 : "take tls out, and restart me. If etcd should speak TLS, correct its --listen-client-urls instead.";
-        return Optional.of(SCHEME.at(chooseSubject(wrong), summary)
-                .meaning(OWN_FAULT)
+        return Optional.of(WRONG_SCHEME
+                .at(chooseSubject(wrong), summary)
+                .meaning(BOT_FAULT_NOTE)
                 .curedBy(new Cure.ByHand("Write " + right + ":// in my endpoints, " + rest)));
     }
 
@@ -120,15 +121,16 @@ public final class BotNetworkDetector implements Detector {
             return Optional.empty();
         }
         var others = lost.getFirst().others().stream().anyMatch(ObservedMember::isAnswering);
-        return Optional.of(NAME.at(chooseSubject(lost), "I cannot resolve " + Amounts.list(names) + ".")
-                .meaning(others ? "Either the name is wrong, or it was deleted with its host." : OWN_FAULT)
+        return Optional.of(CANNOT_RESOLVE
+                .at(chooseSubject(lost), "I cannot resolve " + Amounts.list(names) + ".")
+                .meaning(others ? "Either the name is wrong, or it was deleted with its host." : BOT_FAULT_NOTE)
                 .curedBy(new Cure.ByHand(
                         "Try it on my machine. Then repair the DNS entry or /etc/resolv.conf, or put the address into"
                                 + " my endpoints.",
                         "getent hosts " + names.getFirst())));
     }
 
-    private static Optional<Finding> detectTotalSilence(ClusterState seen, List<ObservedMember> silent) {
+    private static Optional<Finding> detectNothingReachable(ClusterState seen, List<ObservedMember> silent) {
         var noEndpoint = silent.size() == seen.endpoints().size()
                 && silent.stream()
                         .allMatch(member -> member.vitals().clientPort() instanceof Contact.Unreachable
@@ -140,7 +142,8 @@ public final class BotNetworkDetector implements Detector {
         if (!noEndpoint || !noHost) {
             return Optional.empty();
         }
-        return Optional.of(NOTHING.at(new Subject.Bot(), "Nothing of this cluster answers me, not even with a refusal.")
+        return Optional.of(REACHES_NOTHING
+                .at(new Subject.Bot(), "Nothing of this cluster answers me, not even with a refusal.")
                 .shownBy(
                         silent.stream().map(BotNetworkDetector::describeSilence).toList())
                 .meaning("Either my own network is cut off, or all members are down or stalled. If clients still work,"
@@ -163,7 +166,7 @@ public final class BotNetworkDetector implements Detector {
         var summary = "etcd runs on "
                 + ObservedMember.listHosts(blocked)
                 + ", but I cannot connect to its client port " + port + ".";
-        return Optional.of(CLIENT_PORT
+        return Optional.of(CLIENT_PORT_BLOCKED
                 .at(chooseSubject(blocked), summary)
                 .shownBy(describeSilence(first), findSignOfLife(first).orElseThrow())
                 .meaning("Either a firewall is in my way, or etcd listens at another address. Other clients may be"

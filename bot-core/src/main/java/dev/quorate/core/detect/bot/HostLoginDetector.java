@@ -14,7 +14,7 @@ import java.util.List;
 /// A member is up, but the bot cannot log in on its host. It could neither explain nor repair a fault there.
 
 public final class HostLoginDetector implements Detector {
-    static final Code UNCHECKED = new Code(
+    static final Code HOST_NOT_CHECKED = new Code(
             "host-not-checked",
             Layer.BOT,
             Severity.NOTE,
@@ -24,7 +24,7 @@ public final class HostLoginDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(UNCHECKED);
+        return List.of(HOST_NOT_CHECKED);
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class HostLoginDetector implements Detector {
                     && gone.obstacle() != HostView.Obstacle.JUMP_HOST
                     && AbsentHostCures.isAnswering(gone.address(), seen)) {
                 var summary = "I could not check the host " + gone.address() + ": " + gone.why() + ".";
-                found.add(UNCHECKED.on(gone.address(), summary).curedBy(new Cure.ByHand(gone.instead())));
+                found.add(HOST_NOT_CHECKED.on(gone.address(), summary).curedBy(new Cure.ByHand(gone.instead())));
             }
         }
         return found;

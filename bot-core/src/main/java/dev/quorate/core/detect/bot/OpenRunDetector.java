@@ -18,14 +18,14 @@ import java.util.Optional;
 
 /// A run of the bot's own has stopped half way, or is still at work.
 public final class OpenRunDetector implements Detector {
-    public static final Code HALTED = new Code(
+    public static final Code RUN_HALTED = new Code(
             "own-run-halted",
             Layer.BOT,
             Severity.CRITICAL,
             "Members are stopped or masked, and nobody knows why.",
             "One of Quorate's own plans stopped half way.",
             "`resume` or `retry` finishes the plan, `abort` undoes it.");
-    public static final Code RUNNING = new Code(
+    public static final Code RUN_UNDER_WAY = new Code(
             "own-run",
             Layer.BOT,
             Severity.WARNING,
@@ -33,7 +33,7 @@ public final class OpenRunDetector implements Detector {
             "The plan stops and starts members.",
             "Wait for it.");
 
-    static final Code LEFT = new Code(
+    static final Code LEFT_MASKED = new Code(
             "left-masked",
             Layer.PROCESS,
             Severity.WARNING,
@@ -43,7 +43,7 @@ public final class OpenRunDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(HALTED, RUNNING, LEFT);
+        return List.of(RUN_HALTED, RUN_UNDER_WAY, LEFT_MASKED);
     }
 
     @Override
@@ -52,13 +52,14 @@ public final class OpenRunDetector implements Detector {
                 .underWay()
                 .map(run -> toFinding(run).stream())
                 .orElseGet(() -> ObservedHost.all(seen)
-                        .filter(host -> host.isMember() && host.isHeldByPlan())
+                        .filter(host -> host.isMember() && host.isMaskedByRun())
                         .map(OpenRunDetector::leftMaskedFinding))
                 .toList();
     }
 
     private static Finding leftMaskedFinding(ObservedHost host) {
-        return LEFT.on(host.address(), "A plan of mine has stopped and masked etcd on " + host.address() + ".")
+        return LEFT_MASKED
+                .on(host.address(), "A plan of mine has stopped and masked etcd on " + host.address() + ".")
                 .meaning("`status` shows whether that plan is still open.")
                 .curedBy(new Cure.Command(
                         "If it is over, lift the mask. I compare the data before any start:",
@@ -70,7 +71,8 @@ public final class OpenRunDetector implements Detector {
         return switch (run.state()) {
             case WAITING -> Optional.empty();
             case RUNNING ->
-                Optional.of(RUNNING.at(new Subject.Bot(), plan + " is running " + run.where() + ".")
+                Optional.of(RUN_UNDER_WAY
+                        .at(new Subject.Bot(), plan + " is running " + run.where() + ".")
                         .as(run.hosts().isEmpty() ? Severity.NOTE : Severity.WARNING));
             case STOPPED -> Optional.of(haltedFinding(run, plan + " was stopped"));
             case HALTED, HALTED_AGAIN, STUCK -> Optional.of(haltedFinding(run, plan + " has halted"));
@@ -80,7 +82,8 @@ public final class OpenRunDetector implements Detector {
     /// Its cures depend on the other findings, so `HaltedRunCures` adds them.
     private static Finding haltedFinding(OpenRun run, String what) {
         var hosts = run.hosts().stream().map(Address::value).sorted().toList();
-        return HALTED.at(new Subject.Bot(), what + " at " + run.where() + ".")
+        return RUN_HALTED
+                .at(new Subject.Bot(), what + " at " + run.where() + ".")
                 .as(hosts.isEmpty() ? Severity.WARNING : Severity.CRITICAL)
                 .shownBy(run.failure().isEmpty() ? List.of() : List.of(new Clue(run.since(), run.failure(), true)))
                 .shownBy(Clue.read(

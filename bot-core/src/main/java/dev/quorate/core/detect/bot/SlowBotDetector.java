@@ -38,7 +38,7 @@ public final class SlowBotDetector implements Detector {
             "Give the bot more CPU.");
 
     /// A person would not notice less.
-    private static final Duration WORTH_A_NOTE = Duration.ofSeconds(5);
+    private static final Duration MIN_REPORTED_STALL = Duration.ofSeconds(5);
 
     @Override
     public List<Code> codes() {
@@ -46,8 +46,8 @@ public final class SlowBotDetector implements Detector {
     }
 
     /// Returns the note for a bot that has lost this much of the last minute, if that is worth one.
-    public static Optional<Finding> noteLostTime(Duration lost) {
-        if (lost.compareTo(WORTH_A_NOTE) < 0) {
+    public static Optional<Finding> detectCpuStall(Duration lost) {
+        if (lost.compareTo(MIN_REPORTED_STALL) < 0) {
             return Optional.empty();
         }
         var summary = "My own machine is short of CPU and held me up for " + Amounts.duration(lost)
@@ -75,7 +75,7 @@ public final class SlowBotDetector implements Detector {
                 .toList();
         var unknown = silent.stream().filter(SlowBotDetector::isStateUnknown).toList();
         if (unknown.isEmpty()) {
-            return noteLostTime(seen.exam().lostLately()).stream().toList();
+            return detectCpuStall(seen.exam().lostLately()).stream().toList();
         }
         var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
         // A finding about the bot would also excuse the members that are really down.

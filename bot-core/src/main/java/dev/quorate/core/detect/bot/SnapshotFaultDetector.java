@@ -21,42 +21,42 @@ import java.util.TreeMap;
 
 /// The cluster serves, and its snapshots might not bring it back.
 public final class SnapshotFaultDetector implements Detector {
-    static final Code LATE = new Code(
+    static final Code SNAPSHOT_LATE = new Code(
             "snapshot-late",
             Layer.CLUSTER,
             Severity.WARNING,
             "A scheduled snapshot was missed.",
             "The bot's disk is full, or no member could send one.",
             "Remove the cause that the finding names. The bot keeps trying.");
-    static final Code COPY = new Code(
+    static final Code NOT_COPIED = new Code(
             "snapshot-not-copied",
             Layer.CLUSTER,
             Severity.WARNING,
             "New snapshots are only on the bot's disk.",
             "The off-site storage hangs, is full, or refuses the bot.",
             "`quorate check` on the bot's machine.");
-    static final Code TEST = new Code(
+    static final Code NOT_TESTED = new Code(
             "snapshot-not-tested",
             Layer.CLUSTER,
             Severity.WARNING,
             "Snapshots get no restore test.",
             "The test does not finish, often for lack of memory or disk space.",
             "Check memory and disk space on the bot's machine.");
-    static final Code FOLDER = new Code(
+    static final Code FOLDER_UNUSABLE = new Code(
             "snapshot-folder-unusable",
             Layer.CLUSTER,
             Severity.WARNING,
             "The bot cannot test or delete its snapshots.",
             "Their folder is read-only, full, or has another owner.",
             "Repair the folder.");
-    static final Code FOREIGN = new Code(
+    static final Code OTHER_CLUSTER = new Code(
             "snapshot-of-another-cluster",
             Layer.CLUSTER,
             Severity.WARNING,
             "The newest snapshot has an unknown cluster id.",
             "The cluster was founded anew, or two clusters share a place for snapshots.",
             "Check `endpoints`, `cluster-id` and where the snapshots are kept.");
-    static final Code LOGIN = new Code(
+    static final Code LOGIN_FAILS = new Code(
             "snapshot-login-fails",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -64,7 +64,8 @@ public final class SnapshotFaultDetector implements Detector {
             "The bot's user or password has changed since that snapshot.",
             "`save snapshot`, and keep the old password for the older ones.");
 
-    public static final List<Code> CODES = List.of(LATE, COPY, TEST, FOLDER, FOREIGN, LOGIN);
+    public static final List<Code> CODES =
+            List.of(SNAPSHOT_LATE, NOT_COPIED, NOT_TESTED, FOLDER_UNUSABLE, OTHER_CLUSTER, LOGIN_FAILS);
 
     @Override
     public List<Code> codes() {
@@ -85,7 +86,7 @@ public final class SnapshotFaultDetector implements Detector {
                 .filter(catalog::isOfAnotherCluster)
                 .map(newest -> otherClusterFinding(newest, seen))
                 .ifPresent(found::add);
-        catalog.latest().flatMap(SnapshotFaultDetector::detectLockout).ifPresent(found::add);
+        catalog.latest().flatMap(SnapshotFaultDetector::detectRestoreLockout).ifPresent(found::add);
         return found;
     }
 
@@ -93,19 +94,23 @@ public final class SnapshotFaultDetector implements Detector {
             SnapshotScheduleState.Fault fault, String why, ClusterState seen, SnapshotCatalog catalog) {
         return switch (fault) {
             case LATE ->
-                LATE.inCluster("A scheduled snapshot of " + seen.name() + " was missed: " + why + ".")
+                SNAPSHOT_LATE
+                        .inCluster("A scheduled snapshot of " + seen.name() + " was missed: " + why + ".")
                         .meaning(describeAge("usable snapshot", catalog.latest(), seen))
                         .curedBy(new Cure.ByHand("Remove that cause. I keep trying to take the snapshot."));
             case COPY ->
-                COPY.inCluster("I cannot copy snapshots of " + seen.name() + " to " + why + ".")
+                NOT_COPIED
+                        .inCluster("I cannot copy snapshots of " + seen.name() + " to " + why + ".")
                         .meaning("New ones are only on my own disk. I keep trying.")
                         .curedBy(new Cure.ByHand("On my machine, run:", "quorate check"));
             case RESTORE_TEST ->
-                TEST.inCluster("Snapshots of " + seen.name() + " get no restore test: " + why + ".")
-                        .meaning(describeAge("snapshot that passed one", catalog.lastRestored(), seen))
+                NOT_TESTED
+                        .inCluster("Snapshots of " + seen.name() + " get no restore test: " + why + ".")
+                        .meaning(describeAge("snapshot that passed one", catalog.lastRestoreTested(), seen))
                         .curedBy(new Cure.ByHand("Check the memory and the disk space on my machine."));
             case FOLDER ->
-                FOLDER.inCluster("I cannot test or delete snapshots of " + seen.name() + ": " + why + ".")
+                FOLDER_UNUSABLE
+                        .inCluster("I cannot test or delete snapshots of " + seen.name() + ": " + why + ".")
                         .meaning("Old snapshots may fill my disk.")
                         .curedBy(new Cure.ByHand("Check the owner and the free space of snapshots/" + seen.name()
                                 + " in my store's folder."));
@@ -121,7 +126,8 @@ public final class SnapshotFaultDetector implements Detector {
         var cluster = newest.provenance().cluster().orElseThrow();
         var evidence = newest.fileName() + " is of cluster " + cluster + ", not of "
                 + seen.lineage().words();
-        return FOREIGN.inCluster("The newest snapshot of " + seen.name() + " has another cluster id.")
+        return OTHER_CLUSTER
+                .inCluster("The newest snapshot of " + seen.name() + " has another cluster id.")
                 .shownBy(Clue.read(seen.at(), evidence))
                 .meaning("It may hold another cluster's data.")
                 .curedBy(new Cure.ByHand(
@@ -129,9 +135,10 @@ public final class SnapshotFaultDetector implements Detector {
                                 + " its snapshots in the same place."));
     }
 
-    private static Optional<Finding> detectLockout(Snapshot latest) {
+    private static Optional<Finding> detectRestoreLockout(Snapshot latest) {
         return latest.login() instanceof SnapshotLogin.Fails fails
-                ? Optional.of(LOGIN.inCluster(
+                ? Optional.of(LOGIN_FAILS
+                        .inCluster(
                                 "A restore from the latest snapshot would lock me out: " + fails.describeCause() + ".")
                         .meaning("Keep root's old password for as long as you keep " + latest.fileName() + ".")
                         .curedBy(new Cure.Command("Take a snapshot with the present users:", BotCommand.SAVE_SNAPSHOT)))

@@ -29,7 +29,7 @@ public final class SshRouteDetector implements Detector {
             "The jump host is down, or refuses the bot's login or its forwarding.",
             "Repair the jump host. Stop nothing in the cluster.");
 
-    static final Code TUNNEL = new Code(
+    static final Code TUNNEL_CLOSED = new Code(
             "bot-tunnel-closed",
             Layer.BOT,
             Severity.CRITICAL,
@@ -42,7 +42,7 @@ public final class SshRouteDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(JUMP_HOST, TUNNEL);
+        return List.of(JUMP_HOST, TUNNEL_CLOSED);
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class SshRouteDetector implements Detector {
                         ? gone.instead()
                         : "Allow it in sshd_config (AllowTcpForwarding, PermitOpen), and for my key in authorized_keys"
                                 + " (port-forwarding, permitopen). If it is allowed, read sshd's log.";
-                hidden.put(host, new CutOffHost(host, TUNNEL, silent.why(), instead));
+                hidden.put(host, new CutOffHost(host, TUNNEL_CLOSED, silent.why(), instead));
             }
         }
         for (var view : seen.hosts()) {

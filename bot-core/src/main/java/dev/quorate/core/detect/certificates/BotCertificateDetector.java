@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /// The bot's own certificate, key and CA file.
 public final class BotCertificateDetector implements Detector {
     private static final String SYMPTOM = "The bot fails in the TLS handshake with every member.";
-    private static final String RENEW = "Put a new client certificate into that file. The bot needs no restart.";
+    private static final String RENEWAL_ADVICE =
+            "Put a new client certificate into that file. The bot needs no restart.";
 
     static final Code UNUSABLE = new Code(
             "bot-certificate-unusable",
@@ -38,8 +39,8 @@ public final class BotCertificateDetector implements Detector {
             Severity.CRITICAL,
             SYMPTOM,
             "The bot's client certificate has expired.",
-            RENEW);
-    static final Code EARLY = new Code(
+            RENEWAL_ADVICE);
+    static final Code NOT_YET_VALID = new Code(
             "bot-certificate-not-yet-valid",
             Layer.BOT,
             Severity.CRITICAL,
@@ -52,8 +53,8 @@ public final class BotCertificateDetector implements Detector {
             Severity.CRITICAL,
             SYMPTOM,
             "The bot has no client certificate, one from another authority, or one that is not for clients.",
-            RENEW);
-    static final Code AUTHORITY = new Code(
+            RENEWAL_ADVICE);
+    static final Code WRONG_CA = new Code(
             "bot-ca-does-not-fit",
             Layer.BOT,
             Severity.CRITICAL,
@@ -62,11 +63,11 @@ public final class BotCertificateDetector implements Detector {
             "Give the bot the cluster's CA file, if the cluster's authority was really changed.");
 
     private static final Subject BOT = new Subject.Bot();
-    private static final String OWN_FAULT = "This is my own trouble. It says nothing about the cluster.";
+    private static final String BOT_FAULT_NOTE = "This is my own trouble. It says nothing about the cluster.";
 
     @Override
     public List<Code> codes() {
-        return List.of(UNUSABLE, EXPIRED, EARLY, REFUSED, AUTHORITY);
+        return List.of(UNUSABLE, EXPIRED, NOT_YET_VALID, REFUSED, WRONG_CA);
     }
 
     @Override
@@ -82,10 +83,10 @@ public final class BotCertificateDetector implements Detector {
         var handshakes =
                 members.stream().flatMap(member -> member.handshake().stream()).toList();
         var identity = detectUnusableFile(own)
-                .or(() -> detectBadDates(own, seen))
+                .or(() -> checkValidityPeriod(own, seen))
                 .or(() -> detectRefusal(own, handshakes, seen));
         return Stream.concat(identity.stream(), detectWrongCa(own, handshakes, members).stream())
-                .map(finding -> finding.meaning(OWN_FAULT))
+                .map(finding -> finding.meaning(BOT_FAULT_NOTE))
                 .toList();
     }
 
@@ -121,10 +122,10 @@ public final class BotCertificateDetector implements Detector {
     private static Cure adviseFileAccess(String path) {
         return new Cure.ByHand(
                 "On my machine, see that the file is there, is PEM without a passphrase, and that my user may read it.",
-                "namei -l " + Formats.shellWord(path));
+                "namei -l " + Formats.quoteForShell(path));
     }
 
-    private static Optional<Finding> detectBadDates(Credentials own, ClusterState seen) {
+    private static Optional<Finding> checkValidityPeriod(Credentials own, ClusterState seen) {
         var chain = own.identity()
                 .flatMap(identity -> identity.certificate().content())
                 .orElse(null);
@@ -138,7 +139,8 @@ public final class BotCertificateDetector implements Detector {
                     .curedBy(adviseRenewal(identity, seen)));
         }
         return chain.from().isAfter(seen.at())
-                ? Optional.of(EARLY.at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
+                ? Optional.of(NOT_YET_VALID
+                        .at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
                         .shownBy(Clue.read(seen.at(), "My clock says " + Utc.day(seen.at()) + "."))
                         .curedBy(new Cure.ByHand(
                                 "Check the clocks of my machine and of the one that signed it. If mine is"
@@ -156,7 +158,9 @@ public final class BotCertificateDetector implements Detector {
         var asks = Clue.read(
                 seen.at(),
                 handshakes.getFirst().dialed() + " asks for a client certificate"
-                        + (wanted.isEmpty() ? "." : " from " + Formats.printable(String.join(" or ", wanted)) + "."));
+                        + (wanted.isEmpty()
+                                ? "."
+                                : " from " + Formats.sanitizeName(String.join(" or ", wanted)) + "."));
         if (own.identity().isEmpty()) {
             return Optional.of(REFUSED.at(BOT, "etcd asks for a client certificate, and my configuration has none.")
                     .shownBy(asks)
@@ -184,7 +188,7 @@ public final class BotCertificateDetector implements Detector {
                 .isPresent();
         if (!named || namesake) {
             return "It is from another authority, " + (namesake ? "also named " : "")
-                    + Formats.printable(chain.issuer()) + ".";
+                    + Formats.sanitizeName(chain.issuer()) + ".";
         }
         return "It may be revoked or have a name that is not allowed, or etcd has not restarted since its CA was"
                 + " changed. etcd's log gives the reason after \"rejected connection\".";
@@ -207,13 +211,13 @@ public final class BotCertificateDetector implements Detector {
                 .findFirst()
                 .orElse("the cluster's CA certificate");
         var evidence = first.dialed() + " shows one from "
-                + Formats.printable(first.shown().issuer()) + ". My file holds "
-                + Formats.printable(ca.subject()) + " of " + Utc.day(ca.from()) + ".";
-        return Optional.of(AUTHORITY
-                .at(BOT, "My CA file " + file + " has not signed the certificates that the members show.")
-                .shownBy(Clue.read(members.getFirst().seen().at(), evidence))
-                .curedBy(new Cure.ByHand("Check that my endpoints are this cluster's. Then copy " + source + " to "
-                        + file + " on my machine. I need no restart.")));
+                + Formats.sanitizeName(first.shown().issuer()) + ". My file holds "
+                + Formats.sanitizeName(ca.subject()) + " of " + Utc.day(ca.from()) + ".";
+        return Optional.of(
+                WRONG_CA.at(BOT, "My CA file " + file + " has not signed the certificates that the members show.")
+                        .shownBy(Clue.read(members.getFirst().seen().at(), evidence))
+                        .curedBy(new Cure.ByHand("Check that my endpoints are this cluster's. Then copy " + source
+                                + " to " + file + " on my machine. I need no restart.")));
     }
 
     /// A new certificate for the bot alone would not get it in, and the plan ends with the commands for one.

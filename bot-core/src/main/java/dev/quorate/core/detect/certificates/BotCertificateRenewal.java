@@ -18,8 +18,8 @@ public final class BotCertificateRenewal {
 
     public static Cure advise(Credentials.Identity own, ClusterState seen) {
         var file = own.certificate().path();
-        var path = Formats.shellWord(file);
-        var request = "openssl x509 -x509toreq -in " + path + " -signkey " + Formats.shellWord(own.keyPath());
+        var path = Formats.quoteForShell(file);
+        var request = "openssl x509 -x509toreq -in " + path + " -signkey " + Formats.quoteForShell(own.keyPath());
         var signing = seen.hosts().stream()
                 .flatMap(host -> signCommand(host, seen).stream())
                 .findFirst();

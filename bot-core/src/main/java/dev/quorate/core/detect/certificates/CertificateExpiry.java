@@ -113,7 +113,7 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
     }
 
     private static String printableSubject(CertificateChain certificate) {
-        return Formats.printable(certificate.subject());
+        return Formats.sanitizeName(certificate.subject());
     }
 
     private static Stream<CertificateExpiry> listForBot(ClusterState seen) {

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 
 /// Certificates that have expired, will soon, or are not valid yet.
 public final class CertificateExpiryDetector implements Detector {
-    private static final Pattern COMPLAINT = Pattern.compile("certificate has expired");
-    private static final String RENEW = "`renew certificates`. etcd needs no restart.";
+    private static final Pattern EXPIRED_LINE = Pattern.compile("certificate has expired");
+    private static final String RENEWAL_ADVICE = "`renew certificates`. etcd needs no restart.";
 
     public static final Code EXPIRED = new Code(
             "certificate-expired",
@@ -40,8 +40,8 @@ public final class CertificateExpiryDetector implements Detector {
             Severity.CRITICAL,
             "`x509: certificate has expired`, often only after a restart.",
             "A certificate of a member, or its authority's, has expired.",
-            RENEW);
-    static final Code EARLY = new Code(
+            RENEWAL_ADVICE);
+    static final Code NOT_YET_VALID = new Code(
             "certificate-not-yet-valid",
             Layer.HOST,
             Severity.CRITICAL,
@@ -54,11 +54,11 @@ public final class CertificateExpiryDetector implements Detector {
             Severity.NOTE,
             "None yet.",
             "A certificate of a member or of the bot expires within 30 days.",
-            RENEW);
+            RENEWAL_ADVICE);
 
     @Override
     public List<Code> codes() {
-        return List.of(EXPIRED, EARLY, EXPIRING);
+        return List.of(EXPIRED, NOT_YET_VALID, EXPIRING);
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class CertificateExpiryDetector implements Detector {
                 found.add(EXPIRING.on(member.host(), summary).curedBy(adviseRenewal(member, soon)));
             }
             MemberCertificate.listIntermediates(all).stream()
-                    .filter(link -> isDue(link.until(), seen))
+                    .filter(link -> isRenewalDue(link.until(), seen))
                     .forEach(link -> found.add(intermediateFinding(member, link)));
         }
         found.addAll(detectBotExpiry(seen));
@@ -117,7 +117,7 @@ public final class CertificateExpiryDetector implements Detector {
                 : "New connections fail. That harms no data, and needs no replacement or recovery.";
         return EXPIRED.on(member.host(), summary)
                 .as(!matters ? Severity.NOTE : member.isServing() ? Severity.WARNING : Severity.CRITICAL)
-                .shownBy(member.logEvidence(COMPLAINT))
+                .shownBy(member.logEvidence(EXPIRED_LINE))
                 .meaning(matters ? impact : "etcd does not need it. Scripts that use it fail.")
                 .curedBy(adviseRenewal(member, expired));
     }
@@ -125,9 +125,10 @@ public final class CertificateExpiryDetector implements Detector {
     private static Finding notYetValidFinding(ObservedMember member, List<MemberCertificate> early) {
         var summary = "On " + member.host() + ", " + listNames(early) + " will not be valid before "
                 + Utc.day(early.getFirst().facts().from()) + ".";
-        return EARLY.on(member.host(), summary)
+        return NOT_YET_VALID
+                .on(member.host(), summary)
                 .as(member.isServing() ? Severity.WARNING : Severity.CRITICAL)
-                .shownBy(member.logEvidence(COMPLAINT))
+                .shownBy(member.logEvidence(EXPIRED_LINE))
                 .meaning("New connections fail until then. That harms no data.")
                 .curedBy(new Cure.ByHand(
                         "Check the clock on " + member.host() + ". If it is right, the signer's clock was wrong: have"
@@ -195,7 +196,7 @@ public final class CertificateExpiryDetector implements Detector {
                             .curedBy(BotCertificateRenewal.advise(mine, seen)));
         });
         var authority = CertificateExpiry.findBotCa(seen)
-                .filter(ca -> isDue(ca.notAfter(), seen))
+                .filter(ca -> isRenewalDue(ca.notAfter(), seen))
                 .map(ca -> "The authority in my file " + ca.name() + describeExpiry(ca.notAfter(), seen))
                 .map(summary -> EXPIRING.at(new Subject.Bot(), summary)
                         .curedBy(new Cure.ByHand("Renew the cluster's CA on the members, and copy it to that file.")));
@@ -205,7 +206,7 @@ public final class CertificateExpiryDetector implements Detector {
     private static Finding intermediateFinding(ObservedMember member, CertificateChain link) {
         var seen = member.seen();
         var isExpired = link.until().isBefore(seen.at());
-        var name = "On " + member.host() + ", the intermediate authority " + Formats.printable(link.subject());
+        var name = "On " + member.host() + ", the intermediate authority " + Formats.sanitizeName(link.subject());
         return (isExpired ? EXPIRED : EXPIRING)
                 .on(member.host(), name + describeExpiry(link.until(), seen))
                 .as(isExpired ? Severity.WARNING : Severity.NOTE)
@@ -218,12 +219,12 @@ public final class CertificateExpiryDetector implements Detector {
         return (until.isBefore(seen.at()) ? " expired on " : " will expire on ") + Utc.day(until) + ".";
     }
 
-    private static boolean isDue(Instant until, ClusterState seen) {
-        return until.isBefore(seen.at().plus(ClusterCertificates.DUE));
+    private static boolean isRenewalDue(Instant until, ClusterState seen) {
+        return until.isBefore(seen.at().plus(ClusterCertificates.RENEWAL_WINDOW));
     }
 
     private static boolean expiresSoon(Instant until, ClusterState seen) {
-        return !until.isBefore(seen.at()) && until.isBefore(seen.at().plus(ClusterCertificates.DUE));
+        return !until.isBefore(seen.at()) && until.isBefore(seen.at().plus(ClusterCertificates.RENEWAL_WINDOW));
     }
 
     private static List<MemberCertificate> filter(

@@ -27,21 +27,21 @@ import java.util.stream.Stream;
 
 /// Certificates that are in date, and still do not fit: their names, their authority or their usage.
 public final class CertificateMismatchDetector implements Detector {
-    static final Code NAMES = new Code(
+    static final Code WRONG_NAMES = new Code(
             "certificate-wrong-names",
             Layer.HOST,
             Severity.CRITICAL,
             "`x509: certificate is valid for ..., not ...`",
             "A member's certificate does not name the address at which it is dialed.",
             "Have one signed that names it.");
-    static final Code AUTHORITY = new Code(
+    static final Code WRONG_CA = new Code(
             "certificate-wrong-authority",
             Layer.HOST,
             Severity.CRITICAL,
             "`x509: certificate signed by unknown authority`, or `tls: bad certificate`.",
             "One member's certificate or CA file is from another authority than the cluster's.",
             "Have the cluster's CA sign its certificate, or give it the cluster's CA file.");
-    static final Code USAGE = new Code(
+    static final Code LACKS_USAGE = new Code(
             "certificate-lacks-usage",
             Layer.HOST,
             Severity.CRITICAL,
@@ -59,16 +59,16 @@ public final class CertificateMismatchDetector implements Detector {
             "Read the reason in their logs, after `rejected connection`.");
 
     /// Of a larger bundle, such as the system's, only the beginning is read.
-    private static final int WHOLE_BUNDLE = 6;
+    private static final int BUNDLE_READ_LIMIT = 6;
 
-    private static final Pattern WRONG_USAGE = Pattern.compile("incompatible key usage");
-    private static final Pattern REFUSAL =
+    private static final Pattern KEY_USAGE_LINE = Pattern.compile("incompatible key usage");
+    private static final Pattern REFUSAL_LINE =
             Pattern.compile("^(?!.*(?:rejected connection|grpc: )).*remote error: tls: [a-z ]{0,40}certificate");
-    private static final Pattern COMPLAINT = Pattern.compile("x509: |tls: .*certificate");
+    private static final Pattern TLS_ERROR_LINE = Pattern.compile("x509: |tls: .*certificate");
 
     @Override
     public List<Code> codes() {
-        return List.of(NAMES, AUTHORITY, USAGE, REFUSED);
+        return List.of(WRONG_NAMES, WRONG_CA, LACKS_USAGE, REFUSED);
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class CertificateMismatchDetector implements Detector {
         var impact = member.isServing()
                 ? "Open connections between the members go on, and new ones fail. Do not restart a member now."
                 : "It cannot talk to the other members. A new member with the same files would fail too.";
-        return found.shownBy(member.logEvidence(COMPLAINT))
+        return found.shownBy(member.logEvidence(TLS_ERROR_LINE))
                 .as(member.isServing() ? Severity.WARNING : Severity.CRITICAL)
                 .meaning(impact);
     }
@@ -119,8 +119,9 @@ public final class CertificateMismatchDetector implements Detector {
     private static Finding wrongNamesFinding(ObservedMember member, MemberCertificate used, String dialed) {
         var names = used.facts().names().isEmpty()
                 ? "no address"
-                : Formats.printable(String.join(", ", used.facts().names()));
-        return NAMES.on(
+                : Formats.sanitizeName(String.join(", ", used.facts().names()));
+        return WRONG_NAMES
+                .on(
                         member.host(),
                         describeCertificate(member, used) + " is for " + names + " and not for " + dialed + ".")
                 .curedBy(adviseReissue(member, used, "that also names " + dialed));
@@ -142,8 +143,9 @@ public final class CertificateMismatchDetector implements Detector {
         }
         if (others.stream().noneMatch(other -> trustsPeer(member, other).orElse(true))) {
             return MemberCertificate.find(member, Role.PEER_CA)
-                    .map(ca -> AUTHORITY
-                            .on(member.host(), describeCertificate(member, ca) + " is not the CA of the other members.")
+                    .map(ca -> WRONG_CA.on(
+                                    member.host(),
+                                    describeCertificate(member, ca) + " is not the CA of the other members.")
                             .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
                                     + ". Then restart etcd there: it reads a CA only at its start.")));
         }
@@ -152,16 +154,17 @@ public final class CertificateMismatchDetector implements Detector {
 
     private static Finding wrongCaFinding(
             ObservedMember member, MemberCertificate used, String whichCa, String ending) {
-        return AUTHORITY
-                .on(member.host(), describeCertificate(member, used) + " is not signed by the CA that " + whichCa + ".")
+        return WRONG_CA.on(
+                        member.host(),
+                        describeCertificate(member, used) + " is not signed by the CA that " + whichCa + ".")
                 .shownBy(Clue.read(member.seen().at(), "Its issuer is " + printableIssuer(used) + ending))
                 .curedBy(adviseReissue(member, used, "for " + member.host()));
     }
 
     /// Whether the CA file of one member has signed the peer certificate of another; empty if one was not read.
-    private static Optional<Boolean> trustsPeer(ObservedMember judge, ObservedMember member) {
-        return MemberCertificate.findChain(judge, Role.PEER_CA)
-                .filter(bundle -> bundle.all().size() <= WHOLE_BUNDLE)
+    private static Optional<Boolean> trustsPeer(ObservedMember verifier, ObservedMember member) {
+        return MemberCertificate.findChain(verifier, Role.PEER_CA)
+                .filter(bundle -> bundle.all().size() <= BUNDLE_READ_LIMIT)
                 .flatMap(ca -> MemberCertificate.findChain(member, Role.PEER).map(chain -> chain.isSignedBy(ca)));
     }
 
@@ -192,7 +195,7 @@ public final class CertificateMismatchDetector implements Detector {
         if (member.isServing()
                 || member.isSilent(EndpointView.Silence.DENIED)
                 || (!isStranger
-                        && member.searchLog(REFUSAL).stream()
+                        && member.searchLog(REFUSAL_LINE).stream()
                                 .noneMatch(line -> line.at().isAfter(started)))
                 || Stream.of(new CertificateExpiryDetector(), new StaleCertificateDetector(), new UnreadCaDetector())
                         .flatMap(other -> other.in(seen).stream())
@@ -220,7 +223,7 @@ public final class CertificateMismatchDetector implements Detector {
 
     /// etcd's JSON gateway dials etcd itself, and shows the server's certificate as a client.
     private static Optional<Finding> checkGatewayUsage(ObservedMember member) {
-        var lines = member.searchLog(WRONG_USAGE);
+        var lines = member.searchLog(KEY_USAGE_LINE);
         return MemberCertificate.find(member, Role.SERVER)
                 .filter(server -> !lines.isEmpty()
                         && server.chain().filter(chain -> !chain.servesClient()).isPresent())
@@ -231,7 +234,8 @@ public final class CertificateMismatchDetector implements Detector {
     }
 
     private static Finding missingUsageFinding(ObservedMember member, MemberCertificate used, String usage) {
-        return USAGE.on(member.host(), describeCertificate(member, used) + " lacks the usage " + usage + ".")
+        return LACKS_USAGE
+                .on(member.host(), describeCertificate(member, used) + " lacks the usage " + usage + ".")
                 .curedBy(adviseReissue(member, used, "with the usages serverAuth and clientAuth"));
     }
 
@@ -262,12 +266,12 @@ public final class CertificateMismatchDetector implements Detector {
             var caFile = MemberCertificate.find(member, Role.CLIENT_CA)
                     .map(MemberCertificate::name)
                     .orElse("the --trusted-ca-file");
-            found = Optional.of(AUTHORITY
-                    .on(member.host(), member.host() + " refuses my certificate, which the other members take.")
-                    .shownBy(member.logEvidence(COMPLAINT))
-                    .curedBy(new Cure.ByHand("Compare " + caFile + " on " + member.host()
-                            + " with that of the others, and check its clock. etcd reads a CA"
-                            + " only at its start.")));
+            found = Optional.of(
+                    WRONG_CA.on(member.host(), member.host() + " refuses my certificate, which the other members take.")
+                            .shownBy(member.logEvidence(TLS_ERROR_LINE))
+                            .curedBy(new Cure.ByHand("Compare " + caFile + " on " + member.host()
+                                    + " with that of the others, and check its clock. etcd reads a CA"
+                                    + " only at its start.")));
         }
         return found.map(one -> one.meaning("Clients like me cannot connect there. The member itself may be well."));
     }
@@ -291,6 +295,6 @@ public final class CertificateMismatchDetector implements Detector {
     }
 
     private static String printableIssuer(MemberCertificate used) {
-        return Formats.printable(used.chain().map(CertificateChain::issuer).orElse(""));
+        return Formats.sanitizeName(used.chain().map(CertificateChain::issuer).orElse(""));
     }
 }

@@ -47,8 +47,8 @@ public record MemberCertificate(Role role, String name, boolean isFile, Symptoms
                 && member.handshake().isEmpty()) {
             found.keySet().retainAll(Set.of(Role.PEER, Role.PEER_CA));
         }
-        narrowCaBundle(found, Role.CLIENT_CA, Role.SERVER);
-        narrowCaBundle(found, Role.PEER_CA, Role.PEER);
+        keepSigningCa(found, Role.CLIENT_CA, Role.SERVER);
+        keepSigningCa(found, Role.PEER_CA, Role.PEER);
         return found;
     }
 
@@ -62,7 +62,7 @@ public record MemberCertificate(Role role, String name, boolean isFile, Symptoms
 
     /// While an authority is exchanged, its file holds the old and the new one. The dates that count are those of the
     /// one that has signed the member's certificate.
-    private static void narrowCaBundle(Map<Role, MemberCertificate> found, Role authority, Role leaf) {
+    private static void keepSigningCa(Map<Role, MemberCertificate> found, Role authority, Role leaf) {
         var signed = Optional.ofNullable(found.get(leaf)).stream()
                 .flatMap(used -> used.chain().stream())
                 .toList();
@@ -133,7 +133,7 @@ public record MemberCertificate(Role role, String name, boolean isFile, Symptoms
     List<String> inspectCommand() {
         return isFile
                 ? List.of("openssl x509 -noout -issuer -dates -ext subjectAltName,extendedKeyUsage -in "
-                        + Formats.shellWord(name))
+                        + Formats.quoteForShell(name))
                 : List.of();
     }
 }

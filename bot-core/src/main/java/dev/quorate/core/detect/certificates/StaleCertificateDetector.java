@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /// A file was renewed, and the running etcd still has what was in it before.
 public final class StaleCertificateDetector implements Detector {
-    static final Code STALE = new Code(
+    static final Code NOT_RELOADED = new Code(
             "certificate-not-reloaded",
             Layer.PROCESS,
             Severity.WARNING,
@@ -34,7 +34,7 @@ public final class StaleCertificateDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(STALE);
+        return List.of(NOT_RELOADED);
     }
 
     @Override
@@ -67,7 +67,8 @@ public final class StaleCertificateDetector implements Detector {
                         && Collections.disjoint(tls.authorities(), issuers))
                 .findFirst()
                 .map(ObservedMember::host)
-                .map(other -> STALE.on(other, "etcd on " + other + unread)
+                .map(other -> NOT_RELOADED
+                        .on(other, "etcd on " + other + unread)
                         .meaning("It would reject " + host + " after a restart.")
                         .curedBy(new Cure.ByHand("Put the old certificates back, and both CAs into each member's CA"
                                 + " file. Restart the members, and only then exchange their certificates.")));
@@ -77,15 +78,15 @@ public final class StaleCertificateDetector implements Detector {
     public static Optional<Finding> findReplacedCa(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> MemberCertificate.listByRole(member).values().stream()
-                        .filter(ca -> ca.isAuthority() && isWhollyUnread(member, ca))
-                        .map(ca -> STALE.on(member.host(), describeUnread(member, ca))))
+                        .filter(ca -> ca.isAuthority() && areAllCasUnread(member, ca))
+                        .map(ca -> NOT_RELOADED.on(member.host(), describeUnread(member, ca))))
                 .findFirst()
-                .map(found -> found.meaning(CertificateCheck.NO_NEW_AUTHORITY + ".")
+                .map(found -> found.meaning(CertificateCheck.NEW_CA_REFUSAL + ".")
                         .curedBy(new Cure.ByHand("If the old CA is still valid, put it back. If you have signed it"
                                 + " again with its own key, restart one member after the other.")));
     }
 
-    private static boolean isWhollyUnread(ObservedMember member, MemberCertificate ca) {
+    private static boolean areAllCasUnread(ObservedMember member, MemberCertificate ca) {
         return ca.chain().isPresent()
                 && findUnreadCas(member, ca).containsAll(ca.chain().get().each());
     }
@@ -103,7 +104,8 @@ public final class StaleCertificateDetector implements Detector {
 
     private static Finding toFinding(ObservedMember member, String summary) {
         var check = "First see that its CA files trust the certificates of all members and clients. ";
-        return STALE.on(member.host(), summary)
+        return NOT_RELOADED
+                .on(member.host(), summary)
                 .meaning("Until a restart, etcd goes by the old file.")
                 .curedBy(
                         member.isServing()
@@ -129,13 +131,13 @@ public final class StaleCertificateDetector implements Detector {
         return file.chain().stream()
                 .flatMap(bundle -> bundle.each().stream())
                 .filter(one ->
-                        started.filter(at -> isMadeAfter(one, at, member)).isPresent()
+                        started.filter(at -> isIssuedAfter(one, at, member)).isPresent()
                                 || (!named.isEmpty() && !named.contains(one.subject())))
                 .toList();
     }
 
     /// The margin is for the clock of whoever signed it.
-    private static boolean isMadeAfter(CertificateChain authority, Instant started, ObservedMember member) {
+    private static boolean isIssuedAfter(CertificateChain authority, Instant started, ObservedMember member) {
         return authority.from().isAfter(started.plusSeconds(5))
                 && authority.from().isBefore(member.hostTime());
     }

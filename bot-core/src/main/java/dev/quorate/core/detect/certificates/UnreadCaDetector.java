@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /// A member has a certificate of a new CA. The others have that CA in their files, and still run without it.
 public final class UnreadCaDetector implements Detector {
-    private static final Code REJECTED = new Code(
+    private static final Code CA_NOT_READ = new Code(
             "certificate-ca-not-read",
             Layer.HOST,
             Severity.WARNING,
@@ -33,7 +33,7 @@ public final class UnreadCaDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(REJECTED);
+        return List.of(CA_NOT_READ);
     }
 
     @Override
@@ -46,28 +46,29 @@ public final class UnreadCaDetector implements Detector {
     }
 
     private static Optional<Finding> detectRejection(ObservedMember member, MemberCertificate peer) {
-        var judges = member.others().stream()
+        var verifiers = member.others().stream()
                 .filter(ObservedMember::isRunning)
                 .filter(other -> peer.chain().stream().anyMatch(chain -> rejectsChain(other, member, chain)))
                 .sorted(Comparator.comparing(ObservedMember::isLeader))
                 .toList();
-        if (judges.isEmpty()) {
+        if (verifiers.isEmpty()) {
             return Optional.empty();
         }
-        var names =
-                Amounts.list(judges.stream().map(ObservedMember::host).sorted().toList());
+        var names = Amounts.list(
+                verifiers.stream().map(ObservedMember::host).sorted().toList());
         var summary = member.host() + " is rejected, because etcd on " + names
                 + " has not read the new CA that signed its certificate.";
-        return Optional.of(REJECTED.on(member.host(), summary)
-                .shownBy(ObservedMember.lastAsEvidence(findRejections(judges.getFirst(), member)))
+        return Optional.of(CA_NOT_READ
+                .on(member.host(), summary)
+                .shownBy(ObservedMember.lastAsEvidence(findRejections(verifiers.getFirst(), member)))
                 .meaning("etcd reads a CA file only at its start. The data is not the fault, and a new member with this"
                         + " certificate would be rejected too.")
-                .curedBy(adviseRestarts(member, peer, judges)));
+                .curedBy(adviseRestarts(member, peer, verifiers)));
     }
 
     /// Whether the judge's CA file has signed the chain, and what its process has read of that file has not.
-    private static boolean rejectsChain(ObservedMember judge, ObservedMember member, CertificateChain chain) {
-        var file = MemberCertificate.listByRole(judge).get(Role.PEER_CA);
+    private static boolean rejectsChain(ObservedMember verifier, ObservedMember member, CertificateChain chain) {
+        var file = MemberCertificate.listByRole(verifier).get(Role.PEER_CA);
         if (file == null) {
             return false;
         }
@@ -76,39 +77,40 @@ public final class UnreadCaDetector implements Detector {
                 .filter(chain::isSignedBy)
                 .toList();
         return !signers.isEmpty()
-                && (StaleCertificateDetector.findUnreadCas(judge, file).containsAll(signers)
-                        || (hasCaFileChanged(judge, file)
-                                && !findRejections(judge, member).isEmpty()));
+                && (StaleCertificateDetector.findUnreadCas(verifier, file).containsAll(signers)
+                        || (hasCaFileChanged(verifier, file)
+                                && !findRejections(verifier, member).isEmpty()));
     }
 
-    private static List<LogLine> findRejections(ObservedMember judge, ObservedMember member) {
-        return judge.searchLog(Pattern.compile("rejected connection(?! on client).*[\"\\[]"
+    private static List<LogLine> findRejections(ObservedMember verifier, ObservedMember member) {
+        return verifier.searchLog(Pattern.compile("rejected connection(?! on client).*[\"\\[]"
                 + Pattern.quote(member.host().value()) + "\\]?:\\d.*signed by unknown authority"));
     }
 
-    private static boolean hasCaFileChanged(ObservedMember judge, MemberCertificate file) {
-        var process = judge.process();
+    private static boolean hasCaFileChanged(ObservedMember verifier, MemberCertificate file) {
+        var process = verifier.process();
         return process.isPresent()
-                && judge.inspection()
+                && verifier.inspection()
                         .flatMap(inspection -> inspection.timeline().of(file.name()))
                         .filter(read -> read.changed().isAfter(process.get().started()))
                         .isPresent();
     }
 
     private static List<Cure> adviseRestarts(
-            ObservedMember member, MemberCertificate peer, List<ObservedMember> judges) {
-        var first = judges.getFirst();
+            ObservedMember member, MemberCertificate peer, List<ObservedMember> verifiers) {
+        var first = verifiers.getFirst();
         var restart = first.unit().stream()
                 .map(unit -> unit.isPod() ? Container.END_POD : "systemctl restart --no-block " + unit.name())
                 .toList();
-        var order = judges.stream().map(judge -> judge.host().value()).collect(Collectors.joining(", then on "));
+        var order =
+                verifiers.stream().map(verifier -> verifier.host().value()).collect(Collectors.joining(", then on "));
         if (!(member.health() instanceof ClusterHealth.Clear clear)) {
             return List.of(new Cure.ByHand("Restart etcd on " + order + ".", restart));
         }
         if (clear.quorum().failureTolerance() > 0) {
-            return judges.stream()
-                    .<Cure>map(judge -> new Cure.Command(
-                            "Let " + judge.host() + " read its CA file:", BotCommand.restart(judge.host())))
+            return verifiers.stream()
+                    .<Cure>map(verifier -> new Cure.Command(
+                            "Let " + verifier.host() + " read its CA file:", BotCommand.restart(verifier.host())))
                     .toList();
         }
         return List.of(

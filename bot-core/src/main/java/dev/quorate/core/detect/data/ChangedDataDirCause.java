@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// The settings name another data directory than the one from which etcd last served, and the data was left behind.
 public final class ChangedDataDirCause implements HostCause {
     /// The host lists the directory of a write-ahead log only if it is the former one.
-    private static final Pattern LEFT_BEHIND = Pattern.compile(StartLog.PATH + "/member/wal");
+    private static final Pattern FORMER_WAL_PATH = Pattern.compile(StartLog.PATH_REGEX + "/member/wal");
 
     private static final Code CODE = new Code(
             "data-dir-changed",
@@ -48,7 +48,7 @@ public final class ChangedDataDirCause implements HostCause {
 
     private static Optional<String> findFormerDirectory(ObservedHost host) {
         return host.files().stream()
-                .map(file -> LEFT_BEHIND.matcher(file.path()))
+                .map(file -> FORMER_WAL_PATH.matcher(file.path()))
                 .filter(path -> path.matches())
                 .map(path -> path.group(1))
                 .findFirst();

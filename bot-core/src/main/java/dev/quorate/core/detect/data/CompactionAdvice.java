@@ -13,24 +13,24 @@ public final class CompactionAdvice {
 
     /// Returns whole sentences. The observation must have an endpoint.
     public static String describe(ClusterState seen) {
-        var member = pickMember(seen);
+        var member = pickMemberWithUnit(seen);
         if (MemberDatabase.servesKubernetes(seen).orElse(false)) {
             return "kube-apiserver compacts every 5 minutes, unless its --etcd-compaction-interval is 0. If the"
-                    + " database fills again, raise " + locateQuota(seen) + " on every member.";
+                    + " database fills again, raise " + locateQuotaSetting(seen) + " on every member.";
         }
         return findRetention(seen)
-                .map(kept -> "etcd compacts by itself, with a retention of " + Formats.printable(kept)
+                .map(kept -> "etcd compacts by itself, with a retention of " + Formats.sanitizeName(kept)
                         + ". If the database fills again, lower " + member.locateSetting("auto-compaction-retention")
                         + ", or raise --quota-backend-bytes.")
                 .orElseGet(() -> (member.unit().isPresent() ? "" : "I cannot see whether auto-compaction is on. ")
                         + adviseAutoCompaction(member));
     }
 
-    public static String locateQuota(ClusterState seen) {
-        return pickMember(seen).locateSetting("quota-backend-bytes");
+    public static String locateQuotaSetting(ClusterState seen) {
+        return pickMemberWithUnit(seen).locateSetting("quota-backend-bytes");
     }
 
-    private static ObservedMember pickMember(ClusterState seen) {
+    private static ObservedMember pickMemberWithUnit(ClusterState seen) {
         return ObservedMember.all(seen).stream()
                 .max(Comparator.comparing(one -> one.unit().isPresent()))
                 .orElseThrow();

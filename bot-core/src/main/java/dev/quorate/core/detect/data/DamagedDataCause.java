@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 /// etcd cannot read its database or its write-ahead log, usually after a power failure or a full disk.
 
 public final class DamagedDataCause implements HostCause {
-    private static final Pattern DATABASE =
+    private static final Pattern DAMAGED_DB_LINE =
             Pattern.compile("freepages: failed to get all reachable pages|invalid freelist page|page \\d+ already"
                 + " freed|assertion failed: (Page expected|page \\d|unexpected type)|invalid page"
                 + " (type|allocation)|unexpected type/flags|(open (database|backend)|open backend at).{0,400}(invalid"
                 + " database|checksum error|version mismatch|file size too small)|failed to unmarshal"
                 + " (mvccpb|lease)|cannot unmarshal event|store\\.keyindex: .{0,60}unexpected|unexpected smaller"
                 + " revision");
-    private static final Pattern IN_LIBRARY =
+    private static final Pattern BBOLT_STACK_FRAME =
             Pattern.compile("^(go\\.etcd\\.io|github\\.com/\\w+)/\\S*b?bolt[./]\\S*\\(.*\\)$");
-    private static final Pattern NO_DATABASE = Pattern.compile(
+    private static final Pattern MISSING_DB_LINE = Pattern.compile(
             "failed to find database snapshot file|database snapshot file path error|database file .{0,300} (is"
                 + " missing|does not match)|recovering backend from snapshot error|failed to recover v3 backend from"
                 + " snapshot");
@@ -36,14 +36,14 @@ public final class DamagedDataCause implements HostCause {
                 + " error|WAL error .{0,80} cannot be repaired|(discovery failed|etcdmain: ).{0,20}(unexpected"
                 + " EOF|proto: )|state\\.commit \\d+ is out of range");
 
-    private static final Pattern DIFFERENT = Pattern.compile("found data inconsistency with peers");
-    private static final Pattern OF_HOST = Pattern.compile(
+    private static final Pattern INCONSISTENCY_LINE = Pattern.compile("found data inconsistency with peers");
+    private static final Pattern HOST_FAULT_LINE = Pattern.compile(
             ": permission denied|read-only file system|no space left on device|out of memory|cannot allocate memory"
                     + "|too many open files|file already locked");
-    private static final Pattern CRASH = Pattern.compile("^(panic: |unexpected fault address)");
+    private static final Pattern CRASH_LINE = Pattern.compile("^(panic: |unexpected fault address)");
 
     /// A failed start may itself touch the files.
-    private static final Duration SAME_START = Duration.ofSeconds(10);
+    private static final Duration SAME_START_MARGIN = Duration.ofSeconds(10);
 
     public static final Code DAMAGED_DATABASE = newCode(
             "database-damaged",
@@ -53,7 +53,7 @@ public final class DamagedDataCause implements HostCause {
             "database-missing",
             "etcd panics with \"failed to find database snapshot file\".",
             "member/snap/db is missing, or older than the log says.");
-    private static final Code DAMAGED_LOG = newCode(
+    private static final Code DAMAGED_WAL = newCode(
             "wal-damaged",
             "etcd exits with \"crc mismatch\", \"max entry size limit exceeded\" or \"unexpected EOF\".",
             "A file of the write-ahead log is cut off, damaged or missing.");
@@ -75,7 +75,7 @@ public final class DamagedDataCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_LOG, INCONSISTENT);
+        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_WAL, INCONSISTENT);
     }
 
     @Override
@@ -89,12 +89,12 @@ public final class DamagedDataCause implements HostCause {
 
     /// Whether the finding is about data from which etcd cannot start, not even by force.
     public static boolean barsRecovery(Finding finding) {
-        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_LOG).contains(finding.code());
+        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_WAL).contains(finding.code());
     }
 
     static boolean isOnlyWalDamaged(ObservedHost host) {
         return detectDamage(host)
-                .filter(found -> found.code().equals(DAMAGED_LOG))
+                .filter(found -> found.code().equals(DAMAGED_WAL))
                 .isPresent();
     }
 
@@ -103,25 +103,28 @@ public final class DamagedDataCause implements HostCause {
         return host.data()
                 .flatMap(DataDirectory::times)
                 .filter(times -> Stream.concat(Stream.of(times.written()), times.born().stream())
-                        .anyMatch(line.line().at().plus(SAME_START)::isBefore))
+                        .anyMatch(line.line().at().plus(SAME_START_MARGIN)::isBefore))
                 .isEmpty();
     }
 
     private static Optional<Finding> detectDamage(ObservedHost host) {
-        return detectInLog(host, NO_DATABASE, MISSING_DATABASE, "its database is missing, or older than its log")
-                .or(() -> detectInLog(host, LOG, DAMAGED_LOG, "its write-ahead log is damaged"))
-                .or(() -> detectInLog(host, DIFFERENT, INCONSISTENT, "its data differs from that of the others"))
-                .or(() -> detectInLog(host, DATABASE, DAMAGED_DATABASE, "its database is damaged"))
-                .or(() -> detectInLog(host, IN_LIBRARY, DAMAGED_DATABASE, "it crashes while it reads its database")
-                        .map(found -> found.shownBy(host.lastStart().findEvidence(CRASH))))
+        return detectInStartLog(
+                        host, MISSING_DB_LINE, MISSING_DATABASE, "its database is missing, or older than its log")
+                .or(() -> detectInStartLog(host, LOG, DAMAGED_WAL, "its write-ahead log is damaged"))
+                .or(() -> detectInStartLog(
+                        host, INCONSISTENCY_LINE, INCONSISTENT, "its data differs from that of the others"))
+                .or(() -> detectInStartLog(host, DAMAGED_DB_LINE, DAMAGED_DATABASE, "its database is damaged"))
+                .or(() -> detectInStartLog(
+                                host, BBOLT_STACK_FRAME, DAMAGED_DATABASE, "it crashes while it reads its database")
+                        .map(found -> found.shownBy(host.lastStart().findEvidence(CRASH_LINE))))
                 .or(() -> host.data()
                         .filter(data -> data.damaged() && !host.hasUnit(UnitFacts::running))
-                        .map(data -> downFinding(host, DAMAGED_LOG, "its write-ahead log is damaged")
+                        .map(data -> downFinding(host, DAMAGED_WAL, "its write-ahead log is damaged")
                                 .shownBy(host.evidence(
                                         "I read the log in " + data.path() + ", and etcd would not start from it."))));
     }
 
-    private static Optional<Finding> detectInLog(ObservedHost host, Pattern pattern, Code code, String why) {
+    private static Optional<Finding> detectInStartLog(ObservedHost host, Pattern pattern, Code code, String why) {
         return host.lastStart()
                 .find(pattern)
                 .filter(line -> isAboutPresentFiles(line, host) && !isHostsFault(host))
@@ -130,7 +133,7 @@ public final class DamagedDataCause implements HostCause {
 
     /// etcd reports a file that it may not open, or has no memory for, with the same words as a damaged one.
     private static boolean isHostsFault(ObservedHost host) {
-        return host.lastStart().find(OF_HOST).isPresent();
+        return host.lastStart().find(HOST_FAULT_LINE).isPresent();
     }
 
     private static Finding downFinding(ObservedHost host, Code code, String why) {

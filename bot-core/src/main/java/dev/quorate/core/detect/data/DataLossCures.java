@@ -20,7 +20,7 @@ public record DataLossCures(ObservedHost host) {
     public static boolean isSafeToStart(ObservedHost host) {
         return host.hasWal()
                 && !host.seen().holdsOutdatedLog(host.address())
-                && host.compareData()
+                && host.compareDataToQuorum()
                         .filter(standing -> Copies.isUnique(standing) || standing instanceof Copies.Unsure)
                         .isEmpty();
     }
@@ -63,7 +63,7 @@ public record DataLossCures(ObservedHost host) {
         var snapshot = host.seen().catalog().latest();
         return finding.meaning("I know no other member that has the data, and a restart does not help."
                         + snapshot.map(this::describeAge).orElse(""))
-                .curedBy(adviseSalvage(snapshot).stream().toList());
+                .curedBy(adviseDatabaseSalvage(snapshot).stream().toList());
     }
 
     private String describeAge(Snapshot snapshot) {
@@ -71,7 +71,7 @@ public record DataLossCures(ObservedHost host) {
     }
 
     /// Beside a damaged log, the database may be whole and newer than every snapshot.
-    private Optional<Cure> adviseSalvage(Optional<Snapshot> snapshot) {
+    private Optional<Cure> adviseDatabaseSalvage(Optional<Snapshot> snapshot) {
         long saved = snapshot.map(Snapshot::revision).orElse(1L);
         return host.data()
                 .filter(_ -> DamagedDataCause.isOnlyWalDamaged(host))

@@ -23,28 +23,28 @@ import java.util.stream.Stream;
 
 /// The cluster lacks data that it once had, however healthy its members are.
 public final class DataLossDetector implements Detector {
-    public static final Code AHEAD = new Code(
+    public static final Code DATA_AHEAD = new Code(
             "data-ahead",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "The cluster serves, but keys are missing and one member stays down.",
             "A majority came back with empty or old disks. The member that is down has the real data.",
             "Keep etcd stopped there, and `recover cluster from X`.");
-    public static final Code LOST = new Code(
+    public static final Code REVISION_WENT_BACK = new Code(
             "revision-went-back",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "The revision is lower than it was.",
             "The members lost data, or somebody restored them by hand.",
             "Look at the snapshots and the data set aside that the finding names.");
-    static final Code OUTDATED = new Code(
+    static final Code DATA_BEFORE_RESTORE = new Code(
             "data-before-restore",
             Layer.DATA,
             Severity.WARNING,
             "One member does not rejoin after a restore.",
             "It still has the data from before the restore.",
             "`replace member X`.");
-    static final Code STRANDED = new Code(
+    static final Code WRITES_SET_ASIDE = new Code(
             "writes-set-aside",
             Layer.CLUSTER,
             Severity.NOTE,
@@ -54,7 +54,7 @@ public final class DataLossDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(AHEAD, LOST, OUTDATED, STRANDED);
+        return List.of(DATA_AHEAD, REVISION_WENT_BACK, DATA_BEFORE_RESTORE, WRITES_SET_ASIDE);
     }
 
     @Override
@@ -67,19 +67,23 @@ public final class DataLossDetector implements Detector {
             for (var view : seen.hosts()) {
                 var host = view.address();
                 if (seen.holdsOutdatedLog(host) && clear.members().stream().anyMatch(member -> member.isAt(host))) {
-                    found.add(OUTDATED.on(host, host + " holds data from before a restore and cannot rejoin.")
+                    found.add(DATA_BEFORE_RESTORE
+                            .on(host, host + " holds data from before a restore and cannot rejoin.")
                             .curedBy(new Cure.Command(
                                     "Give it the restored data. Its old data is set aside:",
                                     BotCommand.replace(host))));
                 }
             }
         }
-        new KeptCopies(seen).stranded().forEach(clause -> found.add(STRANDED.inCluster("Note that " + clause + ".")));
+        new KeptCopies(seen)
+                .stranded()
+                .forEach(clause -> found.add(WRITES_SET_ASIDE.inCluster("Note that " + clause + ".")));
         return found;
     }
 
     private static Finding hostAheadFinding(Copies copies, Address host) {
-        var finding = AHEAD.on(host, host + " has data that the cluster lacks.")
+        var finding = DATA_AHEAD
+                .on(host, host + " has data that the cluster lacks.")
                 .shownBy(Clue.read(copies.seen().at(), copies.words(host)));
         return copies.hasFoundedSecondCluster(host)
                 ? finding.meaning("etcd began there with an empty disk, in a second cluster, and took writes. The"
@@ -106,7 +110,8 @@ public final class DataLossDetector implements Detector {
     private static Finding lostDataFinding(Copies copies, Sighting then) {
         var now = copies.cluster();
         var sameId = then.cluster().equals(now.id());
-        var finding = LOST.inCluster("The cluster has lost data: its revision was " + then.revision() + " at "
+        var finding = REVISION_WENT_BACK
+                .inCluster("The cluster has lost data: its revision was " + then.revision() + " at "
                         + copies.time(then.at()) + " and is " + now.revision() + " now"
                         + (sameId ? "." : ", under an id that it had before a restore."))
                 .meaning(sameId ? "" : "It was cluster " + then.cluster() + " then, and is " + now.id() + " now.");
@@ -144,11 +149,13 @@ public final class DataLossDetector implements Detector {
                         new RebuildSource(seen).restoreCommand(snapshot)))
                 .toList();
         var away = seen.voterHosts().stream()
-                .filter(host -> AbsentHostCures.isAway(host, seen))
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
         var best = furthest.map(snapshot -> Copy.of(snapshot, seen.lineage()))
                 .orElseGet(() -> Copy.of(copies.cluster(), seen));
         var cures = copies.unique().isEmpty() ? new SetAsideData(seen).adviseIfAhead(best, restore) : restore;
-        return away.isEmpty() || cures.isEmpty() ? cures : List.of(AbsentHostCures.adviseReturnOr(away, cures, seen));
+        return away.isEmpty() || cures.isEmpty()
+                ? cures
+                : List.of(AbsentHostCures.adviseBringBackOrElse(away, cures, seen));
     }
 }

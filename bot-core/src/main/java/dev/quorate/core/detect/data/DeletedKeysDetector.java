@@ -102,7 +102,8 @@ public final class DeletedKeysDetector implements Detector {
                     + " the last snapshot from before the deletion ("
                     + snapshot.describeAge(loss.seen().at()) + ", revision " + snapshot.revision()
                     + "). That stops the cluster, and loses all writes since the snapshot"
-                    + ending + (loss.isLikelyIn(snapshot) ? "" : " I do not know how many of the deleted keys it has.");
+                    + ending
+                    + (loss.likelyHasLostKeys(snapshot) ? "" : " I do not know how many of the deleted keys it has.");
             return new Cure.Command(words, BotCommand.restore(snapshot), Cure.Turn.INSTEAD);
         });
     }

@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
 /// another history of this one.
 
 public final class ForeignDataCause implements HostCause {
-    static final Pattern REMOVED =
+    static final Pattern REMOVED_LINE =
             Pattern.compile("has been permanently removed|data-dir used by this member must be removed");
-    private static final Pattern MISMATCH = Pattern.compile("cluster ID mismatch");
-    private static final Pattern CONFLICT = Pattern.compile("entry \\d+ conflict with committed entry");
+    private static final Pattern ID_MISMATCH_LINE = Pattern.compile("cluster ID mismatch");
+    private static final Pattern RAFT_CONFLICT_LINE = Pattern.compile("entry \\d+ conflict with committed entry");
 
-    public static final Code FORKED = new Code(
+    public static final Code DATA_FORKED = new Code(
             "data-forked",
             Layer.DATA,
             Severity.WARNING,
@@ -35,14 +35,14 @@ public final class ForeignDataCause implements HostCause {
             "Members with empty or old disks have served for a while, so the logs have different histories.",
             "`recover cluster from X`, with the host that has the most data.");
 
-    public static final Code OF_REMOVED = new Code(
+    public static final Code REMOVED_MEMBER_DATA = new Code(
             "data-of-removed-member",
             Layer.DATA,
             Severity.WARNING,
             "etcd exits with \"the member has been permanently removed from the cluster\".",
             "The host still has the data of a member that was removed. Its id never comes back.",
             "Set the data aside, and add the host as a new member.");
-    private static final Code OF_OTHER = new Code(
+    private static final Code CLUSTER_ID_MISMATCH = new Code(
             "cluster-id-mismatch",
             Layer.DATA,
             Severity.WARNING,
@@ -52,24 +52,24 @@ public final class ForeignDataCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(OF_REMOVED, OF_OTHER, FORKED);
+        return List.of(REMOVED_MEMBER_DATA, CLUSTER_ID_MISMATCH, DATA_FORKED);
     }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         return host.quorum().isPresent()
                 ? detectWithQuorum(host)
-                : detectWithoutQuorum(host).or(() -> detectForkedLog(host));
+                : detectWithoutQuorum(host).or(() -> detectForkedRaftLog(host));
     }
 
     /// Either history may be the one to keep. `QuorumLoss` compares them.
-    private static Optional<Finding> detectForkedLog(ObservedHost host) {
+    private static Optional<Finding> detectForkedRaftLog(ObservedHost host) {
         var summary =
                 "etcd is down on " + host.address() + " because its log has another history than another member's.";
         return host.lastStart()
-                .find(CONFLICT)
+                .find(RAFT_CONFLICT_LINE)
                 .filter(line -> host.isMember() && DamagedDataCause.isAboutPresentFiles(line, host))
-                .map(line -> FORKED.on(host.address(), summary).shownBy(line.toEvidence()))
+                .map(line -> DATA_FORKED.on(host.address(), summary).shownBy(line.toEvidence()))
                 .map(new DataLossCures(host)::addCures);
     }
 
@@ -77,7 +77,7 @@ public final class ForeignDataCause implements HostCause {
     private static Optional<Finding> detectWithoutQuorum(ObservedHost host) {
         var isRemoved = host.findDataDefect().equals(Optional.of(StartSafety.Defect.REMOVED))
                 || host.lastStart()
-                        .find(REMOVED)
+                        .find(REMOVED_LINE)
                         .filter(line -> DamagedDataCause.isAboutPresentFiles(line, host))
                         .isPresent();
         return host.data()
@@ -108,12 +108,12 @@ public final class ForeignDataCause implements HostCause {
 
     private static Finding otherClusterFinding(ObservedHost host, HostView.WalIdentity log, ClusterHealth.Clear clear) {
 
-        var finding = OF_OTHER.on(
-                        host.address(), host.address() + " cannot join because its data is of another cluster.")
+        var finding = CLUSTER_ID_MISMATCH
+                .on(host.address(), host.address() + " cannot join because its data is of another cluster.")
                 .curedBy(adviseSetAside(host, clear))
                 .shownBy(host.evidence("Its log is of cluster " + log.cluster() + ". The healthy members are cluster "
                         + clear.id() + "."))
-                .shownBy(host.lastStart().findEvidence(MISMATCH));
+                .shownBy(host.lastStart().findEvidence(ID_MISMATCH_LINE));
         return new DataLossCures(host).addCures(finding);
     }
 
@@ -132,8 +132,9 @@ public final class ForeignDataCause implements HostCause {
     private static Finding removedMemberFinding(ObservedHost host, HostView.WalIdentity log) {
         var summary =
                 host.address() + " holds the data of member " + log.member() + ", which was removed from the cluster.";
-        var finding =
-                OF_REMOVED.on(host.address(), summary).shownBy(host.lastStart().findEvidence(REMOVED));
+        var finding = REMOVED_MEMBER_DATA
+                .on(host.address(), summary)
+                .shownBy(host.lastStart().findEvidence(REMOVED_LINE));
         if (host.isMember() || !DataLossCures.isSafeToStart(host)) {
             return new DataLossCures(host).addCures(finding);
         }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /// Healthy voters disagree about the data, or etcd says so with its CORRUPT alarm.
 public final class InconsistencyDetector implements Detector {
-    public static final Code DIFFERS = new Code(
+    public static final Code DATA_DIFFERS = new Code(
             "data-differs",
             Layer.DATA,
             Severity.CRITICAL,
@@ -29,7 +29,7 @@ public final class InconsistencyDetector implements Detector {
             "The members' data is not the same.",
             "`replace member X` for the one that differs from the majority, unless it has more. Without a majority,"
                     + " `recover cluster from X`.");
-    static final Code ALARM = new Code(
+    static final Code CORRUPT_ALARM = new Code(
             "corrupt-alarm",
             Layer.CLUSTER,
             Severity.CRITICAL,
@@ -39,7 +39,7 @@ public final class InconsistencyDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(DIFFERS, ALARM);
+        return List.of(DATA_DIFFERS, CORRUPT_ALARM);
     }
 
     @Override
@@ -59,8 +59,8 @@ public final class InconsistencyDetector implements Detector {
             ClusterState seen, ClusterHealth.Clear clear, DataComparison.Different different) {
         var odd = different.odd();
         var finding = odd.isEmpty()
-                ? DIFFERS.inCluster("The voters hold different data, and no majority agrees.")
-                : DIFFERS.on(
+                ? DATA_DIFFERS.inCluster("The voters hold different data, and no majority agrees.")
+                : DATA_DIFFERS.on(
                         new Address(odd.getFirst().where()),
                         odd.stream().map(Member::where).collect(Collectors.joining(" and "))
                                 + Amounts.plural(odd.size(), " holds", " hold") + " different data from the majority.");
@@ -83,7 +83,8 @@ public final class InconsistencyDetector implements Detector {
 
     private static Finding corruptAlarmFinding(
             ClusterState seen, ClusterHealth.Clear clear, DataComparison comparison) {
-        var finding = ALARM.inCluster("etcd has raised the alarm CORRUPT.")
+        var finding = CORRUPT_ALARM
+                .inCluster("etcd has raised the alarm CORRUPT.")
                 .shownBy(clear.alarms().stream()
                         .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
                         .map(Alarm::member)

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 
 /// A database at or near its quota, and what fills it.
 public final class QuotaDetector implements Detector {
-    public static final Code EXCEEDED = new Code(
+    public static final Code QUOTA_EXCEEDED = new Code(
             "quota-exceeded",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "Writes fail with `database space exceeded`, and the alarm NOSPACE is raised.",
             "A database has reached its quota.",
             "`free space`. If live keys fill the quota, `space` shows which.");
-    static final Code NEAR = new Code(
+    static final Code QUOTA_NEAR = new Code(
             "quota-near",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -57,18 +57,18 @@ public final class QuotaDetector implements Detector {
             "Compact, defragment one member at a time, and disarm the alarm if it is raised.", BotCommand.FREE_SPACE);
     private static final Cure DEFRAGMENT = new Cure.Command("Defragment one member at a time.", BotCommand.DEFRAGMENT);
 
-    private static final double NEARLY = 0.8;
+    private static final double NEAR_QUOTA_RATIO = 0.8;
     /// Writes stop at the quota, so a database this far beyond it has not grown there.
-    private static final double LOWERED = 1.5;
+    private static final double LOWERED_QUOTA_RATIO = 1.5;
 
-    private static final long WORTH_FREEING = 100L << 20;
+    private static final long MIN_FREE_BYTES = 100L << 20;
 
     /// With this many revisions for each key, the history takes more room than the data.
-    private static final int LONG_HISTORY = 10;
+    private static final int MANY_REVISIONS_PER_KEY = 10;
 
     @Override
     public List<Code> codes() {
-        return List.of(EXCEEDED, NEAR, UNCOMPACTED, FREE_PAGES);
+        return List.of(QUOTA_EXCEEDED, QUOTA_NEAR, UNCOMPACTED, FREE_PAGES);
     }
 
     @Override
@@ -96,15 +96,16 @@ public final class QuotaDetector implements Detector {
 
     private static List<Finding> detectWithQuorum(Database fullest, ClusterHealth.Clear health) {
         // `defragment cluster` declines where no member can be spared.
-        var shrinking = health.quorum().failureTolerance() > 0 ? DEFRAGMENT : FREE_SPACE;
+        var shrinkCure = health.quorum().failureTolerance() > 0 ? DEFRAGMENT : FREE_SPACE;
         var size = health.isFull()
                 ? Optional.of(quotaExceededFinding(fullest))
-                : detectNearQuota(fullest, shrinking).or(() -> detectFreePages(fullest, shrinking));
-        var pressing = size.filter(Finding::matters).isPresent();
-        var history = detectNoCompaction(fullest, pressing);
+                : detectNearQuota(fullest, shrinkCure).or(() -> detectFreePages(fullest, shrinkCure));
+        var isUrgent = size.filter(Finding::matters).isPresent();
+        var history = detectNoCompaction(fullest, isUrgent);
         // Freed space fills up again unless the cause goes too, and people follow the cures of the first finding.
         var lasting = history.map(Finding::cures).orElseGet(() -> List.of(adviseLargerQuota(fullest)));
-        var cured = size.map(found -> pressing && fullest.shareOfQuota() <= LOWERED ? found.curedBy(lasting) : found);
+        var cured = size.map(
+                found -> isUrgent && fullest.shareOfQuota() <= LOWERED_QUOTA_RATIO ? found.curedBy(lasting) : found);
         return Stream.concat(cured.stream(), history.stream()).toList();
     }
 
@@ -134,10 +135,14 @@ public final class QuotaDetector implements Detector {
     }
 
     private static Finding quotaExceededFinding(Database fullest) {
-        return EXCEEDED.inCluster("A database has reached its quota (alarm NOSPACE).")
+        return QUOTA_EXCEEDED
+                .inCluster("A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.toEvidence())
                 .meaning("etcd refuses writes. Reads and deletes still work, and no member needs a replacement.")
-                .curedBy(fullest.shareOfQuota() > LOWERED ? adviseRaisingQuota(fullest) : List.of(FREE_SPACE));
+                .curedBy(
+                        fullest.shareOfQuota() > LOWERED_QUOTA_RATIO
+                                ? adviseRaisingQuota(fullest)
+                                : List.of(FREE_SPACE));
     }
 
     /// The member reads its quota at its start. While another member is down, no plan restarts it or adds a member, so
@@ -164,35 +169,36 @@ public final class QuotaDetector implements Detector {
         return cures;
     }
 
-    private static Optional<Finding> detectNearQuota(Database fullest, Cure shrinking) {
-        if (fullest.shareOfQuota() < NEARLY) {
+    private static Optional<Finding> detectNearQuota(Database fullest, Cure shrinkCure) {
+        if (fullest.shareOfQuota() < NEAR_QUOTA_RATIO) {
             return Optional.empty();
         }
-        return Optional.of(NEAR.inCluster("The database of " + fullest.member().host() + " has reached "
+        return Optional.of(QUOTA_NEAR
+                .inCluster("The database of " + fullest.member().host() + " has reached "
                         + (int) (100 * fullest.shareOfQuota()) + "% of its quota.")
                 .shownBy(fullest.toEvidence())
                 .meaning("At 100% etcd refuses all writes.")
-                .curedBy(4 * fullest.freeBytes() > fullest.bytes() ? shrinking : FREE_SPACE));
+                .curedBy(4 * fullest.freeBytes() > fullest.bytes() ? shrinkCure : FREE_SPACE));
     }
 
-    private static Optional<Finding> detectFreePages(Database fullest, Cure shrinking) {
-        if (fullest.freeBytes() < WORTH_FREEING || 2 * fullest.freeBytes() < fullest.bytes()) {
+    private static Optional<Finding> detectFreePages(Database fullest, Cure shrinkCure) {
+        if (fullest.freeBytes() < MIN_FREE_BYTES || 2 * fullest.freeBytes() < fullest.bytes()) {
             return Optional.empty();
         }
         return Optional.of(FREE_PAGES
                 .inCluster("The database of " + fullest.member().host() + " is mostly free pages.")
                 .shownBy(fullest.toEvidence())
                 .meaning("That does no harm: etcd uses them again. Defragment only if you need the disk space.")
-                .curedBy(shrinking));
+                .curedBy(shrinkCure));
     }
 
-    private static Optional<Finding> detectNoCompaction(Database fullest, boolean pressing) {
+    private static Optional<Finding> detectNoCompaction(Database fullest, boolean isUrgent) {
         var member = fullest.member();
         var compacted = member.latestValue(Metric.COMPACTED);
         var keys = member.latestValue(Metric.KEYS);
         if (compacted.isEmpty()
                 || keys.isEmpty()
-                || (!pressing && fullest.shareOfQuota() < 0.25)
+                || (!isUrgent && fullest.shareOfQuota() < 0.25)
                 || CompactionAdvice.findRetention(member.seen()).isPresent()) {
             return Optional.empty();
         }
@@ -200,20 +206,20 @@ public final class QuotaDetector implements Detector {
         var kept = member.latestValue(Metric.REVISION).orElse(0L) - Math.max(1, compacted.get());
         // Kubernetes compacts from outside, and no setting of etcd shows that.
         var kubernetes = MemberDatabase.servesKubernetes(member.seen()).orElse(false);
-        if (never ? kept <= keys.get() : kubernetes || kept < LONG_HISTORY * keys.get()) {
+        if (never ? kept <= keys.get() : kubernetes || kept < MANY_REVISIONS_PER_KEY * keys.get()) {
             return Optional.empty();
         }
         var summary = never
                 ? "The history of the keys was never compacted."
-                : "The history of the keys was last compacted " + Formats.thousands(kept) + " revisions ago.";
+                : "The history of the keys was last compacted " + Formats.groupThousands(kept) + " revisions ago.";
         var advice = kubernetes
                 ? "kube-apiserver should compact every 5 minutes. See that its --etcd-compaction-interval is not 0."
                 : CompactionAdvice.adviseAutoCompaction(member);
         return Optional.of(UNCOMPACTED
                 .inCluster(summary)
-                .as(pressing ? Severity.WARNING : Severity.NOTE)
-                .shownBy(member.sampleEvidence("etcd keeps " + Formats.thousands(kept) + " revisions of "
-                        + Formats.thousands(keys.get()) + Amounts.plural(keys.get(), " key.", " keys.")))
+                .as(isUrgent ? Severity.WARNING : Severity.NOTE)
+                .shownBy(member.sampleEvidence("etcd keeps " + Formats.groupThousands(kept) + " revisions of "
+                        + Formats.groupThousands(keys.get()) + Amounts.plural(keys.get(), " key.", " keys.")))
                 .meaning("Without auto-compaction every write stays in the database, until it reaches its quota.")
                 .curedBy(new Cure.ByHand(advice)));
     }

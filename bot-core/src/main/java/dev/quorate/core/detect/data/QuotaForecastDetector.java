@@ -24,7 +24,7 @@ import java.util.Optional;
 
 public final class QuotaForecastDetector implements Detector {
 
-    static final Code SOON = new Code(
+    static final Code QUOTA_SOON = new Code(
             "quota-soon",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -32,17 +32,17 @@ public final class QuotaForecastDetector implements Detector {
             "The database has grown steadily, and will reach its quota within days.",
             "`space` shows what fills it.");
 
-    private static final Duration SHORTEST = Duration.ofMinutes(5);
-    private static final Duration WORTH_A_NOTE = Duration.ofDays(30);
-    private static final Duration WORTH_A_WARNING = Duration.ofDays(3);
+    private static final Duration MIN_HISTORY = Duration.ofMinutes(5);
+    private static final Duration NOTE_HORIZON = Duration.ofDays(30);
+    private static final Duration WARNING_HORIZON = Duration.ofDays(3);
     /// A database grows for a while after each defragmentation, so a short history warns only of a near end.
-    private static final int TIMES_THE_HISTORY = 12;
+    private static final int MAX_EXTRAPOLATION = 12;
 
-    private static final int PARTS = 3;
+    private static final int HISTORY_SEGMENTS = 3;
 
     @Override
     public List<Code> codes() {
-        return List.of(SOON);
+        return List.of(QUOTA_SOON);
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class QuotaForecastDetector implements Detector {
         }
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> forecast(member).stream())
-                .filter(forecast -> forecast.left().compareTo(WORTH_A_NOTE) <= 0)
+                .filter(forecast -> forecast.left().compareTo(NOTE_HORIZON) <= 0)
                 .min(Comparator.comparing(Trend::left))
                 .map(QuotaForecastDetector::toFinding)
                 .stream()
@@ -71,15 +71,15 @@ public final class QuotaForecastDetector implements Detector {
             return Optional.empty();
         }
         var points = pointsSinceShrink(course.sizes());
-        if (points.size() <= PARTS
-                || points.getLast().second() - points.getFirst().second() < SHORTEST.toSeconds()
+        if (points.size() <= HISTORY_SEGMENTS
+                || points.getLast().second() - points.getFirst().second() < MIN_HISTORY.toSeconds()
                 || size.get() < points.getLast().dbBytes()) {
             return Optional.empty();
         }
         var slowest = Double.MAX_VALUE;
-        for (var part = 0; part < PARTS; part++) {
-            var from = points.get((points.size() - 1) * part / PARTS);
-            var to = points.get((points.size() - 1) * (part + 1) / PARTS);
+        for (var part = 0; part < HISTORY_SEGMENTS; part++) {
+            var from = points.get((points.size() - 1) * part / HISTORY_SEGMENTS);
+            var to = points.get((points.size() - 1) * (part + 1) / HISTORY_SEGMENTS);
             slowest = Math.min(
                     slowest, (to.dbBytes() - from.dbBytes()) / (double) Math.max(1, to.second() - from.second()));
         }
@@ -100,14 +100,15 @@ public final class QuotaForecastDetector implements Detector {
 
     private static Finding toFinding(Trend trend) {
         var history = Duration.between(trend.first().at(), trend.last().at());
-        var presses = trend.left().compareTo(WORTH_A_WARNING) <= 0
-                && trend.left().compareTo(history.multipliedBy(TIMES_THE_HISTORY)) <= 0;
+        var presses = trend.left().compareTo(WARNING_HORIZON) <= 0
+                && trend.left().compareTo(history.multipliedBy(MAX_EXTRAPOLATION)) <= 0;
         var growth = "The database of " + trend.member().host() + " grew from "
                 + Amounts.bytes(trend.first().dbBytes()) + " to "
                 + Amounts.bytes(trend.last().dbBytes()) + " in " + Amounts.roughly(history)
                 + ". Its quota is "
                 + Amounts.bytes(trend.quota()) + ".";
-        return SOON.inCluster("At this rate the quota is reached in "
+        return QUOTA_SOON
+                .inCluster("At this rate the quota is reached in "
                         + Amounts.roughly(Collections.max(List.of(trend.left(), Duration.ofMinutes(2)))) + ".")
                 .as(presses ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(trend.last().at(), growth))

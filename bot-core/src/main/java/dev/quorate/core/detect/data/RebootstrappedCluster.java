@@ -43,7 +43,7 @@ public final class RebootstrappedCluster {
     public static boolean isUnstartedFounder(Member member, ClusterState seen) {
         return (member.voter() && seen.lineage().heldDown().contains(member.address()))
                 || (Lineage.isFounder(member.id(), seen)
-                        && (AbsentHostCures.isAway(member.address(), seen) || isFoundedAgain(seen)));
+                        && (AbsentHostCures.isUnreachable(member.address(), seen) || isFoundedAgain(seen)));
     }
 
     private static boolean isFoundedAgain(ClusterState seen) {

@@ -18,14 +18,14 @@ public record RebuildSource(ClusterState seen) {
     public List<Address> absentHosts() {
         return seen.hosts().stream()
                 .map(HostView::address)
-                .filter(host -> AbsentHostCures.isAway(host, seen) || isEtcdUninstalled(host))
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen) || isEtcdUninstalled(host))
                 .toList();
     }
 
     /// The hosts that a recovery or a restore must be told to leave out.
     private List<Address> unreachableHosts() {
         return absentHosts().stream()
-                .filter(host -> AbsentHostCures.isAway(host, seen))
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
     }
 
@@ -55,13 +55,13 @@ public record RebuildSource(ClusterState seen) {
 
     private boolean mayHaveData(Address host) {
         return Copy.on(host, seen)
-                .map(copy -> !copy.isEmpty() || isNeverWritten())
+                .map(copy -> !copy.isEmpty() || clusterHadNoWrites())
                 .orElseGet(() -> seen.data(host)
                         .filter(data -> data.wal().isPresent() && !data.damaged())
                         .isPresent());
     }
 
-    private boolean isNeverWritten() {
+    private boolean clusterHadNoWrites() {
         return seen.lineage().reached() <= 1
                 && seen.catalog().all().stream().allMatch(snapshot -> snapshot.revision() <= 1);
     }

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 /// Only the revision of such a directory is known, and a high revision may be of another history. So this offers only
 /// a recovery's copy of its survivor and the last data of a host, and neither if a restore has come since.
 public record SetAsideData(ClusterState seen) {
-    private static final String OF_A_PLAN = "quorate-";
-    private static final String BACKUP = "-copy";
+    private static final String PLAN_MARKER = "quorate-";
+    private static final String COPY_SUFFIX = "-copy";
 
     /// Returns how to recover from a directory that is ahead of `best`, or else the `usual` cures, which use `best`.
     public List<Cure> adviseIfAhead(Copy best, List<Cure> usual) {
-        var ahead = candidates()
+        var ahead = recoverableCopies()
                 .filter(aside -> Copy.of(aside, seen.lineage()).isAheadOf(best))
                 .toList();
         for (var aside : Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage())))) {
@@ -48,15 +48,15 @@ public record SetAsideData(ClusterState seen) {
     }
 
     /// The directories that could be offered.
-    public Stream<AsideCopy> candidates() {
+    public Stream<AsideCopy> recoverableCopies() {
         return seen.aside().stream().filter(this::isOfThisHistory);
     }
 
     /// A plan's suffixes sort by time.
     private boolean isOfThisHistory(AsideCopy aside) {
         var suffix = suffixOf(aside);
-        return suffix.startsWith(OF_A_PLAN)
-                && (suffix.endsWith(BACKUP)
+        return suffix.startsWith(PLAN_MARKER)
+                && (suffix.endsWith(COPY_SUFFIX)
                         || seen.host(aside.host()).flatMap(Lineage::logOn).isEmpty())
                 && seen.lineage().setAside().keySet().stream()
                         .allMatch(restore -> suffix.compareTo(restore) > 0 && !suffix.startsWith(restore));

@@ -60,7 +60,7 @@ public final class SnapshotHashDetector implements Detector {
         var odd = agreement.differing().stream()
                 .flatMap(id -> clear.member(id).stream())
                 .toList();
-        if (odd.isEmpty() || isComparedAgain(odd, seen, clear)) {
+        if (odd.isEmpty() || hasNewerComparison(odd, seen, clear)) {
             return Optional.empty();
         }
         var found = agreement.isMajority()
@@ -79,7 +79,7 @@ public final class SnapshotHashDetector implements Detector {
                 .curedBy(new Cure.Command("Have the data compared again, to find the cure:", BotCommand.DIAGNOSE)));
     }
 
-    private static boolean isComparedAgain(List<Member> odd, ClusterState seen, ClusterHealth.Clear clear) {
+    private static boolean hasNewerComparison(List<Member> odd, ClusterState seen, ClusterHealth.Clear clear) {
         return switch (DataComparison.of(seen, clear)) {
             case DataComparison.Different _ -> true;
             case DataComparison.Equal equal ->

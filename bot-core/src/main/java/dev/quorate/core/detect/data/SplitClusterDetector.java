@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// The hosts form more than one cluster.
 public final class SplitClusterDetector implements Detector {
 
-    static final Code ALONE = new Code(
+    static final Code LONE_MEMBER = new Code(
             "cluster-of-its-own",
             Layer.CLUSTER,
             Severity.CRITICAL,
@@ -39,7 +39,7 @@ public final class SplitClusterDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(ALONE, SPLIT);
+        return List.of(LONE_MEMBER, SPLIT);
     }
 
     @Override
@@ -60,7 +60,8 @@ public final class SplitClusterDetector implements Detector {
         var clusters = at + " lists only itself, in cluster "
                 + stray.view().status().clusterId() + ". The others have a quorum in cluster "
                 + stray.health().id() + ".";
-        var finding = ALONE.on(at, at + " runs a cluster of its own, and the others miss it.")
+        var finding = LONE_MEMBER
+                .on(at, at + " runs a cluster of its own, and the others miss it.")
                 .shownBy(Clue.read(seen.at(), clusters), Clue.read(seen.at(), stray.words()));
         var meaning = (stray.isForced()
                         ? "It was started with force-new-cluster."

@@ -19,25 +19,25 @@ import java.util.regex.Pattern;
 /// because it has forgotten what it acknowledged.
 
 public final class WipedDataCause implements HostCause {
-    private static final Pattern REFUSED = Pattern.compile(
+    private static final Pattern BOOTSTRAPPED_LINE = Pattern.compile(
             "has already been bootstrapped|previously registered with discovery|discovery: (cluster is full|found"
                     + " duplicate)");
-    private static final Pattern FORGOT =
+    private static final Pattern TOCOMMIT_LINE =
             Pattern.compile("tocommit\\(\\d+\\) is out of range \\[lastIndex\\((\\d{1,18})\\)\\]");
 
-    private static final Pattern ELSEWHERE = Pattern.compile("(data|wal)-dir|(DATA|WAL)_DIR|config-file|^/");
+    private static final Pattern DATA_PATH_FLAG = Pattern.compile("(data|wal)-dir|(DATA|WAL)_DIR|config-file|^/");
 
     /// A log that was just bootstrapped has one entry for each member.
-    private static final int FOUNDING_ENTRIES = 9;
+    private static final int MAX_BOOTSTRAP_ENTRIES = 9;
 
-    private static final Code WIPED = new Code(
+    private static final Code DATA_WIPED = new Code(
             "data-wiped",
             Layer.DATA,
             Severity.WARNING,
             "etcd exits with \"member has already been bootstrapped\" or \"tocommit is out of range\".",
             "The member's data directory was emptied.",
             "Replace the member.");
-    private static final Code OLDER = new Code(
+    private static final Code DATA_ROLLED_BACK = new Code(
             "data-rolled-back",
             Layer.DATA,
             Severity.WARNING,
@@ -47,7 +47,7 @@ public final class WipedDataCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(WIPED, OLDER);
+        return List.of(DATA_WIPED, DATA_ROLLED_BACK);
     }
 
     @Override
@@ -60,7 +60,7 @@ public final class WipedDataCause implements HostCause {
             return Optional.empty();
         }
         return detectEmptyDirectory(host)
-                .or(() -> detectShortLog(host))
+                .or(() -> detectLostRaftEntries(host))
                 .or(() -> detectDataDefect(host))
                 .map(new DataLossCures(host)::addCures);
     }
@@ -77,30 +77,31 @@ public final class WipedDataCause implements HostCause {
     private static Optional<Finding> detectEmptyDirectory(ObservedHost host) {
         var hasLogFiles = host.files().stream().anyMatch(file -> file.path().endsWith(".wal"));
         return host.data()
-                .filter(data -> !data.tellsWhoItIs() && !hasLogFiles && !host.isHeldByPlan() && !mayUseOtherFiles(host))
-                .map(data -> WIPED.on(
-                                host.address(), "etcd is down on " + host.address() + " because its data is gone.")
+                .filter(data ->
+                        !data.tellsWhoItIs() && !hasLogFiles && !host.isMaskedByRun() && !mayUseOtherFiles(host))
+                .map(data -> DATA_WIPED
+                        .on(host.address(), "etcd is down on " + host.address() + " because its data is gone.")
                         .shownBy(host.evidence(describeEmpty(data)))
-                        .shownBy(host.lastStart().findEvidence(REFUSED)));
+                        .shownBy(host.lastStart().findEvidence(BOOTSTRAPPED_LINE)));
     }
 
     /// A script may name another directory than the settings do. And an etcd that has come up has its data open, even
     /// if the files were deleted: stopping it would lose them.
     private static boolean mayUseOtherFiles(ObservedHost host) {
-        return host.symptoms().scriptFlags().stream().anyMatch(ELSEWHERE.asPredicate())
+        return host.symptoms().scriptFlags().stream().anyMatch(DATA_PATH_FLAG.asPredicate())
                 || host.endpoints().anyMatch(EndpointView.Answered.class::isInstance)
                 || (host.hasUnit(UnitFacts::running) && host.lastStart().lines().isEmpty());
     }
 
-    private static Optional<Finding> detectShortLog(ObservedHost host) {
+    private static Optional<Finding> detectLostRaftEntries(ObservedHost host) {
         var at = host.address();
         var down = "etcd is down on " + at + " because its data is ";
         return host.lastStart()
-                .find(FORGOT)
+                .find(TOCOMMIT_LINE)
                 .filter(line -> DamagedDataCause.isAboutPresentFiles(line, host))
-                .map(line -> (Long.parseLong(line.group(1)) <= FOUNDING_ENTRIES
-                                ? WIPED.on(at, down + "gone: it began anew with an empty log.")
-                                : OLDER.on(at, down + "an older copy."))
+                .map(line -> (Long.parseLong(line.group(1)) <= MAX_BOOTSTRAP_ENTRIES
+                                ? DATA_WIPED.on(at, down + "gone: it began anew with an empty log.")
+                                : DATA_ROLLED_BACK.on(at, down + "an older copy."))
                         .shownBy(line.toEvidence()));
     }
 
@@ -113,12 +114,13 @@ public final class WipedDataCause implements HostCause {
         var empty = "The data of " + at + " is gone: etcd began anew there with an empty log.";
         var copied = "The data of " + at + " is a copy, and may lack writes that the member has acknowledged.";
         return host.findDataDefect()
-                .filter(_ -> host.compareData().filter(Copies::isUnique).isEmpty())
+                .filter(_ -> host.compareDataToQuorum().filter(Copies::isUnique).isEmpty())
                 .flatMap(defect -> switch (defect) {
-                    case EMPTY -> Optional.of(WIPED.on(at, empty));
-                    case COPIED -> Optional.of(OLDER.on(at, copied));
+                    case EMPTY -> Optional.of(DATA_WIPED.on(at, empty));
+                    case COPIED -> Optional.of(DATA_ROLLED_BACK.on(at, copied));
                     case REMOVED -> Optional.empty();
                 })
-                .map(finding -> finding.shownBy(data).shownBy(host.lastStart().findEvidence(ForeignDataCause.REMOVED)));
+                .map(finding ->
+                        finding.shownBy(data).shownBy(host.lastStart().findEvidence(ForeignDataCause.REMOVED_LINE)));
     }
 }

@@ -27,7 +27,7 @@ public final class AbsentHostCures {
     }
 
     /// Asks whether the hosts come back. If so they are brought back, and if not, `otherwise` applies.
-    public static Cure adviseReturnOr(List<Address> hosts, List<Cure> otherwise, ClusterState seen) {
+    public static Cure adviseBringBackOrElse(List<Address> hosts, List<Cure> otherwise, ClusterState seen) {
         return new Cure.Choice(askIfReturning(hosts), adviseBringBack(hosts, seen), otherwise);
     }
 
@@ -103,7 +103,7 @@ public final class AbsentHostCures {
     }
 
     /// Whether neither SSH nor etcd answers there.
-    public static boolean isAway(Address host, ClusterState seen) {
+    public static boolean isUnreachable(Address host, ClusterState seen) {
         return seen.host(host).orElse(null) instanceof HostView.Unreached gone
                 && (gone.obstacle() == HostView.Obstacle.TIMEOUT || gone.obstacle() == HostView.Obstacle.UNREACHABLE)
                 && !isAnswering(host, seen);

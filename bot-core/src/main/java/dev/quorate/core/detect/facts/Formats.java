@@ -10,7 +10,7 @@ public final class Formats {
 
     private Formats() {}
 
-    public static String thousands(long count) {
+    public static String groupThousands(long count) {
         return String.format(Locale.ROOT, "%,d", count);
     }
 
@@ -20,12 +20,12 @@ public final class Formats {
     }
 
     /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in our sentence.
-    public static String printable(String name) {
+    public static String sanitizeName(String name) {
         return CertificateChain.sanitizeName(name);
     }
 
     /// Returns a path as one word of a shell command.
-    public static String shellWord(String path) {
+    public static String quoteForShell(String path) {
         return path.matches("[\\w./:@+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 }

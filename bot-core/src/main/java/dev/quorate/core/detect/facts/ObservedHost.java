@@ -75,7 +75,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
         return inspection().map(HostExam::files).orElse(List.of());
     }
 
-    public List<LogLine> log() {
+    public List<LogLine> logLines() {
         return seen.exam().log(address());
     }
 
@@ -93,12 +93,12 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
     }
 
     /// Whether a run of the bot keeps etcd down here. Then the run says how to go on.
-    public boolean isHeldByPlan() {
+    public boolean isMaskedByRun() {
         return hasUnit(unit -> unit.masked() && Mask.isOurs(unit));
     }
 
     /// Whether etcd would have a quorum as soon as it runs here, as a lone member has.
-    public boolean couldServe() {
+    public boolean wouldHaveQuorum() {
         return quorum().isPresent() || seen.endpoints().size() == 1;
     }
 
@@ -147,7 +147,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
     }
 
     /// How its data relates to that of the quorum, if there is one.
-    public Optional<Copies.Standing> compareData() {
+    public Optional<Copies.Standing> compareDataToQuorum() {
         return quorum().map(clear -> new Copies(seen, clear).standing(address()));
     }
 
@@ -168,7 +168,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
         return Clue.read(seen.at(), fact);
     }
 
-    public String user() {
+    public String etcdUser() {
         return unit().map(UnitFacts::user).filter(user -> !user.isEmpty()).orElse("root");
     }
 }

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 /// One endpoint, with all that an observation knows of the member behind it.
 public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointView view) {
     /// A line of the log that is older tells nothing about now.
-    public static final Duration LATELY = Duration.ofMinutes(5);
+    public static final Duration RECENT_LOG_WINDOW = Duration.ofMinutes(5);
 
     public static List<ObservedMember> all(ClusterState seen) {
         var health = seen.health();
@@ -159,7 +159,7 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     }
 
     /// The time between the two samples, as people read it.
-    public String describeWindow() {
+    public String describeSampleSpan() {
         var samples = vitals().samples();
         return Amounts.duration(
                 Duration.between(samples.getFirst().at(), samples.getLast().at()));
@@ -172,7 +172,7 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
 
     /// Returns the recent lines of its log in which the pattern is found, the oldest first.
     public List<LogLine> searchLog(Pattern pattern) {
-        return searchLog(pattern, LATELY);
+        return searchLog(pattern, RECENT_LOG_WINDOW);
     }
 
     public List<LogLine> searchLog(Pattern pattern, Duration within) {

@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 
 public record StartLog(List<LogLine> lines) {
     /// Matches a path in a line, as one group.
-    public static final String PATH = "(/[\\w./@:+-]{0,200}[\\w/])";
+    public static final String PATH_REGEX = "(/[\\w./@:+-]{0,200}[\\w/])";
 
-    private static final Duration JUST_BEGUN = Duration.ofSeconds(15);
-    public static final Pattern READY = Pattern.compile("ready to serve client requests");
-    public static final Pattern RUNNING = Pattern.compile("\"Running: \"|etcd Version: ");
-    private static final Pattern ENDED = Pattern.compile("[Mm]ain process exited|Failed with result");
-    private static final Pattern DIRECTORY = Pattern.compile("(?:\"data-dir\":\"|data dir = )" + PATH);
+    private static final Duration STARTUP_GRACE = Duration.ofSeconds(15);
+    public static final Pattern READY_LINE = Pattern.compile("ready to serve client requests");
+    public static final Pattern LAUNCH_LINE = Pattern.compile("\"Running: \"|etcd Version: ");
+    private static final Pattern EXIT_LINE = Pattern.compile("[Mm]ain process exited|Failed with result");
+    private static final Pattern DATA_DIR_LINE = Pattern.compile("(?:\"data-dir\":\"|data dir = )" + PATH_REGEX);
 
     /// What marks a start, the most reliable first. A simple unit has no `Starting`, and a pod has no unit.
-    private static final List<Pattern> BEGINNINGS = Stream.of("^Starting ", "^Started ", RUNNING.pattern())
+    private static final List<Pattern> START_MARKERS = Stream.of("^Starting ", "^Started ", LAUNCH_LINE.pattern())
             .map(Pattern::compile)
             .toList();
 
@@ -47,13 +47,13 @@ public record StartLog(List<LogLine> lines) {
             return new StartLog(log);
         }
         var sinceReady = sinceReady(host, seen).lines();
-        var marker = BEGINNINGS.stream()
+        var marker = START_MARKERS.stream()
                 .filter(pattern -> lastIndexOf(pattern, log) >= 0)
                 .findFirst()
-                .orElse(BEGINNINGS.getFirst());
+                .orElse(START_MARKERS.getFirst());
         var running = host.unit().filter(UnitFacts::running).isPresent();
         if (AbsentHostCures.isAnswering(host.address(), seen)
-                || (running && lastIndexOf(marker, sinceReady) < 0 && lastIndexOf(ENDED, sinceReady) < 0)) {
+                || (running && lastIndexOf(marker, sinceReady) < 0 && lastIndexOf(EXIT_LINE, sinceReady) < 0)) {
             // This etcd has come up. Whatever it has complained about since did not keep it from starting.
             return new StartLog(List.of());
         }
@@ -61,7 +61,7 @@ public record StartLog(List<LogLine> lines) {
         var restarts = running || host.unit().filter(UnitFacts::crashLoops).isPresent();
         var begun = Math.max(0, lastIndexOf(marker, sinceReady));
         var latest = sinceReady.subList(begun, sinceReady.size());
-        if (restarts && hasJustBegun(latest, host, seen)) {
+        if (restarts && isStillStarting(latest, host, seen)) {
             begun = Math.max(0, lastIndexOf(marker, sinceReady.subList(0, begun)));
         }
         return new StartLog(sinceReady.subList(begun, sinceReady.size())).dropOutdatedLines(host, seen);
@@ -71,7 +71,7 @@ public record StartLog(List<LogLine> lines) {
     private StartLog dropOutdatedLines(HostView.Reached host, ClusterState seen) {
         var plainUnit = host.unit().filter(unit -> unit.container().isEmpty() && !unit.isPod());
         var present = plainUnit.flatMap(_ -> host.data()).map(HostView.DataDirectory::path);
-        var isOver = find(DIRECTORY)
+        var isOver = find(DATA_DIR_LINE)
                 .filter(used ->
                         present.filter(path -> !path.equals(used.group(1))).isPresent())
                 .filter(used -> seen.exam().of(host.address()).stream()
@@ -88,7 +88,7 @@ public record StartLog(List<LogLine> lines) {
     /// Returns all starts since etcd last became ready.
     public static StartLog sinceReady(HostView.Reached host, ClusterState seen) {
         var log = readLog(host, seen);
-        return new StartLog(log.subList(lastIndexOf(READY, log) + 1, log.size()));
+        return new StartLog(log.subList(lastIndexOf(READY_LINE, log) + 1, log.size()));
     }
 
     /// Leaves out what is about kubelet. If the log was not read, there are the few lines that every observation has,
@@ -107,11 +107,11 @@ public record StartLog(List<LogLine> lines) {
                 : read;
     }
 
-    private static boolean hasJustBegun(List<LogLine> latest, HostView.Reached host, ClusterState seen) {
+    private static boolean isStillStarting(List<LogLine> latest, HostView.Reached host, ClusterState seen) {
         var now = seen.at().plus(host.facts().skew());
         return !latest.isEmpty()
-                && lastIndexOf(ENDED, latest) < 0
-                && latest.getFirst().at().plus(JUST_BEGUN).isAfter(now);
+                && lastIndexOf(EXIT_LINE, latest) < 0
+                && latest.getFirst().at().plus(STARTUP_GRACE).isAfter(now);
     }
 
     private static int lastIndexOf(Pattern pattern, List<LogLine> lines) {

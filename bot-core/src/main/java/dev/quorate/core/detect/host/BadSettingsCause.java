@@ -19,17 +19,18 @@ import java.util.regex.Pattern;
 
 /// etcd refuses its flags, variables or configuration file.
 public final class BadSettingsCause implements HostCause {
-    static final Pattern TWICE = Pattern.compile("conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})");
-    static final Pattern UNKNOWN = Pattern.compile("flag provided but not defined: -{1,2}([\\w-]{1,80})");
-    private static final Pattern INVALID = Pattern.compile(
+    static final Pattern CONFLICT_LINE =
+            Pattern.compile("conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})");
+    static final Pattern UNKNOWN_FLAG_LINE = Pattern.compile("flag provided but not defined: -{1,2}([\\w-]{1,80})");
+    private static final Pattern BAD_VALUE_LINE = Pattern.compile(
             "(error verifying|failed to verify) flags|invalid (boolean )?value .{1,200} for (flag |-|ETCD_)"
                     + "|is not a valid flag|flag needs an argument|unexpected error (setting up|creating)"
                     + "|cannot listen on TLS for");
     /// etcd 3.3 only says that its listener was closed.
-    private static final Pattern CIPHERS =
+    private static final Pattern BAD_CIPHERS_LINE =
             Pattern.compile("missing an HTTP/2-required|accept tcp \\S+ use of closed network connection");
-    private static final Pattern NAMED = Pattern.compile("expected IP in URL for binding");
-    private static final Pattern NOT_JOINING = Pattern.compile(
+    private static final Pattern IP_EXPECTED_LINE = Pattern.compile("expected IP in URL for binding");
+    private static final Pattern JOIN_ERROR_LINE = Pattern.compile(
             "error validating peerURLs|couldn't find local name|--initial-cluster has .{1,300} but missing from"
                     + "|--initial-advertise-peer-urls has .{1,300} but missing from|--initial-cluster must include");
     private static final Code GIVEN_TWICE = newCode(
@@ -49,7 +50,7 @@ public final class BadSettingsCause implements HostCause {
             "Correct the setting that the log names.");
 
     /// A plan writes these settings itself, so they keep no new member from starting.
-    private static final Code BAD_LIST = new Code(
+    private static final Code BAD_INITIAL_CLUSTER = new Code(
             "wrong-initial-cluster",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -63,7 +64,7 @@ public final class BadSettingsCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(GIVEN_TWICE, UNKNOWN_FLAG, BAD_VALUE, BAD_LIST);
+        return List.of(GIVEN_TWICE, UNKNOWN_FLAG, BAD_VALUE, BAD_INITIAL_CLUSTER);
     }
 
     @Override
@@ -71,29 +72,29 @@ public final class BadSettingsCause implements HostCause {
         var errors = new StartErrorMatcher(host);
         var cures = new HostCures(host);
         return errors.find(
-                        TWICE,
+                        CONFLICT_LINE,
                         GIVEN_TWICE,
                         line -> line.group(1) + " is set both as a variable and as a flag",
                         line -> cures.editSettings(adviseOnDuplicate(host, line.group(1))))
                 .or(() -> errors.find(
-                        UNKNOWN,
+                        UNKNOWN_FLAG_LINE,
                         UNKNOWN_FLAG,
                         line -> describeUnknownFlag(host, line.group(1)),
                         line -> cures.editSettings(adviseOnUnknownFlag(host, line.group(1)))))
                 .or(() -> detectBadMemberList(host))
                 .or(() -> errors.findBadSetting(
-                                CIPHERS,
+                                BAD_CIPHERS_LINE,
                                 BAD_VALUE,
                                 "its cipher-suites lack the one that HTTP/2 requires",
                                 "add TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 to cipher-suites")
                         .filter(_ -> lacksCipher(host)))
                 .or(() -> errors.findBadSetting(
-                        NAMED,
+                        IP_EXPECTED_LINE,
                         BAD_VALUE,
                         "a listen URL has a host name, and etcd needs an IP address there",
                         "write the host's IP address into that listen URL"))
                 .or(() -> errors.findBadSetting(
-                        INVALID, BAD_VALUE, "it refuses one of its settings", "correct that setting"));
+                        BAD_VALUE_LINE, BAD_VALUE, "it refuses one of its settings", "correct that setting"));
     }
 
     /// The flag's value must stay, since it is the one that etcd used before 3.4. Another data directory would make an
@@ -120,7 +121,7 @@ public final class BadSettingsCause implements HostCause {
                 .filter(_ -> host.etcdVersion()
                         .flatMap(version -> DroppedFlags.of(flag, version))
                         .isPresent())
-                .flatMap(renamed -> host.unit().map(renamed::adviseFor))
+                .flatMap(renamed -> host.unit().map(renamed::adviseReplacement))
                 .orElse("correct or take out --" + flag);
     }
 
@@ -137,7 +138,8 @@ public final class BadSettingsCause implements HostCause {
         return host.quorum()
                 .filter(_ -> host.member().filter(member -> !member.started()).isPresent())
                 .map(clear -> "set initial-cluster to " + buildInitialCluster(host, clear))
-                .flatMap(edit -> new StartErrorMatcher(host).findBadSetting(NOT_JOINING, BAD_LIST, why, edit))
+                .flatMap(edit ->
+                        new StartErrorMatcher(host).findBadSetting(JOIN_ERROR_LINE, BAD_INITIAL_CLUSTER, why, edit))
                 .map(finding -> finding.meaning("It has never joined, so it has no data to lose."));
     }
 

@@ -19,7 +19,7 @@ import java.util.Locale;
 
 public final class ClockSkewDetector implements Detector {
     /// From here on etcd itself warns.
-    private static final Duration MOST = Duration.ofSeconds(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(1);
 
     private static final Code CODE = new Code(
             "clock-skew",
@@ -65,11 +65,11 @@ public final class ClockSkewDetector implements Detector {
     }
 
     private static boolean differsFromBotClock(HostView.Reached host) {
-        return host.facts().skew().abs().compareTo(MOST.plus(readingError(host))) > 0;
+        return host.facts().skew().abs().compareTo(MAX_CLOCK_SKEW.plus(readingError(host))) > 0;
     }
 
     private static boolean clocksDiffer(HostView.Reached one, HostView.Reached other) {
-        var tolerated = MOST.plus(readingError(one)).plus(readingError(other));
+        var tolerated = MAX_CLOCK_SKEW.plus(readingError(one)).plus(readingError(other));
         return skewBetween(one, other).abs().compareTo(tolerated) > 0;
     }
 

@@ -19,13 +19,13 @@ import java.util.regex.Pattern;
 
 /// A member cannot resolve a name in the peer URLs.
 public final class DnsFailureCause implements HostCause {
-    private static final Pattern LOOKUP = Pattern.compile(
+    private static final Pattern LOOKUP_ERROR_LINE = Pattern.compile(
             "lookup ([\\w.-]{1,253})(?: on \\S+)?: (?:no such host|server misbehaving|(?:dial|read) udp |i/o"
                     + " timeout|Temporary failure)");
     /// What etcd says while a name holds up its start.
-    private static final Pattern AT_START = Pattern.compile("failed resolving host|failed to resolve");
+    private static final Pattern STARTUP_DNS_LINE = Pattern.compile("failed resolving host|failed to resolve");
     /// etcd tries again every few seconds.
-    private static final Duration RECENT = Duration.ofMinutes(1);
+    private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
     private static final Code UNRESOLVED = new Code(
             "peer-name-unresolved",
             Layer.HOST,
@@ -42,19 +42,19 @@ public final class DnsFailureCause implements HostCause {
     /// The name of a host that is gone may be gone too. That explains nothing about a member that has started.
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        var since = host.hostTime().minus(RECENT);
+        var since = host.hostTime().minus(LOG_WINDOW);
         var isRunning = host.hasUnit(HostView.UnitFacts::running);
-        var log = isRunning ? host.log() : host.lastStart().lines();
+        var log = isRunning ? host.logLines() : host.lastStart().lines();
         var lines = log.stream()
                 .filter(line -> line.source() == LogLine.Source.ETCD
                         && (!isRunning || line.at().isAfter(since)))
-                .filter(line ->
-                        AT_START.matcher(line.text()).find() || (isRunning && mentionsRunningHost(line, host.seen())))
+                .filter(line -> STARTUP_DNS_LINE.matcher(line.text()).find()
+                        || (isRunning && mentionsRunningHost(line, host.seen())))
                 .toList();
         var at = host.address();
         var start = new HostCures(host).startMember("Then start etcd, if it does not come back by itself.");
         var words = "On " + at + ", repair DNS or put that name into /etc/hosts, until this prints its address.";
-        return new StartLog(lines).find(LOOKUP).flatMap(line -> {
+        return new StartLog(lines).find(LOOKUP_ERROR_LINE).flatMap(line -> {
             var name = line.group(1);
             var finding = UNRESOLVED
                     .on(at, "etcd on " + at + " cannot resolve the name " + name + ".")
@@ -73,7 +73,7 @@ public final class DnsFailureCause implements HostCause {
                 .filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent())
                 .map(host -> host.address().value())
                 .toList();
-        var lookups = LOOKUP.matcher(line.text()).results();
+        var lookups = LOOKUP_ERROR_LINE.matcher(line.text()).results();
         return lookups.anyMatch(found -> living.stream().anyMatch(found.group(1)::equalsIgnoreCase));
     }
 }

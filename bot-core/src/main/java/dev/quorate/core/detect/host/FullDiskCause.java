@@ -21,16 +21,16 @@ import java.util.stream.Stream;
 
 /// The disk under the data has no space or no inodes left.
 public final class FullDiskCause implements HostCause {
-    static final Pattern NO_SPACE = Pattern.compile("(?i)no space left on device");
+    static final Pattern NO_SPACE_LINE = Pattern.compile("(?i)no space left on device");
 
     /// etcd allocates each file of its log in advance.
-    static final long LOG_FILE = 64L << 20;
+    static final long WAL_FILE_BYTES = 64L << 20;
 
-    private static final int FEW_INODES = 10;
+    private static final int MIN_FREE_INODES = 10;
     private static final int FILES_SHOWN = 2;
 
     /// A file is named if it takes up this fraction of the disk.
-    private static final int WORTH_NAMING = 50;
+    private static final int LARGE_FILE_DIVISOR = 50;
 
     private static final Code CODE = new Code(
             "disk-full",
@@ -47,7 +47,7 @@ public final class FullDiskCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        var logged = host.lastStart().findEvidence(NO_SPACE);
+        var logged = host.lastStart().findEvidence(NO_SPACE_LINE);
 
         return host.disks().stream()
                 .filter(disk -> !disk.readOnly() && isFull(disk, !logged.isEmpty()))
@@ -65,7 +65,7 @@ public final class FullDiskCause implements HostCause {
 
     /// A start that fails gives back what it had allocated, so after it the disk need not look quite full.
     static boolean isFull(HostExam.FileSystem disk, boolean afterFailure) {
-        return disk.freeBytes() < (afterFailure ? 4 * LOG_FILE : LOG_FILE) || lacksInodes(disk);
+        return disk.freeBytes() < (afterFailure ? 4 * WAL_FILE_BYTES : WAL_FILE_BYTES) || lacksInodes(disk);
     }
 
     private static boolean isEtcdRunning(ObservedHost host) {
@@ -75,7 +75,7 @@ public final class FullDiskCause implements HostCause {
     }
 
     static boolean lacksInodes(HostExam.FileSystem disk) {
-        return disk.inodes() > 0 && disk.freeInodes() < FEW_INODES;
+        return disk.inodes() > 0 && disk.freeInodes() < MIN_FREE_INODES;
     }
 
     static List<Clue> describeUsage(HostExam.FileSystem disk, ObservedHost host) {
@@ -86,7 +86,7 @@ public final class FullDiskCause implements HostCause {
         var free = host.evidence(disk.mountPoint() + " has " + Amounts.bytes(disk.freeBytes()) + " of "
                 + Amounts.bytes(disk.bytes()) + " free.");
         var files = disk.largest().stream()
-                .filter(file -> file.bytes() >= disk.bytes() / WORTH_NAMING && !isEtcdFile(file, host))
+                .filter(file -> file.bytes() >= disk.bytes() / LARGE_FILE_DIVISOR && !isEtcdFile(file, host))
                 .limit(FILES_SHOWN)
                 .map(file -> new Clue(host.seen().at(), file.path() + " has " + Amounts.bytes(file.bytes()), true));
         return Stream.concat(Stream.of(free), files).toList();
@@ -114,7 +114,7 @@ public final class FullDiskCause implements HostCause {
 
     static String usageCommand(HostExam.FileSystem disk) {
 
-        return "du -x " + (lacksInodes(disk) ? "--inodes" : "-ah") + " " + Formats.shellWord(disk.mountPoint())
+        return "du -x " + (lacksInodes(disk) ? "--inodes" : "-ah") + " " + Formats.quoteForShell(disk.mountPoint())
                 + " | sort -rh | head -20";
     }
 }

@@ -25,21 +25,22 @@ import java.util.regex.Pattern;
 public final class KubeletCause implements HostCause {
     /// Only what kubelet says when it lists the folder, and of the manifest itself. It also reads each file at the
     /// moment of its creation, and then complains about a copy that is still empty.
-    private static final Pattern REJECTED = Pattern.compile("process manifest file.*manifests/etcd\\.yaml(?![\\w.~-])");
-    private static final Pattern NO_IMAGE = Pattern.compile("ErrImage|ImagePullBackOff|InvalidImageName");
-    private static final Pattern NO_CONTAINER =
+    private static final Pattern BAD_MANIFEST_LINE =
+            Pattern.compile("process manifest file.*manifests/etcd\\.yaml(?![\\w.~-])");
+    private static final Pattern IMAGE_ERROR_LINE = Pattern.compile("ErrImage|ImagePullBackOff|InvalidImageName");
+    private static final Pattern CONTAINER_ERROR_LINE =
             Pattern.compile("CreateContainer\\w*Error|RunContainerError|CreatePodSandbox");
-    private static final Pattern GAVE_UP = Pattern.compile("command failed|[Ff]ailed to run [Kk]ubelet");
+    private static final Pattern KUBELET_EXIT_LINE = Pattern.compile("command failed|[Ff]ailed to run [Kk]ubelet");
 
     /// kubelet repeats its complaints about a pod several times a minute.
-    private static final Duration RECENT = Duration.ofMinutes(1);
+    private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
 
-    private static final Code DOWN = newCode(
+    private static final Code KUBELET_DOWN = newCode(
             "kubelet-down",
             "No etcd pod runs, and kubelet restarts again and again.",
             "kubelet exits at its start, as with swap on or without its container runtime.",
             "Fix what kubelet's log names.");
-    private static final Code MANIFEST = newCode(
+    private static final Code MANIFEST_BROKEN = newCode(
             "manifest-broken",
             "The etcd pod vanished, often after an edit.",
             "Its manifest is missing or invalid, or names an image or a container that cannot be started.",
@@ -51,7 +52,7 @@ public final class KubeletCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(DOWN, MANIFEST);
+        return List.of(KUBELET_DOWN, MANIFEST_BROKEN);
     }
 
     @Override
@@ -61,9 +62,10 @@ public final class KubeletCause implements HostCause {
         }
         var recent = readKubeletLog(host);
         var summary = "etcd's pod does not run on " + host.address() + " because kubelet fails to start.";
-        return recent.find(GAVE_UP)
+        return recent.find(KUBELET_EXIT_LINE)
                 .filter(_ -> !host.isStopped() && endsWithFailure(recent))
-                .map(line -> DOWN.on(host.address(), summary)
+                .map(line -> KUBELET_DOWN
+                        .on(host.address(), summary)
                         .shownBy(line.toEvidence())
                         .meaning(describeData(host))
                         .curedBy(new Cure.ByHand(
@@ -71,21 +73,21 @@ public final class KubeletCause implements HostCause {
                                 "journalctl -u kubelet -n 30 --no-pager")))
                 .or(() -> detectParkedManifest(host))
                 .or(() -> detectBadManifest(host, recent))
-                .or(() -> detectLoggedError(host, recent, REJECTED, "kubelet rejects its manifest"))
-                .or(() -> detectLoggedError(host, recent, NO_IMAGE, "kubelet cannot pull its image"))
-                .or(() -> detectLoggedError(host, recent, NO_CONTAINER, "kubelet cannot create its container"));
+                .or(() -> detectLoggedError(host, recent, BAD_MANIFEST_LINE, "kubelet rejects its manifest"))
+                .or(() -> detectLoggedError(host, recent, IMAGE_ERROR_LINE, "kubelet cannot pull its image"))
+                .or(() -> detectLoggedError(host, recent, CONTAINER_ERROR_LINE, "kubelet cannot create its container"));
     }
 
     private static StartLog readKubeletLog(ObservedHost host) {
-        var from = host.hostTime().minus(RECENT);
-        return new StartLog(host.log().stream()
+        var from = host.hostTime().minus(LOG_WINDOW);
+        return new StartLog(host.logLines().stream()
                 .filter(line -> line.source() == Source.KUBELET && line.at().isAfter(from))
                 .toList());
     }
 
     /// A kubelet that has said something else since is running again.
     private static boolean endsWithFailure(StartLog recent) {
-        return GAVE_UP.matcher(recent.lines().getLast().text()).find();
+        return KUBELET_EXIT_LINE.matcher(recent.lines().getLast().text()).find();
     }
 
     /// A plan parks the manifest too, while it holds a member down, and so does a person who retires one.
@@ -113,7 +115,7 @@ public final class KubeletCause implements HostCause {
         var files = host.files().stream().map(SizedFile::path).toList();
         if (files.contains(Container.MANIFEST)) {
             return Optional.of(manifestFinding(host, "its manifest is not valid")
-                    .shownBy(recent.findEvidence(REJECTED))
+                    .shownBy(recent.findEvidence(BAD_MANIFEST_LINE))
                     .shownBy(host.evidence(Container.MANIFEST + " is no YAML of a pod with a container called etcd."))
                     .curedBy(adviseCorrection(host)));
         }
@@ -139,14 +141,15 @@ public final class KubeletCause implements HostCause {
 
     /// A container that has started since shows that kubelet got over it.
     private static boolean hasStartedSince(LogLine complaint, ObservedHost host) {
-        return new StartLog(host.log())
-                .find(StartLog.RUNNING)
+        return new StartLog(host.logLines())
+                .find(StartLog.LAUNCH_LINE)
                 .filter(start -> start.line().at().isAfter(complaint.at()))
                 .isPresent();
     }
 
     private static Finding manifestFinding(ObservedHost host, String why) {
-        return MANIFEST.on(host.address(), "etcd's pod does not run on " + host.address() + " because " + why + ".")
+        return MANIFEST_BROKEN
+                .on(host.address(), "etcd's pod does not run on " + host.address() + " because " + why + ".")
                 .meaning(describeData(host));
     }
 

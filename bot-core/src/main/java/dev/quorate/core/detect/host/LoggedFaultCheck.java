@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 /// can say what is wrong now.
 public record LoggedFaultCheck(ObservedHost host) {
     /// A crash loop that has logged a line so lately has just tested the fault itself.
-    private static final Duration JUST_NOW = Duration.ofSeconds(15);
+    private static final Duration FRESH_LINE_AGE = Duration.ofSeconds(15);
 
-    private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file system");
+    private static final Pattern READ_ONLY_LINE = Pattern.compile("(?i)read-only file system");
 
     public enum State {
         HOLDS,
@@ -42,7 +42,7 @@ public record LoggedFaultCheck(ObservedHost host) {
     public State checkLine(LogLine line) {
         var isRetried = !host.hasUnit(HostView.UnitFacts::stopped) && !hasChangedSince(line);
 
-        if (isRetried && line.at().plus(JUST_NOW).isAfter(host.hostTime())) {
+        if (isRetried && line.at().plus(FRESH_LINE_AGE).isAfter(host.hostTime())) {
             return State.HOLDS;
         }
         return rulesFor(line)
@@ -57,27 +57,28 @@ public record LoggedFaultCheck(ObservedHost host) {
         return host.lastStart().lines().stream().anyMatch(line -> checkLine(line) == State.MENDED);
     }
 
-    /// Returns a finding that rests on this line, as far as the present bears it out. `past` is its summary in the
-    /// past tense. Whoever has stopped the unit since has probably dealt with the fault.
-    Optional<Finding> confirmFinding(LogLine line, Finding finding, String past) {
+    /// Returns a finding that rests on this line, as far as the present bears it out. `pastSummary` is its summary in
+    /// the past tense. Whoever has stopped the unit since has probably dealt with the fault.
+    Optional<Finding> confirmFinding(LogLine line, Finding finding, String pastSummary) {
         return switch (checkLine(line)) {
             case HOLDS -> Optional.of(finding);
             case MENDED -> Optional.empty();
-            case UNKNOWN -> host.isStopped() ? Optional.empty() : Optional.of(markUnconfirmed(line, finding, past));
+            case UNKNOWN ->
+                host.isStopped() ? Optional.empty() : Optional.of(markUnconfirmed(line, finding, pastSummary));
         };
     }
 
-    private Finding markUnconfirmed(LogLine line, Finding finding, String past) {
+    private Finding markUnconfirmed(LogLine line, Finding finding, String pastSummary) {
         var cures = new ArrayList<>(finding.cures());
         if (!cures.isEmpty() && cures.getFirst() instanceof Cure.ByHand work) {
             cures.set(0, new Cure.ByHand(work.words() + " Skip this if it is done already.", work.lines()));
         }
         return finding.code()
-                .at(finding.subject(), past)
+                .at(finding.subject(), pastSummary)
                 .shownBy(finding.evidence())
                 .shownBy(filesChangedSince(line)
                         .limit(1)
-                        .map(path -> host.evidence(Formats.printable(path) + " has changed since then."))
+                        .map(path -> host.evidence(Formats.sanitizeName(path) + " has changed since then."))
                         .toList())
                 .meaning("Only a start shows whether the fault is still there. " + finding.meaning())
                 .curedBy(cures);
@@ -88,32 +89,40 @@ public record LoggedFaultCheck(ObservedHost host) {
         var data = host.data();
         var isStopped = host.hasUnit(HostView.UnitFacts::stopped);
         return Stream.of(
-                new Rule(MissingFileCause.NO_ACCESS, _ -> checkDataAccess(line)),
+                new Rule(MissingFileCause.DATA_DENIED_LINE, _ -> checkDataAccess(line)),
                 new Rule(
-                        MissingFileCause.CLOSED,
+                        MissingFileCause.OPEN_DENIED_LINE,
                         found -> isDataPath(found.group(1)) ? checkDataAccess(line) : checkFile(found.group(1), line)),
                 new Rule(
-                        MissingFileCause.ABSENT,
+                        MissingFileCause.NO_FILE_LINE,
                         found -> isDataPath(found.group(1)) ? State.UNKNOWN : checkFile(found.group(1), line)),
-                new Rule(MissingFileCause.NO_SETTINGS, _ -> fixedIf(hasEnvironmentFiles() && hasChangedSince(line))),
-                new Rule(MissingFileCause.NO_USER, _ -> checkUser()),
                 new Rule(
-                        MissingFileCause.NO_DIRECTORY, _ -> fixedIf(canEnterAllDirectories() && hasChangedSince(line))),
-                new Rule(MissingFileCause.NO_PROGRAM, found -> checkProgram(found.group(1), found.group(2), line)),
-                new Rule(PortOrLockCause.TAKEN, found -> checkPort(found.group(2))),
-                new Rule(PortOrLockCause.NOT_OURS, found -> checkAddress(found.group(1))),
-                new Rule(FullDiskCause.NO_SPACE, _ -> checkDisks(disk -> FullDiskCause.isFull(disk, true))),
-                new Rule(READ_ONLY, _ -> isStopped ? checkDisks(HostExam.FileSystem::readOnly) : State.UNKNOWN),
+                        MissingFileCause.NO_ENV_FILE_LINE,
+                        _ -> fixedIf(hasEnvironmentFiles() && hasChangedSince(line))),
+                new Rule(MissingFileCause.NO_USER_LINE, _ -> checkUser()),
                 new Rule(
-                        BadSettingsCause.UNKNOWN, found -> checkCommand(command -> lacksFlag(command, found.group(1)))),
-                new Rule(BadSettingsCause.TWICE, _ -> checkCommand(this::setsNothingTwice)),
+                        MissingFileCause.CHDIR_ERROR_LINE,
+                        _ -> fixedIf(canEnterAllDirectories() && hasChangedSince(line))),
                 new Rule(
-                        RefusedDataDirCause.MODE,
-                        _ -> holdsIf(data.map(dir -> !dir.mode().endsWith("700")))),
-                new Rule(RefusedDataDirCause.BOTH, _ -> holdsIf(data.map(dir -> dir.hasMember() && dir.hasProxy()))),
-                new Rule(WrongVersionCause.NEWER, _ -> fixedIf(hasClusterVersion() && hasChangedSince(line))),
+                        MissingFileCause.SPAWN_ERROR_LINE, found -> checkProgram(found.group(1), found.group(2), line)),
+                new Rule(PortOrLockCause.PORT_TAKEN_LINE, found -> checkPort(found.group(2))),
+                new Rule(PortOrLockCause.BAD_ADDRESS_LINE, found -> checkAddress(found.group(1))),
+                new Rule(FullDiskCause.NO_SPACE_LINE, _ -> checkDisks(disk -> FullDiskCause.isFull(disk, true))),
+                new Rule(READ_ONLY_LINE, _ -> isStopped ? checkDisks(HostExam.FileSystem::readOnly) : State.UNKNOWN),
                 new Rule(
-                        StartTimeoutCause.TIMED_OUT,
+                        BadSettingsCause.UNKNOWN_FLAG_LINE,
+                        found -> checkCommand(command -> lacksFlag(command, found.group(1)))),
+                new Rule(BadSettingsCause.CONFLICT_LINE, _ -> checkCommand(this::setsNothingTwice)),
+                new Rule(
+                        RefusedDataDirCause.BAD_MODE_LINE,
+                        _ -> toFaultState(data.map(dir -> !dir.mode().endsWith("700")))),
+                new Rule(
+                        RefusedDataDirCause.PROXY_DIR_LINE,
+                        _ -> toFaultState(data.map(dir -> dir.hasMember() && dir.hasProxy()))),
+                new Rule(
+                        WrongVersionCause.DOWNGRADE_LINE, _ -> fixedIf(meetsClusterVersion() && hasChangedSince(line))),
+                new Rule(
+                        StartTimeoutCause.TIMEOUT_LINE,
                         _ -> fixedIf(host.symptoms().startSeconds() == 0 && hasChangedSince(line))));
     }
 
@@ -214,15 +223,15 @@ public record LoggedFaultCheck(ObservedHost host) {
     }
 
     private State checkUser() {
-        return holdsIf(host.lookups().hasUser().map(exists -> !exists));
+        return toFaultState(host.lookups().hasUser().map(exists -> !exists));
     }
 
     private State checkPort(String port) {
         var holder = PortOrLockCause.findPortHolder(host, port);
-        return holdsIf(host.inspection().map(_ -> holder.isPresent()));
+        return toFaultState(host.inspection().map(_ -> holder.isPresent()));
     }
 
-    private boolean hasClusterVersion() {
+    private boolean meetsClusterVersion() {
         return host.seen()
                 .clusterVersion()
                 .flatMap(needed -> host.etcdVersion().filter(installed -> installed.compareTo(needed) >= 0))
@@ -248,7 +257,7 @@ public record LoggedFaultCheck(ObservedHost host) {
                 .orElse(Map.of());
     }
 
-    private static State holdsIf(Optional<Boolean> isFaulty) {
+    private static State toFaultState(Optional<Boolean> isFaulty) {
         return isFaulty.map(faulty -> faulty ? State.HOLDS : State.MENDED).orElse(State.UNKNOWN);
     }
 

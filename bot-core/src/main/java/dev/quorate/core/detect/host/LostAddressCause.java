@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public final class LostAddressCause implements HostCause {
 
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
-    private static final Code ADDRESS = new Code(
+    private static final Code ADDRESS_MISSING = new Code(
             "address-missing",
             Layer.HOST,
             Severity.WARNING,
@@ -35,7 +35,7 @@ public final class LostAddressCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(ADDRESS);
+        return List.of(ADDRESS_MISSING);
     }
 
     @Override
@@ -66,7 +66,7 @@ public final class LostAddressCause implements HostCause {
         }
         var old = peerAddress(member).orElseThrow();
         var failure = host.lastStart()
-                .find(PortOrLockCause.NOT_OURS)
+                .find(PortOrLockCause.BAD_ADDRESS_LINE)
                 .filter(line -> line.group(1).equals(old));
         var ofOthers = member.others().stream().flatMap(other -> hasPeerAddress(other).stream());
         var isCutOff = host.symptoms().blockedPorts().stream()
@@ -74,7 +74,7 @@ public final class LostAddressCause implements HostCause {
                 && ofOthers.distinct().toList().equals(List.of(true));
         var isListed = member.memberList().isEmpty()
                 || member.memberList().stream().anyMatch(entry -> entry.isAt(new Address(old)));
-        var stuck = host.couldServe()
+        var stuck = host.wouldHaveQuorum()
                 ? ""
                 : " The member list names " + old + " too, and cannot be changed without a quorum.";
         return routableAddresses(host).stream()
@@ -82,7 +82,8 @@ public final class LostAddressCause implements HostCause {
                 .max(Comparator.comparingInt(
                         address -> Arrays.mismatch(address.split("\\.", -1), old.split("\\.", -1))))
                 .filter(_ -> isListed && (failure.isPresent() || isCutOff))
-                .map(now -> ADDRESS.on(
+                .map(now -> ADDRESS_MISSING
+                        .on(
                                 host.address(),
                                 "The host of " + old + " has a new address, " + now
                                         + ", and etcd's settings name the old one.")
@@ -95,7 +96,7 @@ public final class LostAddressCause implements HostCause {
     private static List<Cure> adviseOnAddress(ObservedHost host, String old, String now) {
         var cures = new HostCures(host);
         var back = "give the host its old address back, if no other host has " + old;
-        if (!host.couldServe()) {
+        if (!host.wouldHaveQuorum()) {
             return cures.repairByHand(back);
         }
         var isTls = host.inspection()
@@ -119,8 +120,8 @@ public final class LostAddressCause implements HostCause {
         var repair = "correct the listen URLs in " + cures.settingsFiles()
                 + ". Or, if the host has lost that address and no other host has it, give it back";
         return errors.find(
-                PortOrLockCause.NOT_OURS,
-                ADDRESS,
+                PortOrLockCause.BAD_ADDRESS_LINE,
+                ADDRESS_MISSING,
                 line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
                 _ -> cures.repairByHand(repair, "ip address"));
     }

@@ -32,7 +32,7 @@ public final class LowDiskDetector implements Detector {
                 .filter(ObservedHost::isUp)
                 .flatMap(host -> host.disks().stream()
                         .filter(disk ->
-                                disk.freeBytes() < 2 * FullDiskCause.LOG_FILE || FullDiskCause.lacksInodes(disk))
+                                disk.freeBytes() < 2 * FullDiskCause.WAL_FILE_BYTES || FullDiskCause.lacksInodes(disk))
                         .limit(1)
                         .map(disk -> toFinding(host, disk)))
                 .toList();

@@ -20,41 +20,43 @@ import java.util.stream.Stream;
 
 /// A start fails over something that the host lacks: a file, a user, the program or its image.
 public final class MissingFileCause implements HostCause {
-    static final Pattern CLOSED = Pattern.compile("open " + StartLog.PATH + ": permission denied");
-    static final Pattern ABSENT = Pattern.compile("open " + StartLog.PATH + ": no such file or directory");
-    static final Pattern NO_SETTINGS = Pattern.compile("Failed to load environment files");
-    private static final Pattern NO_PAIR = Pattern.compile(
+    static final Pattern OPEN_DENIED_LINE = Pattern.compile("open " + StartLog.PATH_REGEX + ": permission denied");
+    static final Pattern NO_FILE_LINE = Pattern.compile("open " + StartLog.PATH_REGEX + ": no such file or directory");
+    static final Pattern NO_ENV_FILE_LINE = Pattern.compile("Failed to load environment files");
+    private static final Pattern BAD_KEY_PAIR_LINE = Pattern.compile(
             "tls: (failed to find .{0,60}PEM .{0,120}|failed to parse private key|found a certificate rather than a key"
                     + "|private key( type)? does not match)");
-    private static final Pattern HALF_PAIR = Pattern.compile("KeyFile and CertFile must both be present");
-    static final Pattern NO_USER = Pattern.compile("status=217/USER");
-    static final Pattern NO_PROGRAM = Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartLog.PATH + ":");
-    static final Pattern NO_DIRECTORY = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
-    private static final Pattern NO_SANDBOX = Pattern.compile("status=226/NAMESPACE|Failed at step NAMESPACE");
-    private static final Pattern OTHER_CPU = Pattern.compile("[Ee]xec format error");
-    private static final Pattern UNSUPPORTED_CPU =
+    private static final Pattern HALF_PAIR_LINE = Pattern.compile("KeyFile and CertFile must both be present");
+    static final Pattern NO_USER_LINE = Pattern.compile("status=217/USER");
+    static final Pattern SPAWN_ERROR_LINE =
+            Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartLog.PATH_REGEX + ":");
+    static final Pattern CHDIR_ERROR_LINE = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
+    private static final Pattern NAMESPACE_ERROR_LINE =
+            Pattern.compile("status=226/NAMESPACE|Failed at step NAMESPACE");
+    private static final Pattern EXEC_FORMAT_LINE = Pattern.compile("[Ee]xec format error");
+    private static final Pattern BAD_ARCH_LINE =
             Pattern.compile("without ETCD_UNSUPPORTED_ARCH=\\w+ set|ETCD_UNSUPPORTED_ARCH is not set");
-    private static final Pattern NO_IMAGE = Pattern.compile(
+    private static final Pattern NO_IMAGE_LINE = Pattern.compile(
             "pull access denied|manifest unknown|image not known|No such image|initializing source docker:");
-    static final Pattern NO_ACCESS =
+    static final Pattern DATA_DENIED_LINE =
             Pattern.compile("(cannot access data directory|failed to open database|mkdir /).{0,400}permission denied");
-    private static final Code DENIED = newCode(
+    private static final Code FILE_UNREADABLE = newCode(
             "file-not-readable",
             "etcd exits with \"permission denied\", often after certificates were renewed.",
             "etcd's user may not open a file, or SELinux forbids it.",
             "Let etcd's user open it.");
-    private static final Code MISSING = newCode(
+    private static final Code FILE_MISSING = newCode(
             "file-missing",
             "etcd exits with \"no such file or directory\".",
             "A certificate, a key or a file of settings is gone.",
             "Put the file back, or correct the setting that names it.");
-    private static final Code PAIR = newCode(
+    private static final Code KEY_MISMATCH = newCode(
             "key-mismatch",
             "etcd exits with \"private key does not match public key\".",
             "A certificate and its key do not belong together, or one of them is empty, not set, or given for the"
                     + " other.",
             "Put the right pair in place, or correct the setting.");
-    private static final Code PROGRAM = newCode(
+    private static final Code CANNOT_RUN_PROGRAM = newCode(
             "cannot-run-program",
             "The unit fails before etcd logs a line.",
             "The program, its image, its user or a directory that the unit names is missing. Or the program does not"
@@ -67,18 +69,18 @@ public final class MissingFileCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(DENIED, MISSING, PAIR, PROGRAM);
+        return List.of(FILE_UNREADABLE, FILE_MISSING, KEY_MISMATCH, CANNOT_RUN_PROGRAM);
     }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         return detectBadProgram(host)
-                .or(() -> detectBadFile(dropDataLines(host)))
+                .or(() -> detectBadFile(dropDataDirErrors(host)))
                 .or(() -> detectDeniedData(host));
     }
 
     /// A file that is missing from the data directory is no fault of the host: a new member gets all of them.
-    private static ObservedHost dropDataLines(ObservedHost host) {
+    private static ObservedHost dropDataDirErrors(ObservedHost host) {
         var own = Stream.of(
                         host.data().map(DataDirectory::path),
                         host.unit().flatMap(unit -> unit.setting("ETCD_DATA_DIR")),
@@ -101,42 +103,46 @@ public final class MissingFileCause implements HostCause {
                 .map(unit -> String.join(" and ", unit.environmentFiles()))
                 .filter(names -> !names.isEmpty())
                 .orElse("the file that EnvironmentFile= names");
-        return detectUnopenedFile(host)
+        return detectUnreadableFile(host)
                 .or(() -> errors.findHostFault(
-                        NO_SETTINGS, MISSING, "systemd cannot read a file with its settings", "put back " + files))
+                        NO_ENV_FILE_LINE,
+                        FILE_MISSING,
+                        "systemd cannot read a file with its settings",
+                        "put back " + files))
                 .or(() -> errors.find(
-                        NO_PAIR,
-                        PAIR,
+                        BAD_KEY_PAIR_LINE,
+                        KEY_MISMATCH,
                         line -> pairs.explainError(line.group(0)),
                         line -> cures.repairByHand(
                                 pairs.adviseOnError(line.group(0), cures.settingsFiles()), pairs.compareCommands())))
                 .or(() -> errors.findBadSetting(
-                        HALF_PAIR,
-                        PAIR,
+                        HALF_PAIR_LINE,
+                        KEY_MISMATCH,
                         "a port with TLS lacks the setting for its certificate or for its key",
                         "set both cert-file and key-file, and both peer-cert-file and peer-key-file,"));
     }
 
     /// etcd logs only the first file that it cannot open. Where the host shows them, all are named.
-    private static Optional<Finding> detectUnopenedFile(ObservedHost host) {
+    private static Optional<Finding> detectUnreadableFile(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
         var cures = new HostCures(host);
         var now = host.lookups();
         if (!now.deniedPaths().isEmpty() || !now.missingPaths().isEmpty()) {
-            var code = now.deniedPaths().isEmpty() ? MISSING : DENIED;
-            return errors.find(CLOSED, code, _ -> describeUnopened(host), _ -> adviseFileAccess(host))
-                    .or(() -> errors.find(ABSENT, code, _ -> describeUnopened(host), _ -> adviseFileAccess(host)));
+            var code = now.deniedPaths().isEmpty() ? FILE_MISSING : FILE_UNREADABLE;
+            return errors.find(OPEN_DENIED_LINE, code, _ -> describeUnreadable(host), _ -> adviseFileAccess(host))
+                    .or(() -> errors.find(
+                            NO_FILE_LINE, code, _ -> describeUnreadable(host), _ -> adviseFileAccess(host)));
         }
         return errors.find(
-                        CLOSED,
-                        DENIED,
+                        OPEN_DENIED_LINE,
+                        FILE_UNREADABLE,
                         line -> now.allowsPath(line.group(1))
                                 ? "it was denied " + line.group(1) + ", which its user may read now"
-                                : host.user() + " may not open " + line.group(1),
+                                : host.etcdUser() + " may not open " + line.group(1),
                         line -> adviseOnDenial(host, line.group(1)))
                 .or(() -> errors.find(
-                        ABSENT,
-                        MISSING,
+                        NO_FILE_LINE,
+                        FILE_MISSING,
                         line -> now.allowsPath(line.group(1))
                                 ? "it did not find " + line.group(1) + ", which is there now"
                                 : "there is no " + line.group(1),
@@ -148,18 +154,18 @@ public final class MissingFileCause implements HostCause {
 
     private static List<Cure> adviseOnDenial(ObservedHost host, String path) {
         var cures = new HostCures(host);
-        var allow =
-                "let the user " + host.user() + " read that file, and check that it may enter each directory above it";
+        var allow = "let the user " + host.etcdUser()
+                + " read that file, and check that it may enter each directory above it";
         return host.lookups().allowsPath(path)
                 ? cures.repairByHand("check what SELinux, AppArmor and the unit's sandbox allow", "ls -lZ " + path)
-                : cures.repairByHand(allow, "setfacl -m u:" + host.user() + ":r " + path, "namei -l " + path);
+                : cures.repairByHand(allow, "setfacl -m u:" + host.etcdUser() + ":r " + path, "namei -l " + path);
     }
 
-    private static String describeUnopened(ObservedHost host) {
+    private static String describeUnreadable(ObservedHost host) {
         var now = host.lookups();
         var clauses = new ArrayList<String>();
         if (!now.deniedPaths().isEmpty()) {
-            clauses.add(host.user() + " may not open " + Amounts.list(now.deniedPaths()));
+            clauses.add(host.etcdUser() + " may not open " + Amounts.list(now.deniedPaths()));
         }
         if (!now.missingPaths().isEmpty()) {
             clauses.add("there is no " + String.join(" and no ", now.missingPaths()));
@@ -174,7 +180,7 @@ public final class MissingFileCause implements HostCause {
             return cures.editSettings("put back what is missing, or correct the setting that names it");
         }
         var repair = (now.missingPaths().isEmpty() ? "" : "put back what is missing, and ") + "give the user "
-                + host.user() + " access, with chown or with setfacl from the package acl";
+                + host.etcdUser() + " access, with chown or with setfacl from the package acl";
         var commands = Stream.concat(
                 grantCommand(host, HostLookups.Use.ENTER, "x"), grantCommand(host, HostLookups.Use.READ, "r"));
         return cures.repairByHand(repair, commands.toArray(String[]::new));
@@ -184,7 +190,7 @@ public final class MissingFileCause implements HostCause {
         var paths = host.lookups().findPaths(use, HostLookups.Access.DENIED);
         return paths.isEmpty()
                 ? Stream.empty()
-                : Stream.of("setfacl -m u:" + host.user() + ":" + right + " " + String.join(" ", paths));
+                : Stream.of("setfacl -m u:" + host.etcdUser() + ":" + right + " " + String.join(" ", paths));
     }
 
     /// The owner is right, or [WrongOwnerCause] would have said so.
@@ -194,8 +200,8 @@ public final class MissingFileCause implements HostCause {
         return host.data()
                 .map(DataDirectory::path)
                 .flatMap(path -> errors.findHostFault(
-                        NO_ACCESS,
-                        DENIED,
+                        DATA_DENIED_LINE,
+                        FILE_UNREADABLE,
                         "it was denied access to " + path,
                         check,
                         "namei -l " + path + "/member/snap/db",
@@ -206,40 +212,40 @@ public final class MissingFileCause implements HostCause {
         var errors = new StartErrorMatcher(host);
         var cures = new HostCures(host);
         return errors.findBadSetting(
-                        NO_USER,
-                        PROGRAM,
-                        "its unit runs it as the user " + host.user() + ", and the host has no such user",
+                        NO_USER_LINE,
+                        CANNOT_RUN_PROGRAM,
+                        "its unit runs it as the user " + host.etcdUser() + ", and the host has no such user",
                         "create that user, or correct User=")
                 .or(() -> errors.findBadSetting(
-                        NO_DIRECTORY,
-                        PROGRAM,
+                        CHDIR_ERROR_LINE,
+                        CANNOT_RUN_PROGRAM,
                         "systemd cannot enter the unit's working directory",
-                        "create that directory for the user " + host.user() + ", or correct WorkingDirectory="))
+                        "create that directory for the user " + host.etcdUser() + ", or correct WorkingDirectory="))
                 .or(() -> errors.findBadSetting(
-                        NO_SANDBOX,
-                        PROGRAM,
+                        NAMESPACE_ERROR_LINE,
+                        CANNOT_RUN_PROGRAM,
                         "systemd cannot set up the unit's mounts",
                         "create the path that the log names, or correct ReadWritePaths= and its like"))
                 .or(() -> errors.findHostFault(
-                        OTHER_CPU,
-                        PROGRAM,
+                        EXEC_FORMAT_LINE,
+                        CANNOT_RUN_PROGRAM,
                         "its program is damaged, or built for another kind of CPU",
                         "install the etcd or the image that is built for this CPU",
                         "uname -m"))
                 .or(() -> errors.findBadSetting(
-                        UNSUPPORTED_CPU,
-                        PROGRAM,
+                        BAD_ARCH_LINE,
+                        CANNOT_RUN_PROGRAM,
                         "this version runs on the host's kind of CPU only if it is told to",
                         "set the variable ETCD_UNSUPPORTED_ARCH to the architecture that the log names"))
                 .or(() -> errors.find(
-                        NO_PROGRAM,
-                        PROGRAM,
+                        SPAWN_ERROR_LINE,
+                        CANNOT_RUN_PROGRAM,
                         line -> "systemd cannot run " + line.group(2) + " (step " + line.group(1) + ")",
                         line -> cures.repairByHand(
                                 "install that program, or make it executable", "ls -lL " + line.group(2))))
                 .or(() -> errors.findBadSetting(
-                        NO_IMAGE,
-                        PROGRAM,
+                        NO_IMAGE_LINE,
+                        CANNOT_RUN_PROGRAM,
                         "its image cannot be pulled",
                         "pull or load the image, or correct its name"));
     }

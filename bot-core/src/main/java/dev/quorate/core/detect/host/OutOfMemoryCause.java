@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 
 /// The kernel killed etcd for its memory, or Go could not allocate any more.
 public final class OutOfMemoryCause implements HostCause {
-    private static final Pattern KILLED =
+    private static final Pattern OOM_KILL_LINE =
             Pattern.compile("Killed process \\d+ \\(etcd|OOM killer|'oom-kill'|systemd-oomd killed");
-    private static final Pattern STARVED = Pattern.compile(
+    private static final Pattern ALLOC_FAILURE_LINE = Pattern.compile(
             "(runtime|fatal error): out of memory|cannot allocate memory|failed to reserve \\w+ summary memory");
     private static final Code CODE = new Code(
             "out-of-memory",
@@ -37,8 +37,8 @@ public final class OutOfMemoryCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        var killed = host.lastStart().findEvidence(KILLED);
-        var starved = host.lastStart().findEvidence(STARVED);
+        var killed = host.lastStart().findEvidence(OOM_KILL_LINE);
+        var starved = host.lastStart().findEvidence(ALLOC_FAILURE_LINE);
         var wasKilled = !killed.isEmpty() || host.symptoms().result().equals("oom-kill");
         if (host.isStopped() || (!wasKilled && starved.isEmpty())) {
             return Optional.empty();
@@ -54,20 +54,20 @@ public final class OutOfMemoryCause implements HostCause {
                 .meaning("Its data is not the fault. A new member would load the same data into the same memory.")
                 .curedBy(adviseOnMemory(host, limit));
         return host.lastStart()
-                .find(KILLED)
-                .or(() -> host.lastStart().find(STARVED))
+                .find(OOM_KILL_LINE)
+                .or(() -> host.lastStart().find(ALLOC_FAILURE_LINE))
                 .map(line -> new LoggedFaultCheck(host).confirmFinding(line.line(), finding, finding.summary()))
                 .orElse(Optional.of(finding));
     }
 
     private static Optional<Map.Entry<String, Long>> findTightestLimit(HostExam.Memory memory) {
         return memory.limits().entrySet().stream()
-                .filter(limit -> limit.getValue() < memory.bytes() || isAddressSpace(limit.getKey()))
+                .filter(limit -> limit.getValue() < memory.bytes() || limitsAddressSpace(limit.getKey()))
                 .min(Map.Entry.comparingByValue());
     }
 
     /// These limits count what is merely mapped, and etcd maps far more than it uses.
-    private static boolean isAddressSpace(String limit) {
+    private static boolean limitsAddressSpace(String limit) {
         return limit.startsWith("Limit");
     }
 
@@ -88,7 +88,7 @@ public final class OutOfMemoryCause implements HostCause {
         if (unit.isPresent() && limit.isPresent() && !limit.get().getKey().equals("memory.max")) {
             var name = limit.get().getKey();
             var doubled = name + "=" + 2 * limit.get().getValue();
-            return isAddressSpace(name)
+            return limitsAddressSpace(name)
                     ? cures.overrideUnit(unit.get(), "lift the unit's memory limit", name + "=infinity")
                     : cures.overrideUnit(unit.get(), "double the unit's memory limit", doubled);
         }

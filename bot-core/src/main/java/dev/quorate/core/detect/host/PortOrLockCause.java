@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 /// etcd cannot open its ports, or another etcd holds its data.
 public final class PortOrLockCause implements HostCause {
     /// An address as etcd prints it, also IPv6, and its port.
-    static final String LISTEN = "listen tcp[46]? \\[?([\\w.:-]{0,80}?)\\]?:(\\d{1,5}): bind: ";
+    static final String BIND_ERROR_PREFIX = "listen tcp[46]? \\[?([\\w.:-]{0,80}?)\\]?:(\\d{1,5}): bind: ";
 
-    static final Pattern TAKEN = Pattern.compile(LISTEN + "address already in use");
+    static final Pattern PORT_TAKEN_LINE = Pattern.compile(BIND_ERROR_PREFIX + "address already in use");
 
-    static final Pattern NOT_OURS = Pattern.compile(LISTEN + "cannot assign requested address");
-    private static final Pattern LOCKED = Pattern.compile(
+    static final Pattern BAD_ADDRESS_LINE = Pattern.compile(BIND_ERROR_PREFIX + "cannot assign requested address");
+    private static final Pattern FILE_LOCKED_LINE = Pattern.compile(
             "file already locked|is flocked by another process|another etcd process is (using|running)");
-    private static final Code PORT = new Code(
+    private static final Code PORT_TAKEN = new Code(
             "port-taken",
             Layer.HOST,
             Severity.WARNING,
@@ -32,7 +32,7 @@ public final class PortOrLockCause implements HostCause {
             "Another process listens at one of its ports, often a second etcd.",
             "Stop that process.");
 
-    private static final Code LOCK = new Code(
+    private static final Code DATA_LOCKED = new Code(
             "data-locked",
             Layer.HOST,
             Severity.WARNING,
@@ -42,7 +42,7 @@ public final class PortOrLockCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(PORT, LOCK);
+        return List.of(PORT_TAKEN, DATA_LOCKED);
     }
 
     @Override
@@ -53,12 +53,15 @@ public final class PortOrLockCause implements HostCause {
     private static Optional<Finding> detectTakenPort(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
         return errors.find(
-                TAKEN, PORT, line -> describeHolder(host, line.group(2)), line -> adviseStop(host, line.group(2)));
+                PORT_TAKEN_LINE,
+                PORT_TAKEN,
+                line -> describeHolder(host, line.group(2)),
+                line -> adviseStop(host, line.group(2)));
     }
 
     private static String describeHolder(ObservedHost host, String port) {
         var process = findPortHolder(host, port)
-                .map(found -> "process " + found.pid() + " (" + Formats.printable(found.program()) + ")");
+                .map(found -> "process " + found.pid() + " (" + Formats.sanitizeName(found.program()) + ")");
         return process.orElse("another process") + " listens at port " + port;
     }
 
@@ -81,6 +84,6 @@ public final class PortOrLockCause implements HostCause {
     private static Optional<Finding> detectLockedData(ObservedHost host) {
         var why = "another process has its data open";
         var repair = "see which process that is, and stop it if you do not need it";
-        return new StartErrorMatcher(host).findHostFault(LOCKED, LOCK, why, repair, "lslocks");
+        return new StartErrorMatcher(host).findHostFault(FILE_LOCKED_LINE, DATA_LOCKED, why, repair, "lslocks");
     }
 }

@@ -24,22 +24,22 @@ import java.util.regex.Pattern;
 /// longer timeout would only hide that. The member serves for most of each attempt, so it is found both up and down.
 public final class ReadyNotificationCause implements HostCause {
     /// systemd hears the message at once. Within this time a start may have been only just too slow.
-    private static final Duration HEARD = Duration.ofSeconds(3);
+    private static final Duration NOTIFY_GRACE = Duration.ofSeconds(3);
 
-    private static final Pattern FATE =
+    private static final Pattern UNIT_EVENT_LINE =
             Pattern.compile("start operation timed out|^Start(ing|ed) |[Mm]ain process exited|Failed with result");
-    private static final Pattern WRAPPER = Pattern.compile("\\b(sudo|su|runuser|env)\\b");
+    private static final Pattern WRAPPER_COMMAND = Pattern.compile("\\b(sudo|su|runuser|env)\\b");
     private static final String CAUSE =
             "The unit has Type=notify, and a shell or a container stands between systemd and etcd.";
     private static final String CURE = "Set NotifyAccess=all, or Type=simple.";
-    private static final Code ENDED = new Code(
+    private static final Code READY_NOT_HEARD = new Code(
             "ready-not-heard",
             Layer.HOST,
             Severity.WARNING,
             "etcd logs \"ready to serve client requests\", then systemd logs \"start operation timed out\".",
             CAUSE,
             CURE);
-    private static final Code PENDING = new Code(
+    private static final Code STAYS_ACTIVATING = new Code(
             "unit-stays-activating",
             Layer.HOST,
             Severity.WARNING,
@@ -49,7 +49,7 @@ public final class ReadyNotificationCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(ENDED);
+        return List.of(READY_NOT_HEARD);
     }
 
     @Override
@@ -73,7 +73,8 @@ public final class ReadyNotificationCause implements HostCause {
         var summary =
                 "etcd comes up on " + host.address() + ", but systemd does not hear that it is ready, and stops it.";
         return findReadyLine(host, timeout.at())
-                .map(ready -> ENDED.on(host.address(), summary)
+                .map(ready -> READY_NOT_HEARD
+                        .on(host.address(), summary)
                         .shownBy(Clue.logged(ready), Clue.logged(timeout))
                         .meaning("Its data needs no replacement. A longer timeout would only hide the fault.")
                         .curedBy(new HostCures(host).overrideUnit(unit, describeFix(unit), fixingSetting(unit))));
@@ -83,7 +84,7 @@ public final class ReadyNotificationCause implements HostCause {
     public static final class WhileUpDetector implements Detector {
         @Override
         public List<Code> codes() {
-            return List.of(PENDING);
+            return List.of(STAYS_ACTIVATING);
         }
 
         @Override
@@ -92,12 +93,12 @@ public final class ReadyNotificationCause implements HostCause {
                     .filter(host -> host.isUp()
                             && host.symptoms().startSeconds() > 0
                             && findSystemdLines(host).isEmpty())
-                    .flatMap(host -> detectWhileUp(host).stream())
+                    .flatMap(host -> detectStuckActivating(host).stream())
                     .toList();
         }
     }
 
-    private static Optional<Finding> detectWhileUp(ObservedHost host) {
+    private static Optional<Finding> detectStuckActivating(ObservedHost host) {
 
         var unit = host.unit().orElse(null);
         if (unit == null || unit.isPod() || !unit.subState().equals("start")) {
@@ -107,7 +108,8 @@ public final class ReadyNotificationCause implements HostCause {
         var summary = "etcd serves on " + at + ", but systemd has not heard that it is ready.";
         var seconds = host.symptoms().startSeconds();
         return findReadyLine(host, host.hostTime())
-                .map(ready -> PENDING.on(at, summary)
+                .map(ready -> STAYS_ACTIVATING
+                        .on(at, summary)
                         .shownBy(Clue.logged(ready), host.evidence(unit.name() + " is still activating."))
                         .meaning("systemd stops it " + seconds + " s after each start (TimeoutStartSec).")
                         .curedBy(new Cure.ByHand(
@@ -118,21 +120,23 @@ public final class ReadyNotificationCause implements HostCause {
     /// What systemd has said about the unit since etcd last became ready.
     private static List<LogLine> findSystemdLines(ObservedHost host) {
         return StartLog.sinceReady(host.view(), host.seen()).lines().stream()
-                .filter(line -> FATE.matcher(line.text()).find())
+                .filter(line -> UNIT_EVENT_LINE.matcher(line.text()).find())
                 .toList();
     }
 
     private static Optional<LogLine> findReadyLine(ObservedHost host, Instant time) {
-        return new StartLog(host.log())
-                .find(StartLog.READY)
+        return new StartLog(host.logLines())
+                .find(StartLog.READY_LINE)
                 .map(StartLog.Match::line)
-                .filter(ready -> ready.at().plus(HEARD).isBefore(time));
+                .filter(ready -> ready.at().plus(NOTIFY_GRACE).isBefore(time));
     }
 
     /// A shell hands systemd's socket on to etcd. A container, sudo or a script may not.
     private static boolean canNotify(UnitFacts unit) {
         return unit.container().isEmpty()
-                && unit.shellText().filter(WRAPPER.asPredicate().negate()).isPresent();
+                && unit.shellText()
+                        .filter(WRAPPER_COMMAND.asPredicate().negate())
+                        .isPresent();
     }
 
     private static String describeFix(UnitFacts unit) {

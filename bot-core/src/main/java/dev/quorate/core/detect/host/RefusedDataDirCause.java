@@ -14,16 +14,17 @@ import java.util.regex.Pattern;
 
 /// etcd refuses its data directory, although the data in it may be whole.
 public final class RefusedDataDirCause implements HostCause {
-    static final Pattern MODE = Pattern.compile("cannot access data directory.{0,400}without desired file permission");
-    static final Pattern BOTH = Pattern.compile("[Bb]oth member and proxy directories exist");
-    private static final Code OPEN = new Code(
+    static final Pattern BAD_MODE_LINE =
+            Pattern.compile("cannot access data directory.{0,400}without desired file permission");
+    static final Pattern PROXY_DIR_LINE = Pattern.compile("[Bb]oth member and proxy directories exist");
+    private static final Code BAD_DIRECTORY_MODE = new Code(
             "data-directory-mode",
             Layer.HOST,
             Severity.WARNING,
             "etcd exits with \"exist without desired file permission\" after an upgrade.",
             "Some releases of 3.3 and 3.4 start only if the data directory has mode 700.",
             "`chmod 700` on the directory.");
-    private static final Code PROXY = new Code(
+    private static final Code MEMBER_AND_PROXY = new Code(
             "member-and-proxy",
             Layer.HOST,
             Severity.WARNING,
@@ -33,7 +34,7 @@ public final class RefusedDataDirCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(OPEN, PROXY);
+        return List.of(BAD_DIRECTORY_MODE, MEMBER_AND_PROXY);
     }
 
     /// Without a log, `member` is the leftover, and the host may be meant as a proxy.
@@ -43,18 +44,18 @@ public final class RefusedDataDirCause implements HostCause {
         return host.data().map(HostView.DataDirectory::path).flatMap(path -> {
             var extra = host.hasWal() ? "proxy" : "member";
             return errors.findHostFault(
-                            MODE,
-                            OPEN,
+                            BAD_MODE_LINE,
+                            BAD_DIRECTORY_MODE,
                             "this version wants mode 700 on " + path,
                             "close that directory to other users",
-                            "chmod 700 " + Formats.shellWord(path))
+                            "chmod 700 " + Formats.quoteForShell(path))
                     .or(() -> errors.findHostFault(
-                            BOTH,
-                            PROXY,
+                            PROXY_DIR_LINE,
+                            MEMBER_AND_PROXY,
                             path + " holds both a member's and a proxy's directory",
                             "rename the directory " + extra + ", which holds no log",
-                            "mv -nT " + Formats.shellWord(path + "/" + extra) + " "
-                                    + Formats.shellWord(path + "/unused-" + extra)));
+                            "mv -nT " + Formats.quoteForShell(path + "/" + extra) + " "
+                                    + Formats.quoteForShell(path + "/unused-" + extra)));
         });
     }
 }

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 /// systemd ends etcd before it has loaded its data. Without a quorum a start never completes, however long systemd
 /// waits, and neither does one whose peers refuse it.
 public final class StartTimeoutCause implements HostCause {
-    static final Pattern TIMED_OUT = Pattern.compile("start(-pre)? operation timed out");
-    private static final Pattern END = Pattern.compile("Failed with result '([\\w-]+)'");
-    private static final Pattern REFUSED = Pattern.compile("tls: |x509: |cluster ID mismatch");
+    static final Pattern TIMEOUT_LINE = Pattern.compile("start(-pre)? operation timed out");
+    private static final Pattern UNIT_RESULT_LINE = Pattern.compile("Failed with result '([\\w-]+)'");
+    private static final Pattern PEER_REFUSAL_LINE = Pattern.compile("tls: |x509: |cluster ID mismatch");
     private static final Code CODE = new Code(
             "start-timeout",
             Layer.HOST,
@@ -40,25 +40,25 @@ public final class StartTimeoutCause implements HostCause {
         }
         // Each attempt takes long, so the end of the one before is all there is to see for most of the time.
         var ends = StartLog.sinceReady(host.view(), host.seen());
-        var timedOut = ends.find(END)
-                .map(end ->
-                        end.group(1).equals("timeout") && ends.find(TIMED_OUT).isPresent())
-                .orElse(ends.find(TIMED_OUT).isPresent());
+        var timedOut = ends.find(UNIT_RESULT_LINE)
+                .map(end -> end.group(1).equals("timeout")
+                        && ends.find(TIMEOUT_LINE).isPresent())
+                .orElse(ends.find(TIMEOUT_LINE).isPresent());
         var past = "systemd ended etcd on " + host.address() + " before it had come up. TimeoutStartSec is " + seconds
                 + " s now.";
         var summary = "systemd ends etcd on " + host.address() + " when it has not come up after " + seconds
                 + " s (TimeoutStartSec).";
         return host.unit()
                 .filter(unit -> !unit.activeState().equals("active")
-                        && host.lastStart().find(REFUSED).isEmpty())
+                        && host.lastStart().find(PEER_REFUSAL_LINE).isEmpty())
                 .filter(_ -> timedOut || host.symptoms().result().equals("timeout"))
                 .map(unit -> CODE.on(host.address(), summary)
-                        .shownBy(ends.findEvidence(TIMED_OUT))
+                        .shownBy(ends.findEvidence(TIMEOUT_LINE))
                         .meaning("Its data is there. A replacement would not help: a new member has to load as much in"
                                 + " the same time.")
                         .curedBy(new HostCures(host)
                                 .overrideUnit(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")))
-                .flatMap(finding -> ends.find(TIMED_OUT)
+                .flatMap(finding -> ends.find(TIMEOUT_LINE)
                         .map(line -> new LoggedFaultCheck(host).confirmFinding(line.line(), finding, past))
                         .orElse(Optional.of(finding)));
     }

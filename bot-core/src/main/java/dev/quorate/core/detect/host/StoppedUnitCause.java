@@ -22,14 +22,14 @@ import java.util.regex.Pattern;
 
 /// Nothing starts etcd, and nothing else is known to be wrong: it was stopped, masked or killed, or systemd gave up.
 public final class StoppedUnitCause implements HostCause {
-    private static final Pattern STOPPED = Pattern.compile("^Stopp(ed|ing) ");
-    private static final Pattern LIMIT = Pattern.compile("[Ss]tart request repeated too quickly");
-    private static final Pattern KILLED = Pattern.compile("code=killed, status=(9/KILL|15/TERM)");
-    private static final Pattern DEPENDENCY = Pattern.compile("^Dependency failed for ");
-    private static final Pattern PANIC = Pattern.compile("panic");
-    private static final Pattern ERROR = Pattern.compile("\"level\":\"fatal\"| C \\| ");
+    private static final Pattern STOP_LINE = Pattern.compile("^Stopp(ed|ing) ");
+    private static final Pattern START_LIMIT_LINE = Pattern.compile("[Ss]tart request repeated too quickly");
+    private static final Pattern KILL_LINE = Pattern.compile("code=killed, status=(9/KILL|15/TERM)");
+    private static final Pattern DEPENDENCY_LINE = Pattern.compile("^Dependency failed for ");
+    private static final Pattern PANIC_LINE = Pattern.compile("panic");
+    private static final Pattern FATAL_LINE = Pattern.compile("\"level\":\"fatal\"| C \\| ");
 
-    private static final Code BY_PERSON = newCode(
+    private static final Code STOPPED_BY_HAND = newCode(
             "stopped",
             "The unit is inactive.",
             "Somebody stopped etcd, or nothing started it at the boot.",
@@ -56,7 +56,7 @@ public final class StoppedUnitCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(BY_PERSON, MASKED, START_LIMIT, NOT_RESTARTED);
+        return List.of(STOPPED_BY_HAND, MASKED, START_LIMIT, NOT_RESTARTED);
     }
 
     @Override
@@ -64,8 +64,9 @@ public final class StoppedUnitCause implements HostCause {
         return host.unit()
                 .filter(unit -> (unit.stopped() || (unit.crashLoops() && new LoggedFaultCheck(host).isFixed()))
                         && host.isMember()
-                        && !host.isHeldByPlan())
-                .flatMap(unit -> unit.masked() ? Optional.of(maskedFinding(host, unit)) : detectStartable(host, unit));
+                        && !host.isMaskedByRun())
+                .flatMap(unit ->
+                        unit.masked() ? Optional.of(maskedFinding(host, unit)) : detectIfSafeToStart(host, unit));
     }
 
     private static Finding maskedFinding(ObservedHost host, UnitFacts unit) {
@@ -79,21 +80,21 @@ public final class StoppedUnitCause implements HostCause {
                 .curedBy(unmask, new HostCures(host).startMember("Then start etcd."));
     }
 
-    private static Optional<Finding> detectStartable(ObservedHost host, UnitFacts unit) {
+    private static Optional<Finding> detectIfSafeToStart(ObservedHost host, UnitFacts unit) {
         var log = host.lastStart();
-        var isMended = new LoggedFaultCheck(host).isFixed();
-        if (!DataLossCures.isSafeToStart(host) || (log.find(PANIC).isPresent() && !isMended)) {
+        var isFixed = new LoggedFaultCheck(host).isFixed();
+        if (!DataLossCures.isSafeToStart(host) || (log.find(PANIC_LINE).isPresent() && !isFixed)) {
             return Optional.empty();
         }
-        return explainStop(host, unit, isMended)
-                .map(finding -> addCure(isMended ? finding : finding.shownBy(log.findEvidence(ERROR)), host));
+        return explainStop(host, unit, isFixed)
+                .map(finding -> addCure(isFixed ? finding : finding.shownBy(log.findEvidence(FATAL_LINE)), host));
     }
 
     private static Finding addCure(Finding finding, ObservedHost host) {
         var intact = "Its data is there, so it needs no replacement.";
         var cures = new HostCures(host);
         var start = cures.startMember("Start etcd with the data that it has.");
-        return switch (StartGate.forecast(StartRequest.toRejoin(host.address(), host.seen()), host.seen())) {
+        return switch (StartGate.judgeForPlanning(StartRequest.toRejoin(host.address(), host.seen()), host.seen())) {
             case StartVerdict.Safe _, StartVerdict.Unknown _ ->
                 finding.meaning(intact).curedBy(start);
             case StartVerdict.Final last ->
@@ -110,37 +111,38 @@ public final class StoppedUnitCause implements HostCause {
         };
     }
 
-    private static Optional<Finding> explainStop(ObservedHost host, UnitFacts unit, boolean isMended) {
+    private static Optional<Finding> explainStop(ObservedHost host, UnitFacts unit, boolean isFixed) {
         var log = host.lastStart();
         var at = host.address();
         if (host.isStopped()) {
             var stop = findStopLines(host);
-            var failed = log.findEvidence(DEPENDENCY);
+            var failed = log.findEvidence(DEPENDENCY_LINE);
             var how = !failed.isEmpty()
                     ? " was not started because a unit that it needs failed."
                     : stop.isEmpty() && !unit.startsAtBoot() ? " is stopped, and not enabled at boot." : " is stopped.";
             return Optional.of(
-                    BY_PERSON.on(at, unit.name() + " on " + at + how).shownBy(failed.isEmpty() ? stop : failed));
+                    STOPPED_BY_HAND.on(at, unit.name() + " on " + at + how).shownBy(failed.isEmpty() ? stop : failed));
         }
         if (host.symptoms().result().equals("start-limit-hit")
-                || log.find(LIMIT).isPresent()) {
+                || log.find(START_LIMIT_LINE).isPresent()) {
             return Optional.of(START_LIMIT
                     .on(at, "systemd gave up on " + unit.name() + " on " + at + " after too many starts in a row.")
-                    .shownBy(log.findEvidence(LIMIT)));
+                    .shownBy(log.findEvidence(START_LIMIT_LINE)));
         }
-        if (log.find(KILLED).isPresent()) {
+        if (log.find(KILL_LINE).isPresent()) {
             return Optional.of(NOT_RESTARTED
                     .on(at, "etcd on " + at + " was killed, and systemd does not restart it.")
-                    .shownBy(log.findEvidence(KILLED)));
+                    .shownBy(log.findEvidence(KILL_LINE)));
         }
 
         var summary = "etcd on " + at + " exited over a fault that is gone, and systemd "
                 + (unit.stopped() ? "does not restart it." : "has not restarted it yet.");
-        return isMended ? Optional.of(NOT_RESTARTED.on(at, summary)) : Optional.empty();
+        return isFixed ? Optional.of(NOT_RESTARTED.on(at, summary)) : Optional.empty();
     }
 
     /// Of a pod, these are the lines about kubelet.
     private static List<Clue> findStopLines(ObservedHost host) {
-        return (host.hasUnit(UnitFacts::isPod) ? new StartLog(host.log()) : host.lastStart()).findEvidence(STOPPED);
+        return (host.hasUnit(UnitFacts::isPod) ? new StartLog(host.logLines()) : host.lastStart())
+                .findEvidence(STOP_LINE);
     }
 }

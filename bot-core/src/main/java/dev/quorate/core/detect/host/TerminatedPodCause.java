@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 /// kubelet itself ends an etcd that has no complaint. Without a quorum that is only a consequence: a member that waits
 /// for the others passes no probe.
 public final class TerminatedPodCause implements HostCause {
-    private static final Pattern SIGNAL = Pattern.compile("received signal; shutting down|received terminated signal");
+    private static final Pattern SHUTDOWN_LINE =
+            Pattern.compile("received signal; shutting down|received terminated signal");
     private static final Code CODE = new Code(
             "pod-terminated",
             Layer.HOST,
@@ -32,8 +33,8 @@ public final class TerminatedPodCause implements HostCause {
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         var isRestarted = host.hasUnit(unit -> unit.isPod() && unit.crashLoops() && !unit.masked());
-        var signal = host.lastStart().findEvidence(SIGNAL);
-        if (signal.isEmpty() || !isRestarted || !host.couldServe()) {
+        var signal = host.lastStart().findEvidence(SHUTDOWN_LINE);
+        if (signal.isEmpty() || !isRestarted || !host.wouldHaveQuorum()) {
             return Optional.empty();
         }
         var at = host.address();

@@ -32,7 +32,7 @@ record TlsKeyPairs(List<Pair> all) {
                                 .map(inside -> inside.onHost(path))
                                 .orElse(Optional.of(path))))
                 .orElseGet(() -> unit.onHost(SettingNames.toVariable(flag)))
-                .filter(path -> path.matches(StartLog.PATH));
+                .filter(path -> path.matches(StartLog.PATH_REGEX));
     }
 
     /// Returns a clause that says what etcd's error means, with the files that it can be about.
@@ -42,7 +42,7 @@ record TlsKeyPairs(List<Pair> all) {
                     ? all.getFirst().certificate() + " and " + all.getFirst().key() + " do not belong together"
                     : "a certificate and its key do not belong together";
         }
-        if (isMixedUp(error)) {
+        if (areKeyAndCertSwapped(error)) {
             var files = all.stream()
                     .filter(pair -> pair.key().equals(pair.certificate()))
                     .map(Pair::key)
@@ -63,7 +63,7 @@ record TlsKeyPairs(List<Pair> all) {
 
     /// Returns a clause that says what to do about that error. `settings` names the files that hold them.
     String adviseOnError(String error, String settings) {
-        if (isMixedUp(error)) {
+        if (areKeyAndCertSwapped(error)) {
             return "let key-file and peer-key-file name the private keys, and cert-file and peer-cert-file the"
                     + " certificates, in " + settings + ". If you change a unit's file, reload systemd"
                     + (all.isEmpty() ? "" : ". These commands fail on a file of the wrong kind");
@@ -74,7 +74,7 @@ record TlsKeyPairs(List<Pair> all) {
                         + " key";
     }
 
-    private static boolean isMixedUp(String error) {
+    private static boolean areKeyAndCertSwapped(String error) {
         return error.contains("rather than a key") || error.contains("switched");
     }
 

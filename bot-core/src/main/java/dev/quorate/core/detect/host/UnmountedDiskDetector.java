@@ -16,14 +16,14 @@ import java.util.List;
 /// Healthy members that run on the directory below their unmounted disk.
 
 public final class UnmountedDiskDetector implements Detector {
-    private static final Code ONE = new Code(
+    private static final Code MEMBER_UNMOUNTED = new Code(
             "runs-beside-disk",
             Layer.HOST,
             Severity.WARNING,
             "A member is healthy, and the disk for its data is not mounted.",
             "etcd writes to the directory below the mount point.",
             "Take the disk out of /etc/fstab if it is not used any more.");
-    public static final Code MOST = new Code(
+    public static final Code MAJORITY_UNMOUNTED = new Code(
             "majority-beside-disks",
             Layer.CLUSTER,
             Severity.CRITICAL,
@@ -33,7 +33,7 @@ public final class UnmountedDiskDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(ONE, MOST);
+        return List.of(MEMBER_UNMOUNTED, MAJORITY_UNMOUNTED);
     }
 
     @Override
@@ -49,7 +49,8 @@ public final class UnmountedDiskDetector implements Detector {
 
     private static Finding memberFinding(HostView.Reached host, ClusterState seen) {
         var mount = firstAbsentMount(host);
-        return ONE.on(host.address(), "etcd runs on " + host.address() + ", and the disk for its data is not mounted.")
+        return MEMBER_UNMOUNTED
+                .on(host.address(), "etcd runs on " + host.address() + ", and the disk for its data is not mounted.")
                 .shownBy(Clue.read(seen.at(), UnmountedDiskCause.describeMount(mount)))
                 .meaning("The next mount or boot hides the data that it has now.")
                 .curedBy(
@@ -63,7 +64,8 @@ public final class UnmountedDiskDetector implements Detector {
                 "The majority runs without its disks: etcd's data disk is not mounted on " + beside.addresses() + ".";
         var evidence = beside.hosts().stream()
                 .map(host -> host.address() + ": " + UnmountedDiskCause.describeMount(firstAbsentMount(host)));
-        return MOST.inCluster(summary)
+        return MAJORITY_UNMOUNTED
+                .inCluster(summary)
                 .shownBy(evidence.map(text -> Clue.read(seen.at(), text)).toList())
                 .meaning("These members may have begun empty. The cluster's real data may lie on the disks.")
                 .curedBy(new Cure.ByHand("On " + first.address()

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /// A member's host answers neither over SSH nor at etcd's port, while others do.
 
 public final class UnreachableHostDetector implements Detector {
-    private static final Duration RECENT = Duration.ofMinutes(1);
+    private static final Duration MAX_EVIDENCE_AGE = Duration.ofMinutes(1);
     public static final Code CODE = new Code(
             "host-unreachable",
             Layer.HOST,
@@ -92,7 +92,7 @@ public final class UnreachableHostDetector implements Detector {
                 "(dial tcp |->)" + Pattern.quote(host.value() + ":") + ".{0,40}(timeout|no route|unreachable)");
         return seen.hosts().stream()
                 .flatMap(peer -> new StartLog(seen.exam().log(peer.address())).findEvidence(failure).stream())
-                .filter(evidence -> evidence.at().isAfter(seen.at().minus(RECENT)))
+                .filter(evidence -> evidence.at().isAfter(seen.at().minus(MAX_EVIDENCE_AGE)))
                 .limit(1)
                 .toList();
     }

@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
 
 /// The disk under the data is read-only or fails, or the unit's sandbox forbids writing to it.
 public final class UnwritableDiskCause implements HostCause {
-    private static final Pattern REFUSED = Pattern.compile("(?i)(/[\\w./@:+-]{1,200}): read-only file system");
-    private static final Pattern FAILED = Pattern.compile("input/output error|structure needs cleaning");
-    private static final Pattern OF_KERNEL = Pattern.compile("I/O error|-fs error|filesystem read-only|^XFS");
-    private static final String CHECK_DISK =
+    private static final Pattern READ_ONLY_LINE = Pattern.compile("(?i)(/[\\w./@:+-]{1,200}): read-only file system");
+    private static final Pattern IO_ERROR_LINE = Pattern.compile("input/output error|structure needs cleaning");
+    private static final Pattern KERNEL_ERROR_LINE = Pattern.compile("I/O error|-fs error|filesystem read-only|^XFS");
+    private static final String FSCK_ADVICE =
             "copy etcd's data to another disk if you can. Then check the disk, and run fsck on it while it is"
                     + " unmounted";
 
@@ -33,7 +33,7 @@ public final class UnwritableDiskCause implements HostCause {
             "etcd exits with \"read-only file system\".",
             "The disk is mounted read-only, often by the kernel after an error, or the unit may not write there.",
             "Check the disk, and make it writable.");
-    private static final Code FAILING = new Code(
+    private static final Code DISK_FAILING = new Code(
             "disk-failing",
             Layer.HOST,
             Severity.WARNING,
@@ -43,7 +43,7 @@ public final class UnwritableDiskCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(READ_ONLY, FAILING);
+        return List.of(READ_ONLY, DISK_FAILING);
     }
 
     @Override
@@ -52,19 +52,19 @@ public final class UnwritableDiskCause implements HostCause {
                 .filter(HostExam.FileSystem::readOnly)
                 .findFirst()
                 .map(disk -> readOnlyFinding(host, disk))
-                .or(() -> detectIoErrors(host).or(() -> detectSandbox(host)));
+                .or(() -> detectIoErrors(host).or(() -> detectReadOnlySandbox(host)));
     }
 
     private static Finding readOnlyFinding(ObservedHost host, HostExam.FileSystem disk) {
         var errors = findKernelErrors(host);
         var cures = new HostCures(host);
-        var remount = "mount -o remount,rw " + Formats.shellWord(disk.mountPoint());
+        var remount = "mount -o remount,rw " + Formats.quoteForShell(disk.mountPoint());
         var repair = errors.isEmpty()
                 ? cures.repairByHand("make the disk writable again, unless dmesg shows disk errors", remount)
-                : cures.repairByHand(CHECK_DISK, "dmesg --level=err,crit");
+                : cures.repairByHand(FSCK_ADVICE, "dmesg --level=err,crit");
         return READ_ONLY
                 .on(host.address(), "etcd is down on " + host.address() + " because its disk is read-only.")
-                .shownBy(host.lastStart().findEvidence(REFUSED))
+                .shownBy(host.lastStart().findEvidence(READ_ONLY_LINE))
                 .shownBy(errors)
                 .shownBy(host.evidence(disk.device() + " is mounted read-only at " + disk.mountPoint() + "."))
                 .meaning("The kernel does that after disk errors, to protect the data. A new member could not write"
@@ -74,12 +74,13 @@ public final class UnwritableDiskCause implements HostCause {
 
     private static Optional<Finding> detectIoErrors(ObservedHost host) {
         var at = host.address();
-        return host.lastStart().find(FAILED).flatMap(line -> {
-            var finding = FAILING.on(at, "etcd is down on " + at + " because its disk fails.")
+        return host.lastStart().find(IO_ERROR_LINE).flatMap(line -> {
+            var finding = DISK_FAILING
+                    .on(at, "etcd is down on " + at + " because its disk fails.")
                     .shownBy(line.toEvidence())
                     .shownBy(findKernelErrors(host))
                     .meaning("Its data may be damaged. A new member on that disk would be at the same risk.")
-                    .curedBy(new HostCures(host).repairByHand(CHECK_DISK, "dmesg --level=err,crit"));
+                    .curedBy(new HostCures(host).repairByHand(FSCK_ADVICE, "dmesg --level=err,crit"));
             return new LoggedFaultCheck(host)
                     .confirmFinding(line.line(), finding, "etcd on " + at + " exited because its disk failed.");
         });
@@ -87,9 +88,9 @@ public final class UnwritableDiskCause implements HostCause {
 
     /// The host may write there and etcd may not, so its own view of the file system differs. A unit that has failed
     /// may only have met a disk that is writable again.
-    private static Optional<Finding> detectSandbox(ObservedHost host) {
+    private static Optional<Finding> detectReadOnlySandbox(ObservedHost host) {
         var etcd = "etcd on " + host.address();
-        var line = host.lastStart().find(REFUSED).orElse(null);
+        var line = host.lastStart().find(READ_ONLY_LINE).orElse(null);
         if (line == null || host.hasUnit(UnitFacts::stopped)) {
             return Optional.empty();
         }
@@ -104,7 +105,7 @@ public final class UnwritableDiskCause implements HostCause {
     }
 
     private static List<Clue> findKernelErrors(ObservedHost host) {
-        var lines = host.log().stream().filter(line -> line.source() == Source.KERNEL);
-        return new StartLog(lines.toList()).findEvidence(OF_KERNEL);
+        var lines = host.logLines().stream().filter(line -> line.source() == Source.KERNEL);
+        return new StartLog(lines.toList()).findEvidence(KERNEL_ERROR_LINE);
     }
 }

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 
 /// etcd has a web proxy in its environment, and calls the other members through it.
 public final class WebProxyCause implements HostCause {
-    private static final Pattern VARIABLE = Pattern.compile("(?i)https?_proxy");
-    private static final Pattern FAILED = Pattern.compile(
+    private static final Pattern PROXY_VARIABLE = Pattern.compile("(?i)https?_proxy");
+    private static final Pattern PROXY_ERROR_LINE = Pattern.compile(
             "proxyconnect tcp|: (Forbidden|Proxy Authentication Required)|failed to do connect handshake");
-    private static final Code PROXIED = new Code(
+    private static final Code PEERS_BEHIND_PROXY = new Code(
             "peers-behind-proxy",
             Layer.HOST,
             Severity.WARNING,
@@ -25,7 +25,7 @@ public final class WebProxyCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(PROXIED);
+        return List.of(PEERS_BEHIND_PROXY);
     }
 
     @Override
@@ -33,9 +33,10 @@ public final class WebProxyCause implements HostCause {
         var edit = "add the hosts of all members to the variable NO_PROXY";
         return host.unit()
                 .flatMap(unit -> unit.startEnvironment().keySet().stream()
-                        .filter(VARIABLE.asMatchPredicate())
+                        .filter(PROXY_VARIABLE.asMatchPredicate())
                         .findFirst())
                 .map(variable -> "it calls the other members through the web proxy in " + variable)
-                .flatMap(why -> new StartErrorMatcher(host).findBadSetting(FAILED, PROXIED, why, edit));
+                .flatMap(why ->
+                        new StartErrorMatcher(host).findBadSetting(PROXY_ERROR_LINE, PEERS_BEHIND_PROXY, why, edit));
     }
 }

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 /// The unit's user may not write to the data. A unit without a user runs as root, who may write everywhere.
 
 public final class WrongOwnerCause implements HostCause {
-    private static final Pattern DENIED = Pattern.compile("permission denied");
+    private static final Pattern DENIED_LINE = Pattern.compile("permission denied");
 
     /// The write bits for group and others.
-    private static final int WRITABLE = 022;
+    private static final int SHARED_WRITE_BITS = 022;
 
     private static final Code CODE = new Code(
             "wrong-owner",
@@ -38,7 +38,7 @@ public final class WrongOwnerCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        var user = host.user();
+        var user = host.etcdUser();
         if (user.equals("root") || user.chars().allMatch(Character::isDigit)) {
             return Optional.empty();
         }
@@ -56,11 +56,11 @@ public final class WrongOwnerCause implements HostCause {
 
     private static Finding toFinding(ObservedHost host, DataDirectory data, String strangers) {
         var at = host.address();
-        var user = host.user();
+        var user = host.etcdUser();
         var summary = data.path() + " on " + at + " belongs to " + strangers + ", and etcd runs as the user " + user
                 + ", who may not write there.";
         var finding = CODE.on(at, summary)
-                .shownBy(host.lastStart().findEvidence(DENIED))
+                .shownBy(host.lastStart().findEvidence(DENIED_LINE))
                 .meaning("Only the owner is wrong, so the member needs no replacement for that.");
         if (host.isMember() && host.hasWal()) {
             var words = "Give the data back to the user " + user + " and start etcd.";
@@ -71,6 +71,6 @@ public final class WrongOwnerCause implements HostCause {
     }
 
     private static boolean isOwnerOnly(String mode) {
-        return mode.matches("[0-7]{1,4}") && (Integer.parseInt(mode, 8) & WRITABLE) == 0;
+        return mode.matches("[0-7]{1,4}") && (Integer.parseInt(mode, 8) & SHARED_WRITE_BITS) == 0;
     }
 }

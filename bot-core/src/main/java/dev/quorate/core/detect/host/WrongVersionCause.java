@@ -13,12 +13,13 @@ import java.util.regex.Pattern;
 
 /// The installed etcd refuses the data: it is older than the cluster, or an upgrade came too early.
 public final class WrongVersionCause implements HostCause {
-    static final Pattern NEWER = Pattern.compile(
+    static final Pattern DOWNGRADE_LINE = Pattern.compile(
             "cluster cannot be downgraded|lower than determined cluster version|cannot downgrade storage"
                     + "|version \\W{0,2}3\\.\\d+\\.\\d+\\W{0,2} is not supported");
-    private static final Pattern UNPREPARED =
+    private static final Pattern UPGRADE_BLOCKER_LINE =
             Pattern.compile("detected disallowed (v2 WAL|custom content)|too many learner members");
-    private static final Pattern FATAL = Pattern.compile("\"level\":\"(fatal|panic)\".*(" + UNPREPARED.pattern() + ")");
+    private static final Pattern FATAL_BLOCKER_LINE =
+            Pattern.compile("\"level\":\"(fatal|panic)\".*(" + UPGRADE_BLOCKER_LINE.pattern() + ")");
     private static final Code DOWNGRADED = new Code(
             "data-from-newer-etcd",
             Layer.HOST,
@@ -26,7 +27,7 @@ public final class WrongVersionCause implements HostCause {
             "etcd exits with \"cluster cannot be downgraded\" or \"invalid downgrade\".",
             "The installed etcd is older than the one that wrote the data.",
             "Install the version that the cluster runs.");
-    private static final Code UPGRADED = new Code(
+    private static final Code UPGRADED_TOO_EARLY = new Code(
             "upgraded-too-early",
             Layer.HOST,
             Severity.WARNING,
@@ -36,7 +37,7 @@ public final class WrongVersionCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(DOWNGRADED, UPGRADED);
+        return List.of(DOWNGRADED, UPGRADED_TOO_EARLY);
     }
 
     @Override
@@ -49,10 +50,10 @@ public final class WrongVersionCause implements HostCause {
                 .map(version -> "etcd " + version + ", which the other members run")
                 .orElse("the version of etcd that ran there before");
         var why = "its data is from a newer version than " + installed;
-        return errors.findHostFault(NEWER, DOWNGRADED, why, "install " + needed)
+        return errors.findHostFault(DOWNGRADE_LINE, DOWNGRADED, why, "install " + needed)
                 .or(() -> errors.findHostFault(
-                        FATAL,
-                        UPGRADED,
+                        FATAL_BLOCKER_LINE,
+                        UPGRADED_TOO_EARLY,
                         installed + " refuses something that 3.5 left in the data",
                         "go back to the latest etcd 3.5. Run quorate check-upgrade before you try again"));
     }

@@ -28,14 +28,14 @@ public final class BacklogDetector implements Detector {
             "One member does not answer, and the others do not miss it.",
             "It is being defragmented.",
             "Wait. Do not restart it.");
-    static final Code APPLY = new Code(
+    static final Code APPLY_LAG = new Code(
             "apply-lag",
             Layer.LOAD,
             Severity.WARNING,
             "Clients get `too many requests`.",
             "A member applies entries more slowly than they are committed.",
             "Slow the writers down, and look at its disk and CPU.");
-    static final Code FOLLOWER = new Code(
+    static final Code FOLLOWER_LAG = new Code(
             "follower-lagging",
             Layer.LOAD,
             Severity.WARNING,
@@ -43,22 +43,23 @@ public final class BacklogDetector implements Detector {
             "It is far behind the leader: after a pause, or for a slow disk or link.",
             "Wait while it catches up, and restart no other member.");
 
-    private static final Pattern BEGINS = Pattern.compile("starting (?:to )?defragment|\"msg\":\"defragmenting\"");
-    private static final Pattern ENDS = Pattern.compile(
+    private static final Pattern DEFRAG_START_LINE =
+            Pattern.compile("starting (?:to )?defragment|\"msg\":\"defragmenting\"");
+    private static final Pattern DEFRAG_END_LINE = Pattern.compile(
             "finished defragment|failed to defragment|\"msg\":\"defragmented\"|starting an etcd server|etcd Version: ");
     private static final Duration LONGEST_DEFRAG = Duration.ofHours(1);
 
     /// Enough for the largest database on a slow disk.
-    private static final Duration STUCK = Duration.ofMinutes(15);
+    private static final Duration DEFRAG_STUCK_AFTER = Duration.ofMinutes(15);
 
     /// At this backlog etcd refuses requests.
-    private static final int REFUSING = 5000;
+    private static final int ETCD_BACKLOG_LIMIT = 5000;
 
-    private static final int FAR_BEHIND = 1000;
+    private static final int LARGE_BACKLOG = 1000;
 
     @Override
     public List<Code> codes() {
-        return List.of(DEFRAGMENTING, APPLY, FOLLOWER);
+        return List.of(DEFRAGMENTING, APPLY_LAG, FOLLOWER_LAG);
     }
 
     @Override
@@ -71,12 +72,13 @@ public final class BacklogDetector implements Detector {
     }
 
     private static Optional<Finding> detectDefrag(ObservedMember member) {
-        var log = member.searchLog(Pattern.compile(BEGINS + "|" + ENDS), LONGEST_DEFRAG);
-        var open = !log.isEmpty() && BEGINS.matcher(log.getLast().text()).find();
+        var log = member.searchLog(Pattern.compile(DEFRAG_START_LINE + "|" + DEFRAG_END_LINE), LONGEST_DEFRAG);
+        var open = !log.isEmpty()
+                && DEFRAG_START_LINE.matcher(log.getLast().text()).find();
         var underWay = member.latestValue(Metric.DEFRAGMENTING)
                 .map(flag -> flag > 0)
                 .orElse(open && member.isRunning() && !member.isServing());
-        var isStuck = open && log.getLast().at().plus(STUCK).isBefore(member.hostTime());
+        var isStuck = open && log.getLast().at().plus(DEFRAG_STUCK_AFTER).isBefore(member.hostTime());
         if (!underWay) {
             return Optional.empty();
         }
@@ -112,12 +114,15 @@ public final class BacklogDetector implements Detector {
     private static Optional<Finding> detectApplyLag(ObservedMember member) {
         var behind =
                 member.vitals().latest().map(BacklogDetector::countUnapplied).orElse(0L);
-        if (behind < REFUSING && !member.holdsInAllSamples(sample -> countUnapplied(sample) >= FAR_BEHIND)) {
+        if (behind < ETCD_BACKLOG_LIMIT
+                && !member.holdsInAllSamples(sample -> countUnapplied(sample) >= LARGE_BACKLOG)) {
             return Optional.empty();
         }
-        return Optional.of(APPLY.on(member.host(), member.host() + " applies writes more slowly than they come.")
-                .as(behind >= REFUSING ? Severity.CRITICAL : Severity.WARNING)
-                .shownBy(member.sampleEvidence(Formats.thousands(behind) + " committed entries wait to be applied."))
+        return Optional.of(APPLY_LAG
+                .on(member.host(), member.host() + " applies writes more slowly than they come.")
+                .as(behind >= ETCD_BACKLOG_LIMIT ? Severity.CRITICAL : Severity.WARNING)
+                .shownBy(member.sampleEvidence(
+                        Formats.groupThousands(behind) + " committed entries wait to be applied."))
                 .meaning("Its reads wait. From 5,000 entries on it answers \"too many requests\". No write is lost.")
                 .curedBy(new Cure.ByHand(
                         "Slow down the client that writes most. On " + member.host() + ", see whether the disk or the"
@@ -137,16 +142,17 @@ public final class BacklogDetector implements Detector {
             return Optional.empty();
         }
         var behind = leader.status().map(EndpointView.Status::raftIndex).orElse(0L) - own.get();
-        if (behind < FAR_BEHIND) {
+        if (behind < LARGE_BACKLOG) {
             return Optional.empty();
         }
         var gains = member.increaseOf(Metric.COMMITTED) > leader.increaseOf(Metric.COMMITTED);
         var learner = member.status().filter(EndpointView.Status::learner).isPresent();
         var summary = member.host() + " lags behind the leader" + (gains ? ", and is catching up." : ".");
-        return Optional.of(FOLLOWER.on(member.host(), summary)
+        return Optional.of(FOLLOWER_LAG
+                .on(member.host(), summary)
                 .as(learner ? Severity.NOTE : Severity.WARNING)
-                .shownBy(member.sampleEvidence(
-                        "It lacks at least " + Formats.thousands(behind) + " entries that " + leader.host() + " has."))
+                .shownBy(member.sampleEvidence("It lacks at least " + Formats.groupThousands(behind) + " entries that "
+                        + leader.host() + " has."))
                 .meaning("Its reads wait or are stale. If another member fails now, writes wait for it.")
                 .curedBy(
                         new Cure.ByHand("Wait, and restart no other member meanwhile. If the gap does not shrink, check"

@@ -30,14 +30,14 @@ public final class CpuStarvationDetector implements Detector {
             "etcd is throttled by its CPU limit, or other work takes the host's CPU.",
             "`move leader` away from it. Then lift the limit, or move the other work.");
 
-    private static final Pattern LATE = Pattern.compile("failed to send out heartbeat on time");
-    private static final Duration JUST_NOW = Duration.ofMinutes(1);
+    private static final Pattern LATE_HEARTBEAT_LINE = Pattern.compile("failed to send out heartbeat on time");
+    private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
 
     /// Each late beat counts once for each follower. A busy host misses a few, and nothing comes of it.
-    private static final int LATE_IN_A_MINUTE = 40;
+    private static final int MIN_LATE_LOGGED = 40;
 
-    private static final int LATE_BETWEEN_SAMPLES = 10;
-    private static final int ENOUGH_PERIODS = 50;
+    private static final int MIN_LATE_SAMPLED = 10;
+    private static final int MIN_CPU_PERIODS = 50;
 
     @Override
     public List<Code> codes() {
@@ -79,7 +79,7 @@ public final class CpuStarvationDetector implements Detector {
         return STARVED.on(host, summary)
                 .shownBy(throttling.map(limit -> Clue.read(member.seen().at(), describeLimit(limit))).stream()
                         .toList())
-                .shownBy(member.logEvidence(LATE))
+                .shownBy(member.logEvidence(LATE_HEARTBEAT_LINE))
                 .shownBy(describeLateHeartbeats(member).map(member::sampleEvidence).stream()
                         .toList())
                 .meaning("Its requests are slow, and it may seem down."
@@ -102,7 +102,7 @@ public final class CpuStarvationDetector implements Detector {
         if (unit.isPresent() && !unit.get().isPod() && unit.get().container().isEmpty()) {
             return new Cure.ByHand(
                     "Lift the limit on " + member.host() + ". That needs no restart.",
-                    "systemctl set-property " + Formats.shellWord(unit.get().name()) + " CPUQuota=");
+                    "systemctl set-property " + Formats.quoteForShell(unit.get().name()) + " CPUQuota=");
         }
         return new Cure.ByHand(
                 unit.filter(HostView.UnitFacts::isPod).isPresent()
@@ -115,17 +115,17 @@ public final class CpuStarvationDetector implements Detector {
         var suffers = !member.isServing() || describeLateHeartbeats(member).isPresent();
         return member.process()
                 .flatMap(HostExam.EtcdProcess::throttling)
-                .filter(limit -> limit.periods() >= ENOUGH_PERIODS
+                .filter(limit -> limit.periods() >= MIN_CPU_PERIODS
                         && (suffers ? 4 : 2) * limit.throttledPeriods() >= limit.periods());
     }
 
     private static Optional<String> describeLateHeartbeats(ObservedMember member) {
         var gained = member.increaseOf(Metric.LATE_HEARTBEATS);
-        if (gained >= LATE_BETWEEN_SAMPLES) {
-            return Optional.of(gained + " heartbeats were late in the last " + member.describeWindow() + ".");
+        if (gained >= MIN_LATE_SAMPLED) {
+            return Optional.of(gained + " heartbeats were late in the last " + member.describeSampleSpan() + ".");
         }
-        var logged = member.searchLog(LATE, JUST_NOW).size();
-        return logged >= (member.isServing() ? LATE_IN_A_MINUTE : LATE_BETWEEN_SAMPLES)
+        var logged = member.searchLog(LATE_HEARTBEAT_LINE, LOG_WINDOW).size();
+        return logged >= (member.isServing() ? MIN_LATE_LOGGED : MIN_LATE_SAMPLED)
                 ? Optional.of(logged + " heartbeats were late in the last minute.")
                 : Optional.empty();
     }

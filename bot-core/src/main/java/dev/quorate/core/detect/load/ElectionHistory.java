@@ -19,19 +19,19 @@ import java.util.stream.Stream;
 
 /// Counts the recent leader elections that nobody asked for, and advises moving the leader off a slow member.
 record ElectionHistory(ClusterState seen) {
-    static final Duration SPAN = Duration.ofMinutes(15);
+    static final Duration LOOKBACK = Duration.ofMinutes(15);
 
-    private static final Duration SETTLING = Duration.ofSeconds(10);
-    private static final Pattern ELECTED =
+    private static final Duration STARTUP_GRACE = Duration.ofSeconds(10);
+    private static final Pattern ELECTION_LINE =
             Pattern.compile("(?:elected leader \\w+|changed leader from \\w+ to \\w+) at term (\\d{1,18})");
-    private static final Pattern HANDED_OVER =
+    private static final Pattern TRANSFER_LINE =
             Pattern.compile("\\[term (\\d{1,18})\\] (?:received MsgTimeoutNow|starts to transfer leadership)");
 
     /// Returns how many elections there were lately, at least. A restart or a plan hands the lead over, which the log
     /// tells apart and the metrics do not.
     long countElections() {
-        var handedOver = findTerms(HANDED_OVER);
-        var logged = findTerms(ELECTED).stream()
+        var handedOver = findTerms(TRANSFER_LINE);
+        var logged = findTerms(ELECTION_LINE).stream()
                 .filter(term -> !handedOver.contains(term - 1))
                 .count();
         var counted = ObservedMember.all(seen).stream()
@@ -44,37 +44,38 @@ record ElectionHistory(ClusterState seen) {
     /// The counter begins at the member's start, and counts the first leader that it sees.
     private long countFromMetrics(ObservedMember member) {
         var isYoungest = member.startedAt()
-                .filter(started -> started.isAfter(member.hostTime().minus(SPAN))
-                        && !started.plus(SETTLING).isBefore(settledAt()))
+                .filter(started -> started.isAfter(member.hostTime().minus(LOOKBACK))
+                        && !started.plus(STARTUP_GRACE).isBefore(startupGraceEnd()))
                 .isPresent();
-        return isYoungest ? member.latestValue(Metric.LEADER_CHANGES).orElse(0L) - 1 : countNewChanges(member);
+        return isYoungest ? member.latestValue(Metric.LEADER_CHANGES).orElse(0L) - 1 : countNewLeaderChanges(member);
     }
 
     long countBetweenSamples() {
         return ObservedMember.all(seen).stream()
-                .mapToLong(this::countNewChanges)
+                .mapToLong(this::countNewLeaderChanges)
                 .max()
                 .orElse(0);
     }
 
-    private long countNewChanges(ObservedMember member) {
-        return member.wasSampledAfter(settledAt()) ? member.increaseOf(Metric.LEADER_CHANGES) : 0;
+    private long countNewLeaderChanges(ObservedMember member) {
+        return member.wasSampledAfter(startupGraceEnd()) ? member.increaseOf(Metric.LEADER_CHANGES) : 0;
     }
 
     /// Whether the leader has stayed for longer than the elections went on: for one to five minutes.
     boolean isLeaderStable() {
-        var times = findLines(ELECTED).map(LogLine::at).sorted().toList();
+        var times = findLines(ELECTION_LINE).map(LogLine::at).sorted().toList();
         if (times.isEmpty()) {
             return countBetweenSamples() == 0;
         }
         var lasted = Duration.between(times.getFirst(), times.getLast()).toSeconds();
-        var calmAt = times.getLast().plusSeconds(Math.clamp(lasted, 60, ObservedMember.LATELY.toSeconds()));
+        var calmAt = times.getLast().plusSeconds(Math.clamp(lasted, 60, ObservedMember.RECENT_LOG_WINDOW.toSeconds()));
         return countBetweenSamples() == 0 && calmAt.isBefore(seen.at());
     }
 
     List<Clue> lastElectionEvidence() {
-        return ObservedMember.lastAsEvidence(
-                findLines(ELECTED).sorted(Comparator.comparing(LogLine::at)).toList());
+        return ObservedMember.lastAsEvidence(findLines(ELECTION_LINE)
+                .sorted(Comparator.comparing(LogLine::at))
+                .toList());
     }
 
     private Set<Long> findTerms(Pattern pattern) {
@@ -85,18 +86,18 @@ record ElectionHistory(ClusterState seen) {
     }
 
     /// Elections from before the last member had started and settled are explained by that start.
-    private Instant settledAt() {
+    private Instant startupGraceEnd() {
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> member.startedAt().stream())
                 .max(Instant::compareTo)
-                .map(started -> started.plus(SETTLING))
+                .map(started -> started.plus(STARTUP_GRACE))
                 .orElse(Instant.MIN);
     }
 
     private Stream<LogLine> findLines(Pattern pattern) {
-        var settled = settledAt();
+        var settled = startupGraceEnd();
         return ObservedMember.all(seen).stream()
-                .flatMap(member -> member.searchLog(pattern, SPAN).stream())
+                .flatMap(member -> member.searchLog(pattern, LOOKBACK).stream())
                 .filter(line -> line.at().isAfter(settled));
     }
 
@@ -105,7 +106,7 @@ record ElectionHistory(ClusterState seen) {
         var elections = countElections();
         return elections < 2
                 ? ""
-                : " There were " + elections + " leader elections in the last " + SPAN.toMinutes() + " minutes.";
+                : " There were " + elections + " leader elections in the last " + LOOKBACK.toMinutes() + " minutes.";
     }
 
     /// Offers to move the lead if this member has it, can be asked to hand it over, and another is well.
@@ -115,7 +116,7 @@ record ElectionHistory(ClusterState seen) {
                 .filter(other -> !SlowDiskDetector.hasSlowDisk(other) && !CpuStarvationDetector.isStarved(other))
                 .min(Comparator.comparing(other -> other.latenciesSinceStart(Metric.WAL_FSYNC)
                         .map(Histogram::mostExceed)
-                        .orElse(SPAN)))
+                        .orElse(LOOKBACK)))
                 .<Cure>map(other -> new Cure.Command(
                         "Move the lead to a member that is well. Writes then no longer wait for " + slow.host() + ".",
                         BotCommand.moveLeader(other.host())))

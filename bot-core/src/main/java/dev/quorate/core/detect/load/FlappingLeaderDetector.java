@@ -12,7 +12,7 @@ import java.util.List;
 
 /// The leader keeps changing. That is a symptom, so it is reported only where no cause is seen.
 public final class FlappingLeaderDetector implements Detector {
-    static final Code FLAPS = new Code(
+    static final Code LEADER_FLAPPING = new Code(
             "leader-flapping",
             Layer.LOAD,
             Severity.WARNING,
@@ -20,12 +20,12 @@ public final class FlappingLeaderDetector implements Detector {
             "Heartbeats arrive late: a disk, a CPU or the network stalls now and then.",
             "Find which by the leader's log at the time of an election. A longer election timeout eases all three.");
 
-    private static final int TOO_MANY = 4;
-    private static final int TOO_MANY_BETWEEN_SAMPLES = 2;
+    private static final int MIN_ELECTIONS = 4;
+    private static final int MIN_SAMPLED_ELECTIONS = 2;
 
     @Override
     public List<Code> codes() {
-        return List.of(FLAPS);
+        return List.of(LEADER_FLAPPING);
     }
 
     @Override
@@ -33,8 +33,8 @@ public final class FlappingLeaderDetector implements Detector {
         var members = ObservedMember.all(seen);
         var electionHistory = new ElectionHistory(seen);
         var elections = electionHistory.countElections();
-        var goesOn = electionHistory.countBetweenSamples() >= TOO_MANY_BETWEEN_SAMPLES;
-        if (elections < (goesOn ? TOO_MANY_BETWEEN_SAMPLES : TOO_MANY)
+        var goesOn = electionHistory.countBetweenSamples() >= MIN_SAMPLED_ELECTIONS;
+        if (elections < (goesOn ? MIN_SAMPLED_ELECTIONS : MIN_ELECTIONS)
                 || members.stream().noneMatch(ObservedMember::isAnswering)
                 // A member that has crashed explains past elections, and has a finding of its own.
                 || (!goesOn && members.stream().anyMatch(member -> member.unit().isPresent() && !member.isRunning()))
@@ -49,7 +49,8 @@ public final class FlappingLeaderDetector implements Detector {
         var old = seen.answered().stream()
                 .anyMatch(view -> !view.status().version().isAtLeast(3, 5, 0));
         var preVote = old ? " Also set --pre-vote, so that a member that was cut off cannot depose the leader." : "";
-        return List.of(FLAPS.inCluster((calm ? "The leader has changed often." : "The leader keeps changing.")
+        return List.of(LEADER_FLAPPING
+                .inCluster((calm ? "The leader has changed often." : "The leader keeps changing.")
                         + electionHistory.describeElections())
                 .as(calm ? Severity.NOTE : Severity.WARNING)
                 .shownBy(last)

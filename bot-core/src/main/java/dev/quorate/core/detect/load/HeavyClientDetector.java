@@ -36,7 +36,7 @@ public final class HeavyClientDetector implements Detector {
             "Clients get their events late, and etcd's memory grows.",
             "Watchers do not read their events as fast as they come.",
             "Find the client that does not read, and restart or repair it.");
-    static final Code LEASES = new Code(
+    static final Code LEASE_LEAK = new Code(
             "leases-leak",
             Layer.LOAD,
             Severity.NOTE,
@@ -44,21 +44,21 @@ public final class HeavyClientDetector implements Detector {
             "A client grants leases with a long TTL, and never revokes them.",
             "Have that client use one lease for many keys, or revoke them.");
 
-    private static final Pattern READ = Pattern.compile(
+    private static final Pattern RESPONSE_SIZE_FIELDS = Pattern.compile(
             "\"response count\":(\\d{1,12}),\"response size\":(\\d{1,15})|range_response_count:(\\d{1,12})"
                     + " size:(\\d{1,15})");
-    private static final Pattern CLIENT = Pattern.compile("\"remote\":\"\\[?([0-9a-f.:]{1,45}?)\\]?:\\d+\"");
-    private static final Pattern KEY = Pattern.compile("key:\\\\*\"([^\"\\\\]*+)");
+    private static final Pattern CLIENT_FIELD = Pattern.compile("\"remote\":\"\\[?([0-9a-f.:]{1,45}?)\\]?:\\d+\"");
+    private static final Pattern KEY_FIELD = Pattern.compile("key:\\\\*\"([^\"\\\\]*+)");
     private static final long HUGE_BYTES = 16L << 20;
-    private static final long HUGE_COUNT = 50_000;
-    private static final int REPEATED = 3;
+    private static final long HUGE_KEY_COUNT = 50_000;
+    private static final int MIN_REPEATS = 3;
     private static final int MANY_EVENTS = 100;
     private static final int MANY_WATCHERS = 100;
     private static final int MANY_LEASES = 10_000;
 
     @Override
     public List<Code> codes() {
-        return List.of(HUGE_READS, SLOW_WATCHERS, LEASES);
+        return List.of(HUGE_READS, SLOW_WATCHERS, LEASE_LEAK);
     }
 
     @Override
@@ -76,12 +76,16 @@ public final class HeavyClientDetector implements Detector {
 
     private record RangeRead(LogLine line, String prefix, Optional<String> client, long keys, long bytes) {
         static RangeRead of(LogLine line) {
-            var sizes = READ.matcher(line.text()).results().findFirst().orElseThrow();
+            var sizes = RESPONSE_SIZE_FIELDS
+                    .matcher(line.text())
+                    .results()
+                    .findFirst()
+                    .orElseThrow();
             var at = sizes.group(1) == null ? 3 : 1;
             return new RangeRead(
                     line,
-                    firstGroup(KEY, line).orElse(""),
-                    firstGroup(CLIENT, line),
+                    firstGroup(KEY_FIELD, line).orElse(""),
+                    firstGroup(CLIENT_FIELD, line),
                     Long.parseLong(sizes.group(at)),
                     Long.parseLong(sizes.group(at + 1)));
         }
@@ -92,13 +96,13 @@ public final class HeavyClientDetector implements Detector {
 
         /// A read with a limit reports the count of the whole range, and a small size.
         boolean isHuge() {
-            return bytes >= HUGE_BYTES || (keys >= HUGE_COUNT && bytes >= 10 * keys);
+            return bytes >= HUGE_BYTES || (keys >= HUGE_KEY_COUNT && bytes >= 10 * keys);
         }
     }
 
     /// etcd may log one read twice, once with its client and once without.
     private static Optional<Finding> detectHugeReads(ObservedMember member) {
-        var reads = member.searchLog(READ).stream()
+        var reads = member.searchLog(RESPONSE_SIZE_FIELDS).stream()
                 .map(RangeRead::of)
                 .filter(RangeRead::isHuge)
                 .toList();
@@ -108,7 +112,7 @@ public final class HeavyClientDetector implements Detector {
                     .add(read);
         }
         return groups.values().stream()
-                .filter(alike -> alike.size() >= REPEATED)
+                .filter(alike -> alike.size() >= MIN_REPEATS)
                 .max(Comparator.comparingLong(
                         alike -> alike.stream().mapToLong(RangeRead::bytes).sum()))
                 .map(alike -> hugeReadsFinding(member, alike, reads));
@@ -120,12 +124,12 @@ public final class HeavyClientDetector implements Detector {
                 .filter(read -> read.prefix().equals(last.prefix()))
                 .flatMap(read -> read.client().stream())
                 .distinct()
-                .limit(REPEATED)
+                .limit(MIN_REPEATS)
                 .toList();
         var who = clients.isEmpty() ? "a client" : Amounts.list(clients);
-        var what = last.prefix().isEmpty() ? "all keys" : "the keys from " + Formats.printable(last.prefix());
-        var evidence = alike.size() + " such reads in the last " + ObservedMember.LATELY.toMinutes()
-                + " minutes. The last had " + Formats.thousands(last.keys()) + " keys and "
+        var what = last.prefix().isEmpty() ? "all keys" : "the keys from " + Formats.sanitizeName(last.prefix());
+        var evidence = alike.size() + " such reads in the last " + ObservedMember.RECENT_LOG_WINDOW.toMinutes()
+                + " minutes. The last had " + Formats.groupThousands(last.keys()) + " keys and "
                 + Amounts.bytes(last.bytes()) + ".";
         var cure = clients.isEmpty()
                 ? new Cure.ByHand(
@@ -174,7 +178,8 @@ public final class HeavyClientDetector implements Detector {
         }
         var granted = member.increaseOf(Metric.LEASES_GRANTED);
         var grows = granted > 2 * member.increaseOf(Metric.LEASES_REVOKED);
-        return Optional.of(LEASES.inCluster("Clients hold at least " + Formats.thousands(open) + " leases"
+        return Optional.of(LEASE_LEAK
+                .inCluster("Clients hold at least " + Formats.groupThousands(open) + " leases"
                         + (grows ? ", and the number grows." : "."))
                 .as(grows ? Severity.WARNING : Severity.NOTE)
                 .shownBy(member.sampleEvidence(
@@ -186,7 +191,7 @@ public final class HeavyClientDetector implements Detector {
     }
 
     private static String formatValue(ObservedMember member, Metric metric) {
-        return Formats.thousands(member.latestValue(metric).orElse(0L));
+        return Formats.groupThousands(member.latestValue(metric).orElse(0L));
     }
 
     private static String socketListCommand(ObservedMember member, String flag) {

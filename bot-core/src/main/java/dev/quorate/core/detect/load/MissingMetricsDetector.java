@@ -13,7 +13,7 @@ import java.util.List;
 
 /// Says what could not be checked, so that silence is not taken for health.
 public final class MissingMetricsDetector implements Detector {
-    static final Code UNREAD = new Code(
+    static final Code METRICS_NOT_READ = new Code(
             "metrics-not-read",
             Layer.LOAD,
             Severity.NOTE,
@@ -23,7 +23,7 @@ public final class MissingMetricsDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(UNREAD);
+        return List.of(METRICS_NOT_READ);
     }
 
     @Override
@@ -39,7 +39,8 @@ public final class MissingMetricsDetector implements Detector {
         var first = unread.getFirst();
         var local = first.unit()
                 .flatMap(unit -> MetricsUrls.of(unit).urls().stream().findFirst());
-        return List.of(UNREAD.inCluster("I could not check the load of " + ObservedMember.listHosts(unread)
+        return List.of(METRICS_NOT_READ
+                .inCluster("I could not check the load of " + ObservedMember.listHosts(unread)
                         + ": I get no metrics there.")
                 .meaning("I may miss a slow disk or network, and do not know the quota.")
                 .curedBy(local.map(url ->

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /// etcd has nearly as many files and connections open as it may.
 public final class OpenFilesDetector implements Detector {
-    static final Code EXHAUSTED = new Code(
+    static final Code TOO_MANY_FILES = new Code(
             "too-many-open-files",
             Layer.LOAD,
             Severity.WARNING,
@@ -27,14 +27,14 @@ public final class OpenFilesDetector implements Detector {
             "Find the client that leaks connections, or raise `LimitNOFILE`.");
 
     /// etcd keeps this many for itself, and accepts no client beyond the rest.
-    private static final int RESERVED = 150;
+    private static final int RESERVED_DESCRIPTORS = 150;
 
-    private static final Pattern COMPLAINT =
+    private static final Pattern FILE_LIMIT_LINE =
             Pattern.compile("too many open files|of (?:the )?file descriptors? (?:are|limit is) used");
 
     @Override
     public List<Code> codes() {
-        return List.of(EXHAUSTED);
+        return List.of(TOO_MANY_FILES);
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class OpenFilesDetector implements Detector {
         long most = process.map(HostExam.EtcdProcess::mostOpenFiles)
                 .or(() -> member.latestValue(Metric.MOST_FILES))
                 .orElse(0L);
-        var full = open >= most - RESERVED;
+        var full = open >= most - RESERVED_DESCRIPTORS;
         if (most <= 0 || (!full && open < 0.8 * most)) {
             return Optional.empty();
         }
@@ -63,13 +63,14 @@ public final class OpenFilesDetector implements Detector {
                 .map(unit -> "LimitNOFILE of " + unit.name())
                 .orElse("etcd's limit of open files");
         var port = member.view().endpoint().port();
-        return Optional.of(EXHAUSTED
+        return Optional.of(TOO_MANY_FILES
                 .on(host, "etcd on " + host + " is running out of file descriptors.")
                 .as(member.isAnswering() ? Severity.WARNING : Severity.CRITICAL)
                 .shownBy(Clue.read(
-                        member.seen().at(), Formats.thousands(open) + " of " + Formats.thousands(most) + " are open."))
-                .shownBy(member.logEvidence(COMPLAINT))
-                .meaning("etcd keeps the last " + RESERVED
+                        member.seen().at(),
+                        Formats.groupThousands(open) + " of " + Formats.groupThousands(most) + " are open."))
+                .shownBy(member.logEvidence(FILE_LIMIT_LINE))
+                .meaning("etcd keeps the last " + RESERVED_DESCRIPTORS
                         + " for itself, so new clients hang before the limit is reached. Connected clients go on.")
                 .curedBy(new Cure.ByHand(
                         "On " + host + ", count the connections of each client, and restart one that leaks them.",

@@ -23,7 +23,7 @@ import java.util.Optional;
 /// Large packets vanish between two members while small ones pass. Heartbeats and connection tests then work, and
 /// entries, snapshots and TLS handshakes do not.
 public final class PacketDropDetector implements Detector {
-    private static final Code DROPPED = new Code(
+    private static final Code PACKETS_DROPPED = new Code(
             "large-packets-dropped",
             Layer.HOST,
             Severity.WARNING,
@@ -32,18 +32,18 @@ public final class PacketDropDetector implements Detector {
             "Lower the MTU on the hosts, or repair the link.");
 
     /// Three timeouts in a row take more than a second, which no single lost packet does.
-    private static final int TIMEOUTS = 3;
-    private static final Duration MEANWHILE = Duration.ofSeconds(1);
+    private static final int MIN_TIMEOUTS = 3;
+    private static final Duration SILENCE_MARGIN = Duration.ofSeconds(1);
     /// Members probe each other every 5 s.
-    private static final Duration BETWEEN_PROBES = Duration.ofSeconds(6);
+    private static final Duration MAX_PROBE_INTERVAL = Duration.ofSeconds(6);
     /// TCP retries ever more rarely, so a connection stays stuck long after a partition has ended. While packets are
     /// dropped, etcd opens new connections, and these get stuck too.
-    private static final Duration RECENTLY = Duration.ofSeconds(20);
+    private static final Duration RECENT_WINDOW = Duration.ofSeconds(20);
     /// A heartbeat has less than 100 bytes.
-    private static final int LARGE_ON_AVERAGE = 300;
+    private static final int LARGE_PACKET_BYTES = 300;
     /// What ping adds to its payload, with IPv6 and with IPv4.
-    private static final int HEADERS_6 = 48;
-    private static final int HEADERS_4 = 28;
+    private static final int IPV6_HEADER_BYTES = 48;
+    private static final int IPV4_HEADER_BYTES = 28;
 
     private record StuckLink(ObservedMember from, ObservedMember to, PeerConnection connection) {
         /// The end that suffers. Where both or neither serve, the one that is not the leader, or else the receiver.
@@ -53,14 +53,14 @@ public final class PacketDropDetector implements Detector {
 
         /// The kernel retransmits for minutes after an outage. A member that has all entries, or gets them, is past
         /// it.
-        boolean holdsUpEntries() {
+        boolean blocksReplication() {
             return !affectedMember().isServing() && affectedMember().increaseOf(Metric.COMMITTED) == 0;
         }
     }
 
     @Override
     public List<Code> codes() {
-        return List.of(DROPPED);
+        return List.of(PACKETS_DROPPED);
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class PacketDropDetector implements Detector {
         var known = new HashSet<Address>();
         return ObservedMember.all(seen).stream()
                 .flatMap(from -> from.others().stream().flatMap(to -> findStuckLink(from, to).stream()))
-                .filter(StuckLink::holdsUpEntries)
+                .filter(StuckLink::blocksReplication)
                 .filter(stuck -> known.add(stuck.affectedMember().host()))
                 .map(PacketDropDetector::toFinding)
                 .toList();
@@ -81,14 +81,14 @@ public final class PacketDropDetector implements Detector {
                 .filter(one -> one.peer().equals(to.host().value()) || addresses.contains(one.peer()))
                 .toList();
         return all.stream()
-                .filter(one -> one.timeouts() >= TIMEOUTS
-                        && one.silence().compareTo(RECENTLY) < 0
+                .filter(one -> one.timeouts() >= MIN_TIMEOUTS
+                        && one.silence().compareTo(RECENT_WINDOW) < 0
                         && one.packetsInFlight() > 0
-                        && one.bytesInFlight() >= LARGE_ON_AVERAGE * one.packetsInFlight())
+                        && one.bytesInFlight() >= LARGE_PACKET_BYTES * one.packetsInFlight())
                 .filter(one -> all.stream()
                         .anyMatch(other -> other.timeouts() == 0
-                                && other.silence().compareTo(BETWEEN_PROBES) < 0
-                                && other.silence().plus(MEANWHILE).compareTo(one.silence()) < 0))
+                                && other.silence().compareTo(MAX_PROBE_INTERVAL) < 0
+                                && other.silence().plus(SILENCE_MARGIN).compareTo(one.silence()) < 0))
                 .findFirst()
                 .map(one -> new StuckLink(from, to, one));
     }
@@ -97,13 +97,14 @@ public final class PacketDropDetector implements Detector {
         var from = stuck.from().host();
         var to = stuck.to().host();
         var connection = stuck.connection();
-        var payload = connection.mtu() - (connection.peer().contains(":") ? HEADERS_6 : HEADERS_4);
+        var payload = connection.mtu() - (connection.peer().contains(":") ? IPV6_HEADER_BYTES : IPV4_HEADER_BYTES);
         var at = stuck.affectedMember().host();
         var evidence = from + " has waited " + Amounts.duration(connection.silence()) + " for "
-                + Formats.thousands(connection.bytesInFlight())
+                + Formats.groupThousands(connection.bytesInFlight())
                 + " bytes to arrive, and another connection to " + to + " works. Its MTU there is "
                 + connection.mtu() + ".";
-        return DROPPED.on(at, "The network drops large packets from " + from + " to " + to + ", while small ones pass.")
+        return PACKETS_DROPPED
+                .on(at, "The network drops large packets from " + from + " to " + to + ", while small ones pass.")
                 .shownBy(Clue.read(stuck.from().seen().at(), evidence))
                 .meaning("The usual cause is an MTU that is too large for a link on the way. Neither a restart nor a"
                         + " new member on " + at + " helps. It catches up by itself when the packets pass.")

@@ -32,14 +32,14 @@ public final class SlowDiskDetector implements Detector {
             "The disk takes too long to sync.",
             "`move leader` away from it. Then stop what else uses the disk, or give etcd a faster one.");
 
-    private static final Pattern STALLED = Pattern.compile("slow fdatasync|sync duration of");
-    private static final Duration STALL = Duration.ofSeconds(1);
-    private static final Duration TOO_SLOW = Duration.ofMillis(128);
-    private static final Duration NOTICEABLE = Duration.ofMillis(32);
-    private static final Duration JUST_NOW = Duration.ofMinutes(1);
-    private static final int REPEATED = 3;
-    private static final int ENOUGH_SYNCS = 5;
-    private static final int TIMES_THE_OTHERS = 16;
+    private static final Pattern SLOW_SYNC_LINE = Pattern.compile("slow fdatasync|sync duration of");
+    private static final Duration STALL_LATENCY = Duration.ofSeconds(1);
+    private static final Duration SLOW_LATENCY = Duration.ofMillis(128);
+    private static final Duration NOTICEABLE_LATENCY = Duration.ofMillis(32);
+    private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
+    private static final int MIN_STALL_LINES = 3;
+    private static final int MIN_SYNCS = 5;
+    private static final int OUTLIER_FACTOR = 16;
 
     @Override
     public List<Code> codes() {
@@ -86,7 +86,7 @@ public final class SlowDiskDetector implements Detector {
     /// Stalls that have ended and have cost no leader, as during a defragmentation, are only a note.
     private static Severity rateSeverity(ObservedMember member) {
         if (member.isServing()
-                && member.searchLog(STALLED, JUST_NOW).isEmpty()
+                && member.searchLog(SLOW_SYNC_LINE, LOG_WINDOW).isEmpty()
                 && findEvidence(member, List.of()).isEmpty()
                 && new ElectionHistory(member.seen()).isLeaderStable()) {
             return Severity.NOTE;
@@ -95,7 +95,7 @@ public final class SlowDiskDetector implements Detector {
     }
 
     private static List<Clue> findEvidence(ObservedMember member) {
-        return findEvidence(member, member.searchLog(STALLED));
+        return findEvidence(member, member.searchLog(SLOW_SYNC_LINE));
     }
 
     private static List<Clue> findEvidence(ObservedMember member, List<LogLine> lines) {
@@ -112,31 +112,32 @@ public final class SlowDiskDetector implements Detector {
 
     /// The counters go back to the start, so stalls in them count only if something shows that they go on.
     private static Optional<String> describeStalls(ObservedMember member, List<LogLine> lines) {
-        if (lines.size() >= REPEATED) {
-            return Optional.of(lines.size() + " fsyncs took over 1 s in the last " + ObservedMember.LATELY.toMinutes()
-                    + " minutes.");
+        if (lines.size() >= MIN_STALL_LINES) {
+            return Optional.of(lines.size() + " fsyncs took over 1 s in the last "
+                    + ObservedMember.RECENT_LOG_WINDOW.toMinutes() + " minutes.");
         }
         var stalledNow = member.recentLatencies(Metric.WAL_FSYNC)
-                .filter(times -> times.slowerThan(STALL) > 0)
+                .filter(times -> times.slowerThan(STALL_LATENCY) > 0)
                 .isPresent();
         return member.latenciesSinceStart(Metric.WAL_FSYNC)
-                .filter(all -> all.slowerThan(STALL) >= REPEATED
-                        && (stalledNow || (!member.isServing() && 100 * all.slowerThan(STALL) >= all.count())))
-                .map(all -> Formats.thousands(all.slowerThan(STALL)) + " of " + Formats.thousands(all.count())
-                        + " fsyncs since its start took over 1 s" + (stalledNow ? ", the last one just now." : "."));
+                .filter(all -> all.slowerThan(STALL_LATENCY) >= MIN_STALL_LINES
+                        && (stalledNow || (!member.isServing() && 100 * all.slowerThan(STALL_LATENCY) >= all.count())))
+                .map(all -> Formats.groupThousands(all.slowerThan(STALL_LATENCY)) + " of "
+                        + Formats.groupThousands(all.count()) + " fsyncs since its start took over 1 s"
+                        + (stalledNow ? ", the last one just now." : "."));
     }
 
     private static Optional<String> describeSlowSyncs(ObservedMember member, Metric metric, String what) {
         var recent = recentLatencies(member, metric);
-        var times = recent.or(() -> member.latenciesSinceStart(metric).filter(all -> all.count() >= 4 * ENOUGH_SYNCS));
+        var times = recent.or(() -> member.latenciesSinceStart(metric).filter(all -> all.count() >= 4 * MIN_SYNCS));
         if (times.isEmpty()) {
             return Optional.empty();
         }
         var usual = times.get().mostExceed();
         var text = "Most " + what + " took over " + Amounts.duration(usual)
-                + (recent.isPresent() ? " in the last " + member.describeWindow() : " since its start") + ".";
+                + (recent.isPresent() ? " in the last " + member.describeSampleSpan() : " since its start") + ".";
         // A commit writes much more than a sync of the log does.
-        if (usual.compareTo(metric == Metric.WAL_FSYNC ? TOO_SLOW : TOO_SLOW.multipliedBy(4)) >= 0) {
+        if (usual.compareTo(metric == Metric.WAL_FSYNC ? SLOW_LATENCY : SLOW_LATENCY.multipliedBy(4)) >= 0) {
             return Optional.of(text);
         }
         var others = member.others().stream()
@@ -144,15 +145,15 @@ public final class SlowDiskDetector implements Detector {
                 .toList();
         var standsOut = recent.isPresent()
                 && metric == Metric.WAL_FSYNC
-                && usual.compareTo(NOTICEABLE) >= 0
+                && usual.compareTo(NOTICEABLE_LATENCY) >= 0
                 && !others.isEmpty()
                 && others.stream()
-                        .map(other -> other.mostExceed().multipliedBy(TIMES_THE_OTHERS))
+                        .map(other -> other.mostExceed().multipliedBy(OUTLIER_FACTOR))
                         .allMatch(limit -> limit.compareTo(usual) <= 0);
         return standsOut ? Optional.of(text + " The other members are many times faster.") : Optional.empty();
     }
 
     private static Optional<Histogram> recentLatencies(ObservedMember member, Metric metric) {
-        return member.recentLatencies(metric).filter(times -> times.count() >= ENOUGH_SYNCS);
+        return member.recentLatencies(metric).filter(times -> times.count() >= MIN_SYNCS);
     }
 }

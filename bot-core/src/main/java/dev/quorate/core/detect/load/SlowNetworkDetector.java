@@ -33,20 +33,21 @@ public final class SlowNetworkDetector implements Detector {
             "The network between them is slow, or loses packets.",
             "Repair the link. The election timeout has to be at least ten round trips.");
 
-    private static final Pattern DROPPED = Pattern.compile("since (?:streamMsg's |pipeline's )?sending buffer is full");
-    private static final Pattern LOST = Pattern.compile("lost (?:the )?TCP streaming connection");
+    private static final Pattern BUFFER_FULL_LINE =
+            Pattern.compile("since (?:streamMsg's |pipeline's )?sending buffer is full");
+    private static final Pattern STREAM_LOST_LINE = Pattern.compile("lost (?:the )?TCP streaming connection");
 
-    private static final Pattern RECONNECTED =
+    private static final Pattern RECONNECT_LINE =
             Pattern.compile("established (?:a )?TCP streaming connection|became active");
 
     /// One break, as at a restart, ends four streams.
-    private static final int SEVERAL_BREAKS = 10;
+    private static final int MIN_STREAM_BREAKS = 10;
 
     private static final int ROUND_TRIPS_PER_TIMEOUT = 10;
-    private static final Duration JUST_NOW = Duration.ofMinutes(1);
+    private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
 
     /// What was queued during an outage is sent within this time after it.
-    private static final Duration DRAINING = Duration.ofSeconds(2);
+    private static final Duration QUEUE_DRAIN_TIME = Duration.ofSeconds(2);
 
     @Override
     public List<Code> codes() {
@@ -132,8 +133,9 @@ public final class SlowNetworkDetector implements Detector {
         var counts = recent.map(times -> times.slowerThan(limit) > 0)
                 .orElseGet(() -> 2 * slow >= all.map(Histogram::count).orElse(0L));
         return slow >= 3 && counts
-                ? Optional.of(from.sampleEvidence(Formats.thousands(slow) + " of "
-                        + Formats.thousands(all.orElseThrow().count()) + " round trips from " + from.host() + " to "
+                ? Optional.of(from.sampleEvidence(Formats.groupThousands(slow) + " of "
+                        + Formats.groupThousands(all.orElseThrow().count()) + " round trips from " + from.host()
+                        + " to "
                         + to.host() + " took over " + Amounts.duration(limit) + "."))
                 : Optional.empty();
     }
@@ -148,18 +150,18 @@ public final class SlowNetworkDetector implements Detector {
                 .orElseThrow();
         Predicate<LogLine> counts =
                 line -> line.at().isAfter(settled) && line.text().contains(peer.hex());
-        var reconnected = from.searchLog(RECONNECTED).stream()
+        var reconnected = from.searchLog(RECONNECT_LINE).stream()
                 .filter(counts)
-                .map(line -> line.at().plus(DRAINING))
+                .map(line -> line.at().plus(QUEUE_DRAIN_TIME))
                 .max(Instant::compareTo)
                 .orElse(settled);
-        var dropped = from.searchLog(DROPPED, JUST_NOW).stream()
+        var dropped = from.searchLog(BUFFER_FULL_LINE, LOG_WINDOW).stream()
                 .filter(line -> line.at().isAfter(reconnected))
                 .toList();
-        return Stream.of(dropped, from.searchLog(LOST))
+        return Stream.of(dropped, from.searchLog(STREAM_LOST_LINE))
                 .map(lines -> lines.stream().filter(counts).toList())
-                .filter(lines -> lines.size() >= SEVERAL_BREAKS
-                        && lines.getLast().at().plus(JUST_NOW).isAfter(from.hostTime()))
+                .filter(lines -> lines.size() >= MIN_STREAM_BREAKS
+                        && lines.getLast().at().plus(LOG_WINDOW).isAfter(from.hostTime()))
                 .findFirst()
                 .map(lines -> Clue.logged(lines.getLast()))
                 .or(() -> findSendFailures(from, to, settled));
@@ -170,12 +172,12 @@ public final class SlowNetworkDetector implements Detector {
         return from.vitals()
                 .gained()
                 .flatMap(gain -> gain.of(Metric.SEND_FAILURES, peer))
-                .filter(failed -> failed >= SEVERAL_BREAKS && from.isServing() && to.isServing())
+                .filter(failed -> failed >= MIN_STREAM_BREAKS && from.isServing() && to.isServing())
                 .filter(_ -> from.wasSampledAfter(settled)
                         && from.holdsInAllSamples(
                                 sample -> sample.of(Metric.ACTIVE_PEERS, peer).orElse(1L) > 0))
                 .map(failed -> from.sampleEvidence(failed + " messages from " + from.host() + " to " + to.host()
-                        + " were lost in the last " + from.describeWindow() + "."));
+                        + " were lost in the last " + from.describeSampleSpan() + "."));
     }
 
     private static Duration electionTimeout(ObservedMember member) {

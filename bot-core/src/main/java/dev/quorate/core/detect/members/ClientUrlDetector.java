@@ -27,18 +27,18 @@ import java.util.stream.Stream;
 /// Members that serve, and advertise no URL at which a client could reach them. Those URLs are never dialed: they are
 /// compared with the endpoints that answer and with what the hosts show.
 public final class ClientUrlDetector implements Detector {
-    private static final String ADVERTISE = "ETCD_ADVERTISE_CLIENT_URLS";
-    private static final String CLIENTS =
+    private static final String ADVERTISE_VARIABLE = "ETCD_ADVERTISE_CLIENT_URLS";
+    private static final String AFFECTED_CLIENTS =
             "Clients that take their endpoints from the member list, such as Patroni and etcdctl --cluster,";
 
-    private static final Code WRONG = new Code(
+    private static final Code URL_WRONG = new Code(
             "client-url-wrong",
             Layer.CLUSTER,
             Severity.WARNING,
             "Patroni or `etcdctl --cluster` cannot connect to a member that is up.",
             "It advertises loopback, an address that is not its own, a wrong scheme, port or name, or nothing.",
             "Correct advertise-client-urls, and restart the member.");
-    private static final Code UNCONFIRMED = new Code(
+    private static final Code URL_UNCONFIRMED = new Code(
             "client-url-unconfirmed",
             Layer.CLUSTER,
             Severity.NOTE,
@@ -48,7 +48,7 @@ public final class ClientUrlDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(WRONG, UNCONFIRMED);
+        return List.of(URL_WRONG, URL_UNCONFIRMED);
     }
 
     @Override
@@ -68,13 +68,15 @@ public final class ClientUrlDetector implements Detector {
         if (wrong.isEmpty()) {
             return detectForeignUrls(all).stream().toList();
         }
-        var finding = WRONG.inCluster("Clients cannot reach " + listHosts(wrong) + " through the member list.")
+        var finding = URL_WRONG
+                .inCluster("Clients cannot reach " + listHosts(wrong) + " through the member list.")
                 .shownBy(wrong.stream()
                         .map(one -> one.member().where() + " advertises "
                                 + one.findFault(all).orElseThrow() + ".")
                         .map(fault -> Clue.read(seen.at(), fault))
                         .toList())
-                .meaning(CLIENTS + " are affected. Clients with fixed endpoints are not, and the data is safe.");
+                .meaning(AFFECTED_CLIENTS
+                        + " are affected. Clients with fixed endpoints are not, and the data is safe.");
         // A member that is down comes first, and no other can be restarted meanwhile.
         var isAnyDown = all.size() < clear.voters().size();
         return List.of(isAnyDown ? finding.as(Severity.NOTE) : finding.curedBy(adviseCorrection(wrong, all)));
@@ -82,15 +84,16 @@ public final class ClientUrlDetector implements Detector {
 
     private static Optional<Finding> detectForeignUrls(List<AdvertisedUrls> all) {
         var foreign = all.stream()
-                .filter(one -> !one.urls().isEmpty() && one.urls().stream().allMatch(one::isForeign))
+                .filter(one -> !one.urls().isEmpty() && one.urls().stream().allMatch(one::isUnknownAddress))
                 .toList();
         if (foreign.isEmpty()) {
             return Optional.empty();
         }
         var summary = "The client URLs of " + listHosts(foreign) + " name addresses that are not on the host, such as "
                 + foreign.getFirst().urls().getFirst() + ".";
-        var meaning = "That is right behind NAT or a load balancer. " + CLIENTS + " fail if these are old addresses.";
-        return Optional.of(UNCONFIRMED.inCluster(summary).meaning(meaning));
+        var meaning = "That is right behind NAT or a load balancer. " + AFFECTED_CLIENTS
+                + " fail if these are old addresses.";
+        return Optional.of(URL_UNCONFIRMED.inCluster(summary).meaning(meaning));
     }
 
     private static List<Cure> adviseCorrection(List<AdvertisedUrls> wrong, List<AdvertisedUrls> all) {
@@ -116,7 +119,7 @@ public final class ClientUrlDetector implements Detector {
         /// Returns what it advertises and why that is of no use. One usable URL is enough.
         Optional<String> findFault(List<AdvertisedUrls> all) {
             if (urls.isEmpty()) {
-                return Optional.of("no client URL").filter(_ -> isForOtherHosts());
+                return Optional.of("no client URL").filter(_ -> servesRemoteClients());
             }
             var faults = urls.stream()
                     .flatMap(url -> findFault(url, all).map(why -> url + ", " + why).stream())
@@ -126,12 +129,12 @@ public final class ClientUrlDetector implements Detector {
 
         private Optional<String> findFault(Url url, List<AdvertisedUrls> all) {
             if (url.address().isLocal()) {
-                return Optional.of("which leads each client to its own host").filter(_ -> isForOtherHosts());
+                return Optional.of("which leads each client to its own host").filter(_ -> servesRemoteClients());
             }
             if (url.equals(dialedUrl())) {
                 return Optional.empty();
             }
-            if (leadsToAnother(url, all)) {
+            if (pointsToOtherMember(url, all)) {
                 return Optional.of("which belongs to another member");
             }
             if (isOwn(url)) {
@@ -143,7 +146,7 @@ public final class ClientUrlDetector implements Detector {
                 return Optional.of("and its own host cannot resolve that name");
             }
             // Behind NAT no host has its address, so the others must have theirs.
-            var isOdd = isForeign(url)
+            var isOdd = isUnknownAddress(url)
                     && all.size() > 1
                     && all.stream()
                             .allMatch(other -> other.member.equals(member)
@@ -152,7 +155,7 @@ public final class ClientUrlDetector implements Detector {
         }
 
         /// On another port of that host there may be a load balancer.
-        private boolean leadsToAnother(Url url, List<AdvertisedUrls> all) {
+        private boolean pointsToOtherMember(Url url, List<AdvertisedUrls> all) {
             return all.stream()
                     .anyMatch(other -> !other.member.equals(member)
                             && other.dialedUrl().port() == url.port()
@@ -182,7 +185,7 @@ public final class ClientUrlDetector implements Detector {
 
         /// An etcd that listens only on loopback is meant for local clients and tunnels. The endpoints alone do not
         /// show that, so without a login the other members decide.
-        private boolean isForOtherHosts() {
+        private boolean servesRemoteClients() {
             if (otherMembers().allMatch(other -> other.address().isLocal() || other.hasPeerUrlAt(member.address()))) {
                 return false;
             }
@@ -204,7 +207,7 @@ public final class ClientUrlDetector implements Detector {
         }
 
         /// An address that several members advertise is a load balancer's.
-        boolean isForeign(Url url) {
+        boolean isUnknownAddress(Url url) {
             return !observed.addresses().isEmpty()
                     && url.host().matches("[0-9.]+")
                     && !url.address().isLocal()
@@ -224,7 +227,7 @@ public final class ClientUrlDetector implements Detector {
 
         /// Whether only the restart is missing.
         boolean isCorrected(List<AdvertisedUrls> all) {
-            return readUrls(ADVERTISE).stream()
+            return readUrls(ADVERTISE_VARIABLE).stream()
                     .anyMatch(url -> findFault(url, all).isEmpty());
         }
 

@@ -18,7 +18,7 @@ import java.util.List;
 /// An even number of voters survives no more failures than one voter less.
 public final class EvenVotersDetector implements Detector {
 
-    static final Code EVEN = new Code(
+    static final Code EVEN_VOTERS = new Code(
             "even-voters",
             Layer.CLUSTER,
             Severity.NOTE,
@@ -28,7 +28,7 @@ public final class EvenVotersDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(EVEN);
+        return List.of(EVEN_VOTERS);
     }
 
     @Override
@@ -42,8 +42,9 @@ public final class EvenVotersDetector implements Detector {
         var risk = voters == 2
                 ? "Losing either one stops the cluster."
                 : "A network split in the middle stops both halves.";
-        return List.of(EVEN.inCluster("The cluster has " + voters + " voters, which survive no more failures than "
-                        + (voters - 1) + ".")
+        return List.of(EVEN_VOTERS
+                .inCluster("The cluster has " + voters + " voters, which survive no more failures than " + (voters - 1)
+                        + ".")
                 .shownBy(Clue.read(seen.at(), clear.quorum().words()))
                 .meaning(risk)
                 .curedBy(adviseAdding(seen)));

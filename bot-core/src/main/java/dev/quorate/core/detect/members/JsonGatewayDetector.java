@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /// Members that do not serve etcd's JSON gateway. Most clients do not need it, so that is only a note.
 public final class JsonGatewayDetector implements Detector {
-    private static final String VARIABLE = "ETCD_ENABLE_GRPC_GATEWAY";
-    private static final Code OFF = new Code(
+    private static final String GATEWAY_VARIABLE = "ETCD_ENABLE_GRPC_GATEWAY";
+    private static final Code GATEWAY_OFF = new Code(
             "gateway-off",
             Layer.CLUSTER,
             Severity.NOTE,
@@ -29,7 +29,7 @@ public final class JsonGatewayDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(OFF);
+        return List.of(GATEWAY_OFF);
     }
 
     @Override
@@ -47,7 +47,8 @@ public final class JsonGatewayDetector implements Detector {
         var unset = off.stream()
                 .filter(member -> !isEnabledInSettings(member).orElse(false))
                 .toList();
-        var finding = OFF.inCluster("etcd's JSON gateway is off on " + listHosts(off) + ".")
+        var finding = GATEWAY_OFF
+                .inCluster("etcd's JSON gateway is off on " + listHosts(off) + ".")
                 .meaning("Clients that use HTTP, such as Patroni, get 404 from /v3 there. gRPC clients such as etcdctl"
                         + " and Kubernetes do not need it.");
         if (!unset.isEmpty()) {
@@ -70,7 +71,7 @@ public final class JsonGatewayDetector implements Detector {
                 .filter(version -> version.isAtLeast(3, 4, 0) && !version.isAtLeast(3, 5, 0))
                 .isPresent();
         return member.unit()
-                .map(unit -> unit.setting(VARIABLE)
+                .map(unit -> unit.setting(GATEWAY_VARIABLE)
                         .map(value -> !SettingValues.isFalse(value))
                         .orElse(unit.configFile().isEmpty() || !isOn34));
     }

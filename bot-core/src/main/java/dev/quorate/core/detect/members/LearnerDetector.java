@@ -20,9 +20,9 @@ import java.util.List;
 /// A learner is listed. It has no vote, and keeps other members from being added.
 public final class LearnerDetector implements Detector {
 
-    private static final String MEANING = "It has no vote. While it is listed, I add and replace no other member.";
+    private static final String IMPACT = "It has no vote. While it is listed, I add and replace no other member.";
 
-    static final Code IN_SYNC = new Code(
+    static final Code NOT_PROMOTED = new Code(
             "learner-not-promoted",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -30,7 +30,7 @@ public final class LearnerDetector implements Detector {
             "Somebody added a learner and never promoted it.",
             "`promote member X`.");
 
-    static final Code STUCK = new Code(
+    static final Code NOT_IN_SYNC = new Code(
             "learner-not-in-sync",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -40,7 +40,7 @@ public final class LearnerDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(IN_SYNC, STUCK);
+        return List.of(NOT_PROMOTED, NOT_IN_SYNC);
     }
 
     @Override
@@ -58,24 +58,27 @@ public final class LearnerDetector implements Detector {
         var remove = BotCommand.remove(learner.id());
         if (clear.health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
             var state = learner.started() ? " is down." : " was added and has never started.";
-            return STUCK.on(at, "The learner at " + at + state)
+            return NOT_IN_SYNC
+                    .on(at, "The learner at " + at + state)
                     .shownBy(Clue.read(
                             seen.at(), "The member list has learner " + learner.id() + " at " + url + ": " + why + "."))
-                    .meaning(MEANING)
+                    .meaning(IMPACT)
                     .curedBy(new Cure.Command("If nobody is working on it, remove it. That costs no vote:", remove));
         }
         var caughtUp = new ClusterCheck.CaughtUp(url, ClusterCheck.CaughtUp.CLOSE_ENOUGH).on(seen);
         if (caughtUp instanceof Verdict.Not(var why, _)) {
             var readLog = new Cure.Command(
                     "Look again in a minute. If the gap has not shrunk, read its log:", BotCommand.logs(at));
-            return STUCK.on(at, "The learner at " + at + " has not caught up.")
+            return NOT_IN_SYNC
+                    .on(at, "The learner at " + at + " has not caught up.")
                     .shownBy(Clue.read(seen.at(), why))
-                    .meaning(MEANING)
+                    .meaning(IMPACT)
                     .curedBy(readLog, new Cure.Command("If nobody needs it, remove it:", remove));
         }
-        var finding = IN_SYNC.on(at, at + " is a learner with all data, and was never promoted.")
+        var finding = NOT_PROMOTED
+                .on(at, at + " is a learner with all data, and was never promoted.")
                 .shownBy(Clue.read(seen.at(), ((Verdict.Holds) caughtUp).proof()))
-                .meaning(MEANING);
+                .meaning(IMPACT);
         var voters = clear.healthyVoters().size() + 1;
         var promote = Guard.objection(new Change.Promote(url), clear, url)
                 .<Cure>map(found -> new Cure.ByHand("It cannot be promoted now. " + found.why()))

@@ -23,7 +23,7 @@ import java.util.Optional;
 /// A voter is still in the member list, but its host has no etcd any more, or runs another member.
 public final class LeftoverMemberDetector implements Detector {
 
-    private static final String KUBEADM_DATA = "/var/lib/etcd";
+    private static final String KUBEADM_DATA_DIR = "/var/lib/etcd";
 
     static final Code LEFTOVER = new Code(
             "member-left-over",
@@ -80,7 +80,7 @@ public final class LeftoverMemberDetector implements Detector {
                     .shownBy(Clue.read(seen.at(), at + " has no unit and no process of etcd."))
                     .curedBy(new Cure.Command(words, remove)));
         }
-        var lacks = at + " has neither " + Container.MANIFEST + " nor a write-ahead log in " + KUBEADM_DATA + ".";
+        var lacks = at + " has neither " + Container.MANIFEST + " nor a write-ahead log in " + KUBEADM_DATA_DIR + ".";
         var join = new Cure.ByHand(
                 "To bring the node back, run this on another control-plane node. It prints the `kubeadm join` for " + at
                         + ".",

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /// Hosts that should be members are none: a plan has left them out half way, or most configured endpoints are no
 /// members.
 public final class MissingMembersDetector implements Detector {
-    public static final Code FEW = new Code(
+    public static final Code FEW_MEMBERS = new Code(
             "few-members",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -33,7 +33,7 @@ public final class MissingMembersDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(FEW);
+        return List.of(FEW_MEMBERS);
     }
 
     @Override
@@ -54,7 +54,8 @@ public final class MissingMembersDetector implements Detector {
             var hint = seen.lineage().heldDown().isEmpty()
                     ? " If the others were removed on purpose, take them out of `endpoints` in my configuration."
                     : "";
-            return List.of(FEW.inCluster(summary)
+            return List.of(FEW_MEMBERS
+                    .inCluster(summary)
                     .meaning("Losing " + hosts + " stops the cluster." + hint)
                     .curedBy(adviseAdding(outside, clear, seen)));
         }
@@ -63,7 +64,8 @@ public final class MissingMembersDetector implements Detector {
         var summary = "A plan of mine has left " + Formats.joinWithAnd(leftOut) + " out of the cluster.";
         return leftOut.isEmpty()
                 ? List.of()
-                : List.of(FEW.inCluster(summary)
+                : List.of(FEW_MEMBERS
+                        .inCluster(summary)
                         .shownBy(Clue.read(seen.at(), clear.quorum().words()))
                         .curedBy(adviseAdding(leftOut, clear, seen)));
     }
@@ -77,7 +79,7 @@ public final class MissingMembersDetector implements Detector {
             return List.of();
         }
         var away = outside.stream()
-                .filter(host -> AbsentHostCures.isAway(host, seen))
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
                 .toList();
         var otherwise = Spares.in(seen).stream()
                 .findFirst()
@@ -89,7 +91,7 @@ public final class MissingMembersDetector implements Detector {
         if (ready.isEmpty()) {
             return away.isEmpty()
                     ? List.of(otherwise)
-                    : List.of(AbsentHostCures.adviseReturnOr(away, List.of(otherwise), seen));
+                    : List.of(AbsentHostCures.adviseBringBackOrElse(away, List.of(otherwise), seen));
         }
         var words = ready.size() == 1
                 ? "Bring " + ready.getFirst() + " back:"

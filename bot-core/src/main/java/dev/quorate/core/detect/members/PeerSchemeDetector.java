@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// TLS was switched on or off in a member's settings, and the others still call it as the member list says. That list
 /// cannot be changed without a quorum, so the settings have to go back first.
 public final class PeerSchemeDetector implements Detector {
-    public static final Code DIFFERS = new Code(
+    public static final Code SCHEME_DIFFERS = new Code(
             "peer-scheme-differs",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -32,7 +32,7 @@ public final class PeerSchemeDetector implements Detector {
             "TLS was switched on or off in the settings, and not in the member list.",
             "Listen as the member list says. Then switch one member at a time.");
 
-    private static final String NO_HANDSHAKE = "first record does not look like a TLS handshake";
+    private static final String NOT_TLS_ERROR = "first record does not look like a TLS handshake";
 
     /// A member that listens at `own`, and is called with the other scheme.
     private record Mismatch(ObservedMember member, List<Url> own, Clue evidence) {
@@ -43,7 +43,7 @@ public final class PeerSchemeDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(DIFFERS);
+        return List.of(SCHEME_DIFFERS);
     }
 
     @Override
@@ -93,20 +93,20 @@ public final class PeerSchemeDetector implements Detector {
         }
         return member.others().stream()
                 .flatMap(caller -> scheme.equals("https")
-                        ? findPlainCalls(caller, member).stream()
-                        : findFailedCalls(caller, member, NO_HANDSHAKE + "|HTTP response to HTTPS client").stream())
+                        ? findPlaintextCalls(caller, member).stream()
+                        : findFailedCalls(caller, member, NOT_TLS_ERROR + "|HTTP response to HTTPS client").stream())
                 .findFirst();
     }
 
     /// Older versions do not log at which port they were called. There the caller must have failed too, or it may be
     /// a client on that host.
-    private static List<Clue> findPlainCalls(ObservedMember caller, ObservedMember member) {
+    private static List<Clue> findPlaintextCalls(ObservedMember caller, ObservedMember member) {
         var failed = !findFailedCalls(caller, member, "EOF|malformed HTTP response|connection reset")
                 .isEmpty();
         return member.logEvidence(Pattern.compile("rejected connection"
                 + (failed ? "(?! on client)" : " on peer") + ".*[\"\\[]"
                 + Pattern.quote(caller.host().value())
-                + "\\]?:\\d.*" + NO_HANDSHAKE));
+                + "\\]?:\\d.*" + NOT_TLS_ERROR));
     }
 
     private static List<Clue> findFailedCalls(ObservedMember caller, ObservedMember member, String errors) {
@@ -144,7 +144,8 @@ public final class PeerSchemeDetector implements Detector {
                 unit.isPod()
                         ? List.of()
                         : List.of("systemctl daemon-reload", "systemctl restart --no-block " + unit.name()));
-        return DIFFERS.on(host, summary)
+        return SCHEME_DIFFERS
+                .on(host, summary)
                 .shownBy(one.evidence())
                 .meaning("Members call each other as the member list says, whatever their settings say."
                         + " The data needs no recovery.")

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// The member list leads the others to a place where the member is not.
 public final class PeerUrlDetector implements Detector {
 
-    static final Code WRONG = new Code(
+    static final Code PEER_URL_WRONG = new Code(
             "peer-url-wrong",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -26,7 +26,7 @@ public final class PeerUrlDetector implements Detector {
             "Its peer URL in the member list has another port, scheme or host than its settings.",
             "`fix peer url of X`.");
 
-    static final Code MOVED = new Code(
+    static final Code ADDRESS_CHANGED = new Code(
             "address-changed",
             Layer.CLUSTER,
             Severity.WARNING,
@@ -36,7 +36,7 @@ public final class PeerUrlDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(WRONG, MOVED);
+        return List.of(PEER_URL_WRONG, ADDRESS_CHANGED);
     }
 
     @Override
@@ -89,7 +89,7 @@ public final class PeerUrlDetector implements Detector {
                 ? List.<Cure>of()
                 : List.<Cure>of(new Cure.Command("Then start etcd:", BotCommand.start(at)));
         var fix = BotCommand.fixPeerUrl(at);
-        if (found.isMisaddressed() || found.isHalfMoved()) {
+        if (found.isMisaddressed() || found.listensAtOldAndNewUrl()) {
             var isAlone =
                     isUp && clear.members().size() == 1 && seen.endpoints().size() == 1;
             var works = isUp && clear.members().size() > 1
@@ -104,7 +104,7 @@ public final class PeerUrlDetector implements Detector {
                     .curedBy(new Cure.Command("Correct the member list:", fix))
                     .curedBy(start));
         }
-        if (isUp || !found.hasMoved() || !isOneNetwork(clear, seen)) {
+        if (isUp || !found.hasMoved() || !peersUseClientNetwork(clear, seen)) {
             return Optional.empty();
         }
         var holds = at + " holds the data of member " + member.id() + ". The member list has it at " + listed + ".";
@@ -124,7 +124,7 @@ public final class PeerUrlDetector implements Detector {
         var at = found.host();
         var finding = found.hasMoved()
                 ? describeMove(subject, found)
-                : WRONG.on(subject, "The member list has a wrong peer URL for " + at + ".");
+                : PEER_URL_WRONG.on(subject, "The member list has a wrong peer URL for " + at + ".");
         var urls = list + " has " + found.member().peerUrls().getFirst() + ". "
                 + found.unit().name() + " on " + at + " advertises "
                 + found.peerUrl().orElseThrow() + ".";
@@ -133,11 +133,11 @@ public final class PeerUrlDetector implements Detector {
 
     private static Finding describeMove(Address subject, Whereabouts found) {
         var old = found.member().peerUrls().getFirst().host();
-        return MOVED.on(subject, "The member at " + old + " has a new address, " + found.host() + ".");
+        return ADDRESS_CHANGED.on(subject, "The member at " + old + " has a new address, " + found.host() + ".");
     }
 
     /// Where the members talk over a network of their own, no host has the address at which I reach it.
-    private static boolean isOneNetwork(ClusterHealth.Clear clear, ClusterState seen) {
+    private static boolean peersUseClientNetwork(ClusterHealth.Clear clear, ClusterState seen) {
         return clear.healthyVoters().stream()
                 .allMatch(voter -> seen.answeringAs(voter.id())
                         .map(view -> view.endpoint().address())

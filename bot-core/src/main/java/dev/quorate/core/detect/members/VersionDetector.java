@@ -24,14 +24,14 @@ import java.util.stream.Collectors;
 
 /// What the table of versions says of the versions that run, and members that run different ones.
 public final class VersionDetector implements Detector {
-    static final Code KNOWN = new Code(
+    static final Code KNOWN_BUG = new Code(
             "version-has-known-bug",
             Layer.CLUSTER,
             Severity.NOTE,
             "None, until a member crashes or restarts.",
             "This release of etcd has a bug that can strike at any time.",
             "Install a release without it, on one member at a time.");
-    static final Code MIXED = new Code(
+    static final Code MIXED_VERSIONS = new Code(
             "versions-mixed",
             Layer.CLUSTER,
             Severity.NOTE,
@@ -39,12 +39,12 @@ public final class VersionDetector implements Detector {
             "The members run different versions, as during an upgrade.",
             "Finish the upgrade.");
 
-    private static final Pattern PANIC =
+    private static final Pattern MEMBERSHIP_PANIC_LINE =
             Pattern.compile("panic.*(?:remove|ConfChange|promot)", Pattern.CASE_INSENSITIVE);
 
     @Override
     public List<Code> codes() {
-        return List.of(KNOWN, MIXED);
+        return List.of(KNOWN_BUG, MIXED_VERSIONS);
     }
 
     @Override
@@ -70,7 +70,8 @@ public final class VersionDetector implements Detector {
 
     private static Finding knownBugFinding(VersionEffect effect, Version version, ClusterState seen) {
         var remedy = effect.remedy().replace("`", "");
-        var finding = KNOWN.inCluster("etcd " + version + " " + effect.effect() + " (" + effect.source() + ").")
+        var finding = KNOWN_BUG
+                .inCluster("etcd " + version + " " + effect.effect() + " (" + effect.source() + ").")
                 .curedBy(new Cure.ByHand(remedy.substring(0, 1).toUpperCase(Locale.ROOT) + remedy.substring(1) + "."));
         return explainsSymptoms(effect, seen)
                 ? finding.as(Severity.WARNING).meaning("That may be what has happened here.")
@@ -85,7 +86,7 @@ public final class VersionDetector implements Detector {
         return effect == VersionEffect.RESTART_PANICS
                 && ObservedMember.all(seen).stream()
                         .anyMatch(member -> !member.isAnswering()
-                                && !member.searchLog(PANIC).isEmpty());
+                                && !member.searchLog(MEMBERSHIP_PANIC_LINE).isEmpty());
     }
 
     private static Finding mixedVersionsFinding(SortedMap<Version, List<Address>> running) {
@@ -95,7 +96,8 @@ public final class VersionDetector implements Detector {
                 .collect(Collectors.joining("; "));
         var meaning =
                 "The cluster works as " + oldest.major() + "." + oldest.minor() + " until the last member is upgraded.";
-        return MIXED.inCluster("The members run different versions: " + where + ".")
+        return MIXED_VERSIONS
+                .inCluster("The members run different versions: " + where + ".")
                 .meaning(oldest.sameMinor(running.lastKey()) ? "" : meaning)
                 .curedBy(new Cure.ByHand("Bring all members to one version, one member after the other."));
     }

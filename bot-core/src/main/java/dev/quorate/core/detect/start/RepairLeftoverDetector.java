@@ -22,17 +22,17 @@ import java.util.stream.Stream;
 /// What a repair has left on a host, and what the next start of etcd would read.
 
 public final class RepairLeftoverDetector implements Detector {
-    private static final Code FORCE = newCode(
+    private static final Code FORCE_FLAG_LEFT = newCode(
             "force-new-cluster-left",
             "Nothing, until etcd restarts and throws all other members out.",
             "force-new-cluster is still set after a recovery.",
             "Take the setting out. No restart is needed.");
-    private static final Code FILES = newCode(
+    private static final Code FILES_LEFT = newCode(
             "repair-files-left",
             "Nothing, until etcd restarts with settings that were meant for one start.",
             "A repair did not remove its drop-ins.",
             "Finish or abort the run, or remove the files.");
-    private static final Code MANIFEST = newCode(
+    private static final Code SECOND_MANIFEST = newCode(
             "second-manifest",
             "Changes to etcd's manifest have no effect, or the pod flaps.",
             "A copy of the manifest lies in kubelet's folder, and kubelet reads it too.",
@@ -44,7 +44,7 @@ public final class RepairLeftoverDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(FORCE, FILES, MANIFEST);
+        return List.of(FORCE_FLAG_LEFT, FILES_LEFT, SECOND_MANIFEST);
     }
 
     @Override
@@ -61,7 +61,8 @@ public final class RepairLeftoverDetector implements Detector {
     private static Optional<Finding> detectForceFlag(ObservedHost host, UnitFacts unit) {
         return Optional.of(unit)
                 .filter(UnitFacts::forcesNewCluster)
-                .map(_ -> FORCE.on(host.address(), "force-new-cluster is still set on " + host.address() + ".")
+                .map(_ -> FORCE_FLAG_LEFT
+                        .on(host.address(), "force-new-cluster is still set on " + host.address() + ".")
                         .shownBy(describeLeftFiles(host, unit))
                         .meaning("The next restart of etcd there throws every other member out and splits the cluster.")
                         .curedBy(wasLeftByBot(unit) ? adviseFinishRun() : adviseUnset(host, unit)));
@@ -80,7 +81,8 @@ public final class RepairLeftoverDetector implements Detector {
         if (listLeftFiles(unit).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(FILES.on(host.address(), "A repair has left settings on " + host.address() + ".")
+        return Optional.of(FILES_LEFT
+                .on(host.address(), "A repair has left settings on " + host.address() + ".")
                 .shownBy(describeLeftFiles(host, unit))
                 .meaning("They were meant for one start. The next start of etcd reads them again.")
                 .curedBy(wasLeftByBot(unit) ? adviseFinishRun() : new Cure.ByHand(remove, "systemctl daemon-reload")));
@@ -115,8 +117,8 @@ public final class RepairLeftoverDetector implements Detector {
         if (unit.rivals().isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(MANIFEST.on(
-                        host.address(), "kubelet on " + host.address() + " has a second manifest for etcd.")
+        return Optional.of(SECOND_MANIFEST
+                .on(host.address(), "kubelet on " + host.address() + " has a second manifest for etcd.")
                 .as(host.isUp() || !host.isMember() ? Severity.NOTE : Severity.WARNING)
                 .shownBy(unit.rivals().stream()
                         .map(rival -> new Clue(host.seen().at(), rival.path(), true))

@@ -26,27 +26,27 @@ import java.util.stream.Stream;
 /// Members that run, and would not come back from a restart. The process goes by what it read at its start; this goes
 /// by what lies on the disk now.
 public final class RestartRiskDetector implements Detector {
-    private static final Code FILE = newCode(
+    private static final Code LACKS_FILE = newCode(
             "restart-lacks-file",
             "A certificate, a key, a file of settings, the program or its image is gone or unusable.",
             "Put it back before anything restarts etcd.");
-    private static final Code SETTING = newCode(
+    private static final Code BAD_SETTING = newCode(
             "restart-bad-setting",
             "The installed etcd refuses the settings on disk, or the unit is masked.",
             "Correct the setting before anything restarts etcd.");
-    private static final Code VERSION = newCode(
+    private static final Code UNFIT_VERSION = newCode(
             "restart-unfit-version",
             "The installed etcd is older than the cluster, skips a minor version, or refuses the data.",
             "Install the version that runs, or the next minor one.");
-    private static final Code DATA = newCode(
+    private static final Code LACKS_DATA = newCode(
             "restart-without-data",
             "The data directory in the settings does not hold the member's log, or etcd may not write there.",
             "Correct the setting, the mount or the owner.");
-    private static final Code QUOTA = newCode(
+    private static final Code SMALL_QUOTA = newCode(
             "restart-small-quota",
             "The quota in the settings on disk is smaller than the database, so a restart raises NOSPACE.",
             "Raise the quota before anything restarts etcd.");
-    private static final Code KEY = new Code(
+    private static final Code UNUSABLE_CERTIFICATE = new Code(
             "certificate-unusable",
             Layer.HOST,
             Severity.WARNING,
@@ -54,14 +54,14 @@ public final class RestartRiskDetector implements Detector {
             "A certificate's file is broken, or its key belongs to another.",
             "Put both in place. etcd needs no restart.");
 
-    public static final Code UNLOADED = new Code(
+    public static final Code UNIT_NOT_RELOADED = new Code(
             "unit-not-reloaded",
             Layer.PROCESS,
             Severity.NOTE,
             "systemctl warns that the unit \"changed on disk\".",
             "The unit or a drop-in was changed, and systemd has not read it.",
             "Read the change, then reload systemd.");
-    private static final Code READY = new Code(
+    private static final Code OTHER_VERSION_INSTALLED = new Code(
             "other-version-installed",
             Layer.PROCESS,
             Severity.NOTE,
@@ -75,7 +75,15 @@ public final class RestartRiskDetector implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(FILE, SETTING, VERSION, DATA, QUOTA, KEY, UNLOADED, READY);
+        return List.of(
+                LACKS_FILE,
+                BAD_SETTING,
+                UNFIT_VERSION,
+                LACKS_DATA,
+                SMALL_QUOTA,
+                UNUSABLE_CERTIFICATE,
+                UNIT_NOT_RELOADED,
+                OTHER_VERSION_INSTALLED);
     }
 
     @Override
@@ -95,7 +103,8 @@ public final class RestartRiskDetector implements Detector {
                 .flatMap(HostExam::nextStart)
                 .filter(_ -> host.endpoints().allMatch(EndpointView.Silent.class::isInstance))
                 .flatMap(preflight -> preflight.lacks().stream().findFirst())
-                .map(lack -> KEY.on(at, "etcd on " + at + " takes no new connection: " + lack.why() + ".")
+                .map(lack -> UNUSABLE_CERTIFICATE
+                        .on(at, "etcd on " + at + " takes no new connection: " + lack.why() + ".")
                         .meaning("That harms no data. Do not restart etcd: it would not come back.")
                         .curedBy(new Cure.ByHand(lack.cure())));
     }
@@ -122,21 +131,22 @@ public final class RestartRiskDetector implements Detector {
         return new StartQuotaCheck(host, unit)
                 .check(StartRequest.toRejoin(host.address(), host.seen()))
                 .filter(_ -> !unit.masked())
-                .map(lack -> QUOTA.on(host.address(), summary + lack.why() + ".")
+                .map(lack -> SMALL_QUOTA
+                        .on(host.address(), summary + lack.why() + ".")
                         .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.")
                         .curedBy(new Cure.ByHand(lack.cure())));
     }
 
     private static Finding toFinding(ObservedHost host, StartTrial.Lack lack) {
         var code = switch (lack.kind()) {
-            case FILE -> FILE;
-            case SETTING -> SETTING;
-            case VERSION -> VERSION;
+            case FILE -> LACKS_FILE;
+            case SETTING -> BAD_SETTING;
+            case VERSION -> UNFIT_VERSION;
         };
-        return failingRestart(code, host, lack.why()).curedBy(new Cure.ByHand(lack.cure()));
+        return restartRiskFinding(code, host, lack.why()).curedBy(new Cure.ByHand(lack.cure()));
     }
 
-    private static Finding failingRestart(Code code, ObservedHost host, String why) {
+    private static Finding restartRiskFinding(Code code, ObservedHost host, String why) {
         var summary = "etcd on " + host.address() + " would not come back from a restart: " + why + ".";
         return code.on(host.address(), summary)
                 .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.");
@@ -148,11 +158,11 @@ public final class RestartRiskDetector implements Detector {
         return switch (step.kind()) {
             case NONE, NEWER_PATCH, OLDER_PATCH, NEXT_MINOR, BACK -> Optional.empty();
             case TOO_OLD ->
-                Optional.of(failingRestart(VERSION, host, installed)
+                Optional.of(restartRiskFinding(UNFIT_VERSION, host, installed)
                         .curedBy(new Cure.ByHand(
                                 again + " A downgrade needs `etcdctl downgrade` first, and I do not carry one out.")));
             case TOO_NEW ->
-                Optional.of(failingRestart(VERSION, host, installed)
+                Optional.of(restartRiskFinding(UNFIT_VERSION, host, installed)
                         .curedBy(new Cure.ByHand(
                                 again + " etcd is upgraded by one minor version at a time, on all members.")));
         };
@@ -163,7 +173,8 @@ public final class RestartRiskDetector implements Detector {
             return Optional.empty();
         }
         var summary = host.address() + " runs etcd " + step.from() + ", and its next start runs " + step.to() + ".";
-        return Optional.of(READY.on(host.address(), summary)
+        return Optional.of(OTHER_VERSION_INSTALLED
+                .on(host.address(), summary)
                 .meaning("A crash or a reboot changes the version too.")
                 .curedBy(new Cure.Command(
                         "Once that version is installed on all hosts, restart one member at a time.",
@@ -178,7 +189,8 @@ public final class RestartRiskDetector implements Detector {
         var summary = "The files of " + unit.name() + " on " + at + " were changed, and systemd has not read them.";
         var cure = "On " + at
                 + ", read the change. If it is right, reload systemd, which restarts nothing. Then ask again.";
-        return Optional.of(UNLOADED.on(at, summary)
+        return Optional.of(UNIT_NOT_RELOADED
+                .on(at, summary)
                 .meaning("The next reload or boot applies the change. I cannot tell yet whether etcd starts with it.")
                 .curedBy(new Cure.ByHand(cure, "systemctl cat " + unit.name(), "systemctl daemon-reload")));
     }
@@ -195,21 +207,23 @@ public final class RestartRiskDetector implements Detector {
             return Optional.empty();
         }
         if (data.wal().filter(log -> log.member().equals(member.id())).isEmpty()) {
-            return Optional.of(failingRestart(DATA, host, data.path() + " does not hold the log of this member")
+            return Optional.of(restartRiskFinding(
+                            LACKS_DATA, host, data.path() + " does not hold the log of this member")
                     .curedBy(new Cure.ByHand(
                             "On " + host.address() + ", see which files etcd has open. Correct the data directory in "
                                     + new HostCures(host).settingsFiles() + ", or the mount above it. If the files were"
                                     + " deleted, save a snapshot and replace the member.",
                             "ls -l /proc/$(pgrep -ox etcd)/fd")));
         }
-        var strangers = host.view().facts().ownersBesides(host.user());
-        if (host.user().matches("root|\\d+") || unit.container().isPresent() || strangers.isEmpty()) {
+        var strangers = host.view().facts().ownersBesides(host.etcdUser());
+        if (host.etcdUser().matches("root|\\d+") || unit.container().isPresent() || strangers.isEmpty()) {
             return Optional.empty();
         }
         var why = "files in " + data.path() + " belong to " + Amounts.list(List.copyOf(strangers));
-        return Optional.of(failingRestart(DATA, host, why)
+        return Optional.of(restartRiskFinding(LACKS_DATA, host, why)
                 .curedBy(new Cure.ByHand(
-                        "On " + host.address() + ", give them back to " + host.user() + ".",
-                        "chown -hR " + Formats.shellWord(host.user()) + ": " + Formats.shellWord(data.path()))));
+                        "On " + host.address() + ", give them back to " + host.etcdUser() + ".",
+                        "chown -hR " + Formats.quoteForShell(host.etcdUser()) + ": "
+                                + Formats.quoteForShell(data.path()))));
     }
 }

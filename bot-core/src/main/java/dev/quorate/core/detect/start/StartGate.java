@@ -27,7 +27,7 @@ public final class StartGate {
 
     /// For planning. Data that cannot be compared before the plan has stopped the member, or has put it there, is left
     /// to the run, which asks again.
-    public static StartVerdict forecast(StartRequest start, ClusterState seen) {
+    public static StartVerdict judgeForPlanning(StartRequest start, ClusterState seen) {
         var isThere = start.kind() != StartRequest.Kind.NEW_MEMBER
                 && !start.pending().changed().contains(start.host())
                 && seen.unit(start.host()).filter(UnitFacts::running).isEmpty();

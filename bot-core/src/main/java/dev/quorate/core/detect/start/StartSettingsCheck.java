@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 /// Finds a setting with which a running member would not start again, or not be found by the others.
 record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     /// Addresses that every host can listen at, and that the list of its addresses does not have in this form.
-    private static final Pattern ALWAYS_THERE = Pattern.compile("0\\.0\\.0\\.0|127\\..*|.*[^\\d.].*");
+    private static final Pattern ALWAYS_BINDABLE = Pattern.compile("0\\.0\\.0\\.0|127\\..*|.*[^\\d.].*");
 
     Optional<Lack> findProblem() {
-        return checkEnabled()
+        return checkUnitEnabled()
                 .or(this::findRefusedSetting)
                 .or(this::checkV2Writes)
                 .or(this::checkPeerPort)
@@ -45,7 +45,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .or(this::checkLateParsedSettings);
     }
 
-    private Optional<Lack> checkEnabled() {
+    private Optional<Lack> checkUnitEnabled() {
         if (unit.masked() && !Mask.isOurs(unit)) {
             return problem(unit.name() + " is masked", "Run `" + Mask.lift(unit) + "` on " + host.address() + ".");
         }
@@ -75,10 +75,11 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
         return EtcdCommand.flags(unit).stream()
                 .filter(flag -> DroppedFlags.of(flag, version).isPresent())
                 .findFirst()
-                .flatMap(flag -> problemWithEdit(
-                        "etcd " + version + " is installed, which no longer has the flag --" + Formats.printable(flag),
+                .flatMap(flag -> problemFixedByEdit(
+                        "etcd " + version + " is installed, which no longer has the flag --"
+                                + Formats.sanitizeName(flag),
                         RenamedFlag.of(flag)
-                                .map(renamed -> renamed.adviseFor(unit))
+                                .map(renamed -> renamed.adviseReplacement(unit))
                                 .orElse("take that flag out")));
     }
 
@@ -104,7 +105,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .flatMap(command -> EtcdCommand.flags(command.words()).stream()
                         .filter(command.variables()::containsKey)
                         .findFirst())
-                .flatMap(flag -> problemWithEdit(
+                .flatMap(flag -> problemFixedByEdit(
                         SettingNames.toVariable(flag) + " is set both as a variable and as a flag",
                         "take out the one that was added last"));
     }
@@ -123,13 +124,13 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
         return unit.setting(variable)
                 .filter(value -> EtcdCommand.of(unit).isPresent() && !value.isEmpty() && !isValid.test(value))
                 .flatMap(value ->
-                        problemWithEdit("etcd refuses `" + Formats.printable(value) + "` for " + variable, what));
+                        problemFixedByEdit("etcd refuses `" + Formats.sanitizeName(value) + "` for " + variable, what));
     }
 
     /// Names the files of settings, which the preflight check on the host does not know.
     Lack addSettingsFiles(Lack found) {
         return found.kind() == Kind.SETTING
-                ? problemWithEdit(found.why(), "correct that").orElseThrow()
+                ? problemFixedByEdit(found.why(), "correct that").orElseThrow()
                 : found;
     }
 
@@ -137,11 +138,12 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     private Optional<Lack> checkPeerPort() {
         var own = UnitUrls.of(unit, "ETCD_LISTEN_PEER_URLS");
         return host.member()
-                .filter(_ ->
-                        seesListeners() && !own.isEmpty() && own.stream().noneMatch(url -> isHeldByEtcd(url.port())))
+                .filter(_ -> seesEtcdListeners()
+                        && !own.isEmpty()
+                        && own.stream().noneMatch(url -> isHeldByEtcd(url.port())))
                 .flatMap(member -> member.peerUrls().stream().findFirst())
                 .filter(listed -> own.stream().noneMatch(url -> url.port() == listed.port()))
-                .flatMap(listed -> problemWithEdit(
+                .flatMap(listed -> problemFixedByEdit(
                         "it would listen at " + own.getFirst() + ", and the other members call " + listed,
                         "correct listen-peer-urls"));
     }
@@ -149,20 +151,20 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     private Optional<Lack> checkListenAddress() {
         var addresses = host.addresses();
         return listenUrls()
-                .filter(url -> seesListeners() && !addresses.isEmpty() && !addresses.contains(url.host()))
-                .filter(url -> !ALWAYS_THERE.matcher(url.host()).matches())
+                .filter(url -> seesEtcdListeners() && !addresses.isEmpty() && !addresses.contains(url.host()))
+                .filter(url -> !ALWAYS_BINDABLE.matcher(url.host()).matches())
                 .findFirst()
-                .flatMap(url -> problemWithEdit(
+                .flatMap(url -> problemFixedByEdit(
                         "it would listen at " + url + ", and the host does not have that address", "correct that URL"));
     }
 
     private Optional<Lack> checkPortsFree() {
         return listenUrls()
-                .filter(url -> seesListeners() && !isHeldByEtcd(url.port()))
+                .filter(url -> seesEtcdListeners() && !isHeldByEtcd(url.port()))
                 .flatMap(url -> listeners().filter(other -> other.port() == url.port()))
                 .findFirst()
-                .flatMap(other -> problemWithEdit(
-                        "it would listen on port " + other.port() + ", which " + Formats.printable(other.program())
+                .flatMap(other -> problemFixedByEdit(
+                        "it would listen on port " + other.port() + ", which " + Formats.sanitizeName(other.program())
                                 + " holds",
                         "choose another port"));
     }
@@ -173,7 +175,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     }
 
     /// A container may have a network of its own, where ports and addresses mean something else.
-    private boolean seesListeners() {
+    private boolean seesEtcdListeners() {
         return listeners().anyMatch(one -> one.program().startsWith("etcd"));
     }
 
@@ -185,7 +187,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
         return host.inspection().stream().flatMap(inspection -> inspection.listeners().stream());
     }
 
-    private Optional<Lack> problemWithEdit(String why, String what) {
+    private Optional<Lack> problemFixedByEdit(String why, String what) {
         return problem(
                 why,
                 "On " + host.address() + ", " + what + " in " + new HostCures(host).settingsFiles()

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /// The answers of the resolver, and what they say about two names. Pure.
 public record DnsAnswers(Map<Address, Set<Address>> addresses) {
-    static final DnsAnswers NOTHING = new DnsAnswers(Map.of());
+    static final DnsAnswers NONE = new DnsAnswers(Map.of());
 
     public DnsAnswers {
         addresses = Map.copyOf(addresses);
@@ -25,7 +25,7 @@ public record DnsAnswers(Map<Address, Set<Address>> addresses) {
     }
 
     /// Whether one is the other without its domain, as `node2` and `node2.example.com` are.
-    boolean isShortFor(Address one, Address other) {
+    boolean isShortNameOf(Address one, Address other) {
         return !one.isIpAddress()
                 && !other.isIpAddress()
                 && !resolveDifferently(one, other)

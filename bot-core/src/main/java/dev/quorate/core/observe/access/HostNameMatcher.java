@@ -42,7 +42,7 @@ public record HostNameMatcher(
                 this::matchByMemberId,
                 this::matchByDns,
                 this::matchBySettings,
-                this::matchByLastName,
+                this::matchByPreviousName,
                 this::matchByShortName,
                 host -> matchByMachine(host, names))) {
             var claims = new TreeMap<Address, Address>();
@@ -114,7 +114,7 @@ public record HostNameMatcher(
         return seen.answered().stream()
                 .filter(view -> view.endpoint().address().equals(currentName(host)))
                 .map(view -> view.status().memberId())
-                .filter(id -> hostFacts(host).isPresent() ? holdsLogOf(host, id) : !host.isLocal())
+                .filter(id -> hostFacts(host).isPresent() ? holdsWalOf(host, id) : !host.isLocal())
                 .flatMap(id -> listedMembers().filter(member -> member.id().equals(id)))
                 .map(HostNameMatcher::peerHost)
                 .filter(name -> !name.isLocal());
@@ -130,7 +130,7 @@ public record HostNameMatcher(
     private Stream<Address> matchBySettings(Address host) {
         return advertisedHost(host)
                 .filter(name -> name.equals(currentName(host))
-                        || listedMembers().anyMatch(member -> member.isAt(name) && holdsLogOf(host, member.id()))
+                        || listedMembers().anyMatch(member -> member.isAt(name) && holdsWalOf(host, member.id()))
                         || (isEndpoint(host) && knownNames().anyMatch(name::equals))
                         || (!dns.resolveDifferently(host, name)
                                 && (hasHostName(host, name)
@@ -140,7 +140,7 @@ public record HostNameMatcher(
     }
 
     /// A host that shows no settings now keeps the name that it had.
-    private Stream<Address> matchByLastName(Address host) {
+    private Stream<Address> matchByPreviousName(Address host) {
         var isMute = hostFacts(host).isEmpty()
                 || seen.unit(currentName(host))
                         .filter(HostView.UnitFacts::masked)
@@ -150,8 +150,8 @@ public record HostNameMatcher(
 
     private Stream<Address> matchByShortName(Address host) {
         return knownNames()
-                .filter(name ->
-                        dns.isShortFor(host, name) || (!dns.resolveDifferently(host, name) && hasHostName(host, name)));
+                .filter(name -> dns.isShortNameOf(host, name)
+                        || (!dns.resolveDifferently(host, name) && hasHostName(host, name)));
     }
 
     /// A machine that is configured twice goes by the name that it has been given, or else by its first.
@@ -170,7 +170,7 @@ public record HostNameMatcher(
                 .map(HostView.Facts::hostName)
                 .filter(Address::isValid)
                 .map(Address::new)
-                .filter(own -> DnsAnswers.NOTHING.areSameHost(own, name) || DnsAnswers.NOTHING.isShortFor(own, name))
+                .filter(own -> DnsAnswers.NONE.areSameHost(own, name) || DnsAnswers.NONE.isShortNameOf(own, name))
                 .isPresent();
     }
 
@@ -217,7 +217,7 @@ public record HostNameMatcher(
                 .filter(name -> !name.isLocal());
     }
 
-    private boolean holdsLogOf(Address host, MemberId member) {
+    private boolean holdsWalOf(Address host, MemberId member) {
         return seen.wal(currentName(host))
                 .filter(log -> log.member().equals(member))
                 .isPresent();

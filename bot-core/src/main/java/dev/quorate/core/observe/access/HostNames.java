@@ -22,16 +22,16 @@ import java.util.stream.Stream;
 /// plans and notices know a host only as the members call it, so they compare addresses with `equals`. Connections
 /// are made only to the configured names, which the pinned keys and the certificates are for.
 public final class HostNames {
-    private static final Duration RESOLVING = Duration.ofSeconds(1);
+    private static final Duration DNS_DEADLINE = Duration.ofSeconds(1);
 
     private final Inventory configured;
     private final HostReader hosts;
     private final Optional<DnsResolver> resolver;
     /// The plan of each thread that executes a run. One may begin before the other has quite ended.
-    private final Map<Thread, Fingerprint> planned = new ConcurrentHashMap<>();
+    private final Map<Thread, Fingerprint> pinnedPlans = new ConcurrentHashMap<>();
 
     /// Who last answered at each configured endpoint.
-    private final Map<Url, MemberId> answered = new ConcurrentHashMap<>();
+    private final Map<Url, MemberId> lastMemberByUrl = new ConcurrentHashMap<>();
 
     private volatile NameTable table;
 
@@ -72,16 +72,16 @@ public final class HostNames {
 
     /// Returns the member that last answered at an endpoint of `inventory()`, since the bot started.
     public Optional<MemberId> lastMemberAt(Url endpoint) {
-        return Optional.ofNullable(answered.get(urlToDial(endpoint)));
+        return Optional.ofNullable(lastMemberByUrl.get(urlToDial(endpoint)));
     }
 
     /// Keeps the names that a plan has, until this thread releases them.
     public void pinNames(Fingerprint plan) {
-        planned.put(Thread.currentThread(), plan);
+        pinnedPlans.put(Thread.currentThread(), plan);
     }
 
     public void unpinNames() {
-        planned.remove(Thread.currentThread());
+        pinnedPlans.remove(Thread.currentThread());
     }
 
     /// Learns from an observation of all hosts that was taken with `asked`. Returns whether that observation has
@@ -92,11 +92,11 @@ public final class HostNames {
             return !old.inventory().equals(asked);
         }
         seen.answered()
-                .forEach(view ->
-                        answered.put(urlToDial(view.endpoint()), view.status().memberId()));
-        var plan = Optional.ofNullable(planned.get(Thread.currentThread()))
-                .or(() -> planned.values().stream().findAny());
-        var nameMatcher = new HostNameMatcher(configured, old.names(), seen, plan, DnsAnswers.NOTHING);
+                .forEach(view -> lastMemberByUrl.put(
+                        urlToDial(view.endpoint()), view.status().memberId()));
+        var plan = Optional.ofNullable(pinnedPlans.get(Thread.currentThread()))
+                .or(() -> pinnedPlans.values().stream().findAny());
+        var nameMatcher = new HostNameMatcher(configured, old.names(), seen, plan, DnsAnswers.NONE);
         var names = new HashMap<>(nameMatcher.matchNames());
         if (!names.equals(withUnrenamedHosts(old.names()))) {
             var dns = resolve(nameMatcher.namesToResolve());
@@ -116,13 +116,13 @@ public final class HostNames {
         var dns = word.isIpAddress()
                 ? resolve(Stream.concat(Stream.of(word), configured.hosts().stream())
                         .toList())
-                : DnsAnswers.NOTHING;
+                : DnsAnswers.NONE;
         return findHost(now, name -> dns.areSameHost(word, name))
-                .or(() -> findHost(now, name -> dns.isShortFor(word, name)));
+                .or(() -> findHost(now, name -> dns.isShortNameOf(word, name)));
     }
 
     public DnsAnswers resolve(Collection<Address> names) throws InterruptedException {
-        return new DnsAnswers(resolver.orElse(DnsResolver.NONE).resolve(names, RESOLVING));
+        return new DnsAnswers(resolver.orElse(DnsResolver.NONE).resolve(names, DNS_DEADLINE));
     }
 
     private Optional<Address> findHost(NameTable now, Predicate<Address> fits) {

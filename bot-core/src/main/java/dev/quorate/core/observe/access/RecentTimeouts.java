@@ -10,30 +10,30 @@ import java.util.concurrent.ConcurrentHashMap;
 /// every observation, but once and briefly. This decides only how long an observation waits, never what it reports.
 public final class RecentTimeouts {
     /// After this time they get the full deadline again.
-    private static final Duration KEPT = Duration.ofMinutes(1);
+    private static final Duration RETENTION = Duration.ofMinutes(1);
 
-    public final ExpiringSet<Url> endpoints = new ExpiringSet<>();
-    public final ExpiringSet<Address> hosts = new ExpiringSet<>();
+    public final ExpiringSet<Url> silentEndpoints = new ExpiringSet<>();
+    public final ExpiringSet<Address> silentHosts = new ExpiringSet<>();
     /// Endpoints that have lately needed more than the usual deadline to answer. They get a long one.
-    public final ExpiringSet<Url> slow = new ExpiringSet<>();
+    public final ExpiringSet<Url> slowEndpoints = new ExpiringSet<>();
 
     /// Hosts that live, and twice let nobody log in.
-    public final ExpiringSet<Address> logins = new ExpiringSet<>();
+    public final ExpiringSet<Address> failedLogins = new ExpiringSet<>();
 
     public static final class ExpiringSet<T> {
-        private final Map<T, Duration> proven = new ConcurrentHashMap<>();
+        private final Map<T, Duration> addedAt = new ConcurrentHashMap<>();
 
         public boolean contains(T one, Duration now) {
-            var at = proven.get(one);
-            return at != null && now.compareTo(at.plus(KEPT)) < 0;
+            var at = addedAt.get(one);
+            return at != null && now.compareTo(at.plus(RETENTION)) < 0;
         }
 
         public void add(T one, Duration now) {
-            proven.put(one, now);
+            addedAt.put(one, now);
         }
 
         public void remove(T one) {
-            proven.remove(one);
+            addedAt.remove(one);
         }
     }
 }

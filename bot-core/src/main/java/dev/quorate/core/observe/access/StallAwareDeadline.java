@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 /// timeout counts on a slow machine too.
 public record StallAwareDeadline(Clock clock) {
     /// How much longer than its deadline one read may take.
-    public static final Duration LIMIT = Duration.ofSeconds(40);
+    public static final Duration MAX_EXTENSION = Duration.ofSeconds(40);
 
     /// Each try is at most this many times as long as the last, because a dead host uses up all of it.
-    private static final int GROWTH = 4;
+    private static final int MAX_GROWTH_FACTOR = 4;
 
     /// The steps of a read have deadlines of their own, such as that of an SSH login. None is shorter.
     private static final Duration SHORTEST_STEP = Duration.ofSeconds(5);
@@ -43,7 +43,7 @@ public record StallAwareDeadline(Clock clock) {
             }
             lost = lost.plus(measured.lost());
             var waited = clock.elapsed().minus(begun);
-            var left = deadline.plus(LIMIT).minus(waited);
+            var left = deadline.plus(MAX_EXTENSION).minus(waited);
             if (left.compareTo(deadline) <= 0) {
                 var share = Amounts.duration(lost) + " of " + Amounts.duration(waited);
                 return excused.apply(
@@ -59,8 +59,8 @@ public record StallAwareDeadline(Clock clock) {
     }
 
     private static Duration extendDeadline(Duration within, Duration took, Duration own) {
-        return own.multipliedBy(GROWTH).compareTo(took) <= 0
-                ? within.multipliedBy(GROWTH)
+        return own.multipliedBy(MAX_GROWTH_FACTOR).compareTo(took) <= 0
+                ? within.multipliedBy(MAX_GROWTH_FACTOR)
                 : within.multipliedBy(took.toNanos()).dividedBy(own.toNanos());
     }
 }

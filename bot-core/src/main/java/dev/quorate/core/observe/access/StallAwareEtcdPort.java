@@ -31,10 +31,10 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
 
     private EndpointView readView(Duration deadline, Function<Duration, EndpointView> observe) {
         return new StallAwareDeadline(clock)
-                .read(deadline, observe, StallAwareEtcdPort::mayBeTimeout, StallAwareEtcdPort::asBotLate);
+                .read(deadline, observe, StallAwareEtcdPort::mayBeTimeout, StallAwareEtcdPort::markAsBotStall);
     }
 
-    private static EndpointView asBotLate(EndpointView last, String why) {
+    private static EndpointView markAsBotStall(EndpointView last, String why) {
         return new EndpointView.Silent(last.endpoint(), last.evidence(), EndpointView.Silence.BOT_LATE, why);
     }
 

@@ -18,17 +18,17 @@ final class DiscardingSpool implements HostOutputSpool {
     }
 
     private static final class LineCounter implements OutputFile {
-        private long left;
+        private long discardedLines;
 
         @Override
         public void add(String line) {
-            left++;
+            discardedLines++;
         }
 
         @Override
         public Slice takeSlice() {
-            var slice = new Slice("", 0, 0, 0, left, "");
-            left = 0;
+            var slice = new Slice("", 0, 0, 0, discardedLines, "");
+            discardedLines = 0;
             return slice;
         }
 

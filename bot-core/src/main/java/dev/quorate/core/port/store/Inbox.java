@@ -11,7 +11,7 @@ import java.util.List;
 /// Every call can throw StoreException, because the inbox shares the audit record's store.
 public interface Inbox {
     /// How long a delivery is remembered. No chat redelivers after that long, and the message would be stale anyway.
-    Duration REMEMBERED = Duration.ofDays(7);
+    Duration DELIVERY_RETENTION = Duration.ofDays(7);
 
     /// Stores a delivery durably. Returns false for a known delivery, which has taken effect or will.
     boolean add(IncomingMessage incoming, Instant at);

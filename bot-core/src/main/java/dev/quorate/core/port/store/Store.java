@@ -23,7 +23,7 @@ public record Store(
 
     /// Makes a store without a disk that could fill up.
     public Store(AuditRecord auditRecord, Outbox outbox, Inbox inbox) {
-        this(auditRecord, outbox, inbox, Disk.ENDLESS);
+        this(auditRecord, outbox, inbox, Disk.UNLIMITED);
     }
 
     public Store with(IncidentRecord recorded) {

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 public final class AlertRouter {
 
     /// The first is ours, for rules that name the cluster. Pigsty writes `cls`.
-    private static final List<String> NAMING_CLUSTERS =
+    private static final List<String> CLUSTER_LABELS =
             List.of("quorate_cluster", "etcd_cluster", "cls", "cluster", "job");
-    private static final List<String> NAMING_HOSTS = List.of("instance", "ip", "node");
+    private static final List<String> HOST_LABELS = List.of("instance", "ip", "node");
 
     private final Map<String, ClusterName> byName = new HashMap<>();
     private final List<ClusterReader> clusters;
@@ -40,15 +40,15 @@ public final class AlertRouter {
         clusters.forEach(cluster -> hosts(cluster)
                 .forEach(host -> byHost.computeIfAbsent(host, _ -> new HashSet<>())
                         .add(cluster.inventory().name())));
-        return alert -> labelValues(alert, NAMING_CLUSTERS.subList(0, 1))
+        return alert -> labelValues(alert, CLUSTER_LABELS.subList(0, 1))
                 .findFirst()
                 .map(this::findByName)
-                .orElseGet(() -> labelValues(alert, NAMING_HOSTS)
+                .orElseGet(() -> labelValues(alert, HOST_LABELS)
                         .map(label -> byHost.getOrDefault(withoutPort(label), Set.of()))
                         .filter(owners -> owners.size() == 1)
                         .map(owners -> owners.iterator().next())
                         .findFirst()
-                        .or(() -> labelValues(alert, NAMING_CLUSTERS)
+                        .or(() -> labelValues(alert, CLUSTER_LABELS)
                                 .flatMap(label -> findByName(label).stream())
                                 .findFirst())
                         .or(() -> findSoleCluster(alert)));
@@ -57,7 +57,7 @@ public final class AlertRouter {
     /// Returns the cluster's host that the alert names, or an empty text.
     public static String findHost(IncomingAlert alert, ClusterReader cluster) {
         var hosts = hosts(cluster).toList();
-        return labelValues(alert, NAMING_HOSTS)
+        return labelValues(alert, HOST_LABELS)
                 .map(AlertRouter::withoutPort)
                 .filter(hosts::contains)
                 .findFirst()
@@ -66,7 +66,7 @@ public final class AlertRouter {
 
     /// etcd's own rules name neither cluster nor member. An alert that names another one is not ours.
     private Optional<ClusterName> findSoleCluster(IncomingAlert alert) {
-        var namesOthers = labelValues(alert, NAMING_HOSTS).findAny().isPresent();
+        var namesOthers = labelValues(alert, HOST_LABELS).findAny().isPresent();
         var namesEtcd =
                 alert.isAboutEtcd() || alert.name().toLowerCase(Locale.ROOT).contains("etcd");
         return clusters.size() == 1 && !namesOthers && namesEtcd

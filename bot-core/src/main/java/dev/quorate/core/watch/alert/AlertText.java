@@ -25,22 +25,24 @@ public final class AlertText {
 
     public static final String SOURCE = "Prometheus";
 
-    public static final IncidentTopic OTHER = new IncidentTopic("other-alerts");
-    private static final Pattern OF_MEMBERS = Pattern.compile("down|insufficient|noleader|quorum|unreachable|absent");
-    private static final Pattern OF_SPACE = Pattern.compile("quota|space|growth|fragment|dbsize|databasesize");
-    private static final Pattern OF_LOAD = Pattern.compile("fsync|commit|slow|leaderchange|failed|latency|duration");
+    public static final IncidentTopic OTHER_TOPIC = new IncidentTopic("other-alerts");
+    private static final Pattern MEMBER_ALERTS =
+            Pattern.compile("down|insufficient|noleader|quorum|unreachable|absent");
+    private static final Pattern SPACE_ALERTS = Pattern.compile("quota|space|growth|fragment|dbsize|databasesize");
+    private static final Pattern LOAD_ALERTS =
+            Pattern.compile("fsync|commit|slow|leaderchange|failed|latency|duration");
     /// These have words in common with the others, but etcd's own figures cannot clear them.
-    private static final Pattern UNSEEN =
+    private static final Pattern UNCHECKABLE_ALERTS =
             Pattern.compile("filesystem|volume|diskspace|outofdisk|backup|snapshot|exporter|operator|proxy");
 
     private static final Pattern ETCD_NAME = Pattern.compile("(kube|kubernetes|k8s)?etcd.*");
     private static final Pattern ETCD_JOB = Pattern.compile("(kube|kubernetes|k8s)?etcd(server|metrics)?");
     /// Rules for any scrape, and etcd's own from before they had a prefix.
-    private static final Pattern NAMES_NO_PROGRAM =
+    private static final Pattern GENERIC_ALERTS =
             Pattern.compile("(target|instance)down|insufficientmembers|noleader|(grpc|http)requestsslow"
                     + "|highnumberof(leaderchanges|failed.*)|high(fsync|commit)durations");
 
-    private static final int QUOTED = 5;
+    private static final int MAX_QUOTED = 5;
 
     private AlertText() {}
 
@@ -48,7 +50,7 @@ public final class AlertText {
     static boolean isAboutEtcd(String alertName, String job) {
         var name = normalize(alertName);
         return ETCD_NAME.matcher(name).matches()
-                || (NAMES_NO_PROGRAM.matcher(name).matches()
+                || (GENERIC_ALERTS.matcher(name).matches()
                         && ETCD_JOB.matcher(normalize(job)).matches());
     }
 
@@ -59,19 +61,19 @@ public final class AlertText {
     /// Of an alert that is about etcd.
     static IncidentTopic topicOf(String alertName) {
         var name = normalize(alertName);
-        if (UNSEEN.matcher(name).find()) {
-            return OTHER;
+        if (UNCHECKABLE_ALERTS.matcher(name).find()) {
+            return OTHER_TOPIC;
         }
-        if (OF_SPACE.matcher(name).find()) {
+        if (SPACE_ALERTS.matcher(name).find()) {
             return IncidentTopic.SPACE;
         }
         if (name.contains("cert")) {
             return IncidentTopic.CERTIFICATES;
         }
-        if (OF_LOAD.matcher(name).find()) {
+        if (LOAD_ALERTS.matcher(name).find()) {
             return IncidentTopic.LOAD;
         }
-        return OF_MEMBERS.matcher(name).find() ? IncidentTopic.MEMBERS : OTHER;
+        return MEMBER_ALERTS.matcher(name).find() ? IncidentTopic.MEMBERS : OTHER_TOPIC;
     }
 
     /// Adds the alerts to a report that confirms them, above its causes.
@@ -89,18 +91,18 @@ public final class AlertText {
         var seen = poll.seen();
         var rows = new ArrayList<Report.Row>();
         rows.add(Report.Row.headline(
-                topic.equals(OTHER)
+                topic.equals(OTHER_TOPIC)
                         ? SOURCE + " has an alert for " + seen.name() + " that I cannot check."
                         : StatusHeadline.of(seen, poll.findings())));
         rows.add(Report.Row.text(describeClaim(topic, alerts) + " " + describeObserved(topic, alerts, seen)));
         alerts.stream()
-                .limit(QUOTED)
+                .limit(MAX_QUOTED)
                 .map(alert -> Stream.of(alert.name(), alert.host(), alert.summary())
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("  ")))
                 .distinct()
                 .forEach(line -> rows.add(Report.Row.quote(line)));
-        if (topic.equals(OTHER)) {
+        if (topic.equals(OTHER_TOPIC)) {
             return Report.of(rows);
         }
         if (topic.equals(IncidentTopic.MEMBERS) && !mayMeanPeers(alerts)) {
@@ -115,10 +117,10 @@ public final class AlertText {
 
     public static String joinNames(List<FiringAlert> alerts) {
         return alerts.stream()
-                .map(alert -> "`" + Formats.printable(alert.name()) + "`")
+                .map(alert -> "`" + Formats.sanitizeName(alert.name()) + "`")
                 .distinct()
                 .sorted()
-                .limit(QUOTED)
+                .limit(MAX_QUOTED)
                 .collect(Collectors.joining(", "));
     }
 

@@ -22,7 +22,7 @@ public record FiringAlert(
         boolean aboutEtcd) {
 
     public IncidentTopic topic() {
-        return aboutEtcd ? AlertText.topicOf(name) : AlertText.OTHER;
+        return aboutEtcd ? AlertText.topicOf(name) : AlertText.OTHER_TOPIC;
     }
 
     FiringAlert asConfirmed() {

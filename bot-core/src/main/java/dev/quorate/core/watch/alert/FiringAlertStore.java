@@ -19,22 +19,22 @@ import org.slf4j.LoggerFactory;
 public final class FiringAlertStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(FiringAlertStore.class);
-    private static final int MOST = 50;
-    private static final int LONGEST_TEXT = 200;
+    private static final int MAX_ALERTS = 50;
+    private static final int MAX_TEXT_LENGTH = 200;
     /// Alertmanager repeats an alert every 4 hours, and kube-prometheus every 12. It may never send the end.
-    private static final Duration FORGOTTEN = Duration.ofHours(13);
+    private static final Duration ALERT_TTL = Duration.ofHours(13);
 
     private final ClusterName cluster;
-    private final String page;
-    private final WatchEnvironment around;
-    private final Object writing = new Object();
-    private Optional<List<FiringAlert>> kept = Optional.empty();
+    private final String storeKey;
+    private final WatchEnvironment environment;
+    private final Object writeLock = new Object();
+    private Optional<List<FiringAlert>> cachedAlerts = Optional.empty();
     private boolean hasDropped;
 
-    public FiringAlertStore(ClusterName cluster, WatchEnvironment around) {
+    public FiringAlertStore(ClusterName cluster, WatchEnvironment environment) {
         this.cluster = cluster;
-        page = "alerts/" + cluster;
-        this.around = around;
+        storeKey = "alerts/" + cluster;
+        this.environment = environment;
     }
 
     /// Returns whether any alert is new. If the store cannot be written, it takes them and throws.
@@ -56,28 +56,28 @@ public final class FiringAlertStore {
             var aboutEtcd = alert.isAboutEtcd();
             if (!alert.firing()) {
                 all.remove(key);
-            } else if (known.isPresent() || hasRoom(all.values(), aboutEtcd)) {
+            } else if (known.isPresent() || hasCapacity(all.values(), aboutEtcd)) {
                 anyNew |= same.isEmpty();
                 var name = shorten(alert.name());
                 var summary = shorten(alert.summary());
                 var confirmed = same.filter(FiringAlert::confirmed).isPresent();
-                var now = around.clock().now();
+                var now = environment.clock().now();
                 var firing = new FiringAlert(
                         key, name, host.apply(alert), summary, alert.startsAt(), now, confirmed, aboutEtcd);
                 all.put(key, firing);
             } else if (!hasDropped) {
                 hasDropped = true;
-                LOG.warn("{} has {} alerts, so I drop {} and further ones", cluster, MOST, shorten(alert.name()));
+                LOG.warn("{} has {} alerts, so I drop {} and further ones", cluster, MAX_ALERTS, shorten(alert.name()));
             }
         }
-        hasDropped &= all.size() >= MOST;
-        kept = Optional.of(List.copyOf(all.values()));
+        hasDropped &= all.size() >= MAX_ALERTS;
+        cachedAlerts = Optional.of(List.copyOf(all.values()));
         return anyNew;
     }
 
     /// The alerts of other programs must not crowd out etcd's.
-    private static boolean hasRoom(Collection<FiringAlert> all, boolean aboutEtcd) {
-        return all.stream().filter(firing -> firing.aboutEtcd() == aboutEtcd).count() < MOST;
+    private static boolean hasCapacity(Collection<FiringAlert> all, boolean aboutEtcd) {
+        return all.stream().filter(firing -> firing.aboutEtcd() == aboutEtcd).count() < MAX_ALERTS;
     }
 
     /// Empty until the store could be read once.
@@ -91,19 +91,20 @@ public final class FiringAlertStore {
     }
 
     private synchronized List<FiringAlert> loadFiring() {
-        if (kept.isEmpty()) {
-            kept = Optional.of(
-                    around.store().read(page).stream().map(FiringAlert::fromRow).toList());
+        if (cachedAlerts.isEmpty()) {
+            cachedAlerts = Optional.of(environment.store().read(storeKey).stream()
+                    .map(FiringAlert::fromRow)
+                    .toList());
         }
-        var oldest = around.clock().now().minus(FORGOTTEN);
-        return kept.get().stream()
+        var oldest = environment.clock().now().minus(ALERT_TTL);
+        return cachedAlerts.get().stream()
                 .filter(firing -> firing.heard().isAfter(oldest))
                 .toList();
     }
 
-    public void confirm(Predicate<FiringAlert> borneOut) {
+    public void confirm(Predicate<FiringAlert> isConfirmed) {
         try {
-            if (markConfirmed(borneOut)) {
+            if (markConfirmed(isConfirmed)) {
                 store();
             }
         } catch (AuditRecord.StoreException e) {
@@ -111,27 +112,30 @@ public final class FiringAlertStore {
         }
     }
 
-    private synchronized boolean markConfirmed(Predicate<FiringAlert> borneOut) {
+    private synchronized boolean markConfirmed(Predicate<FiringAlert> isConfirmed) {
         var before = loadFiring();
         var after = before.stream()
-                .map(firing -> borneOut.test(firing) ? firing.asConfirmed() : firing)
+                .map(firing -> isConfirmed.test(firing) ? firing.asConfirmed() : firing)
                 .toList();
-        kept = Optional.of(after);
+        cachedAlerts = Optional.of(after);
         return !after.equals(before);
     }
 
     /// Has a lock of its own, so that a delivery that waits for the store holds up no reader.
     private void store() {
-        synchronized (writing) {
-            around.store()
-                    .write(page, loadFiring().stream().map(FiringAlert::toRow).toList());
+        synchronized (writeLock) {
+            environment
+                    .store()
+                    .write(
+                            storeKey,
+                            loadFiring().stream().map(FiringAlert::toRow).toList());
         }
     }
 
     private static String shorten(String text) {
         var line = TextEscaper.escapeLine(text.replaceAll("\\s+", " ").strip());
-        return line.codePointCount(0, line.length()) <= LONGEST_TEXT
+        return line.codePointCount(0, line.length()) <= MAX_TEXT_LENGTH
                 ? line
-                : line.substring(0, line.offsetByCodePoints(0, LONGEST_TEXT)) + "...";
+                : line.substring(0, line.offsetByCodePoints(0, MAX_TEXT_LENGTH)) + "...";
     }
 }

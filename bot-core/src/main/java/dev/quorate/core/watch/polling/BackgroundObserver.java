@@ -55,51 +55,57 @@ public final class BackgroundObserver {
     }
 
     private final ClusterReader cluster;
-    private final WatchEnvironment around;
+    private final WatchEnvironment environment;
     private final ClusterHistory history;
     private final PollScheduler pollScheduler;
     private final Executor threads;
-    private Optional<PendingObservation> begun = Optional.empty();
+    private Optional<PendingObservation> observation = Optional.empty();
     private boolean hasHadItsRound;
 
     public BackgroundObserver(
             ClusterReader cluster,
-            WatchEnvironment around,
+            WatchEnvironment environment,
             ClusterHistory history,
             PollScheduler pollScheduler,
             Executor threads) {
         this.cluster = LowLoadReader.forDiagnosis(cluster);
-        this.around = around;
+        this.environment = environment;
         this.history = history;
         this.pollScheduler = pollScheduler;
-        this.threads = around.clock().isRealTime() ? threads : Runnable::run;
+        this.threads = environment.clock().isRealTime() ? threads : Runnable::run;
     }
 
     /// A result is good for one round.
     public void beginRound() {
-        begun = begun.filter(_ -> !hasHadItsRound);
-        hasHadItsRound = begun.filter(pending -> pending.result.isDone()).isPresent();
+        observation = observation.filter(_ -> !hasHadItsRound);
+        hasHadItsRound = observation.filter(pending -> pending.result.isDone()).isPresent();
     }
 
     public boolean isUnderWay() {
-        return begun.isPresent() && !hasHadItsRound;
+        return observation.isPresent() && !hasHadItsRound;
     }
 
-    /// Waits for `first` if the observation begins now, else for `further`. Empty if it takes longer, fails, or has
-    /// to wait for its turn.
-    public Optional<ClusterState> await(PollResult poll, Duration first, Duration further) throws InterruptedException {
+    /// Waits for `firstWait` if the observation begins now, else for `furtherWait`. Empty if it takes longer, fails,
+    /// or has to wait for its turn.
+    public Optional<ClusterState> await(PollResult poll, Duration firstWait, Duration furtherWait)
+            throws InterruptedException {
         var situation = Situation.of(poll);
-        var isNew = begun.filter(pending -> pending.situation.equals(situation)).isEmpty();
+        var isNew = observation
+                .filter(pending -> pending.situation.equals(situation))
+                .isEmpty();
         if (isNew) {
-            var underWay = begun.filter(pending -> !pending.result.isDone());
+            var underWay = observation.filter(pending -> !pending.result.isDone());
             if (underWay.isPresent() && (underWay.get().situation.isUrgent() || !situation.isUrgent())) {
                 return Optional.empty();
             }
             hasHadItsRound = false;
-            begun = Optional.of(new PendingObservation(poll, situation));
+            observation = Optional.of(new PendingObservation(poll, situation));
         }
         try {
-            var seen = begun.orElseThrow().result.get((isNew ? first : further).toMillis(), TimeUnit.MILLISECONDS);
+            var seen = observation
+                    .orElseThrow()
+                    .result
+                    .get((isNew ? firstWait : furtherWait).toMillis(), TimeUnit.MILLISECONDS);
             hasHadItsRound = true;
             return seen;
         } catch (TimeoutException _) {
@@ -126,15 +132,15 @@ public final class BackgroundObserver {
 
     private ClusterState observeWithHosts(PollResult poll) throws InterruptedException {
         var focus = poll.hasQuorumRead() ? poll.planned().focus() : List.<HostFocus>of();
-        var purpose = new Purpose.ForAnswer(focus, around.remembering());
-        var seen =
-                new Observer(around.clock()).observe(cluster, purpose, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
+        var purpose = new Purpose.ForAnswer(focus, environment.remembering());
+        var seen = new Observer(environment.clock())
+                .observe(cluster, purpose, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
         var polled = poll.seen().exam();
         var vitals = new HashMap<>(seen.exam().endpoints());
         vitals.replaceAll((url, read) ->
                 polled.of(url).map(known -> mergeVitals(known, read)).orElse(read));
         return seen.with(
-                new Examination(seen.exam().hosts(), vitals, around.runs().apply(seen.name()), history.past()));
+                new Examination(seen.exam().hosts(), vitals, environment.runs().apply(seen.name()), history.past()));
     }
 
     /// Takes the older of the watch's samples, since the newer one may be seconds old. The background observation

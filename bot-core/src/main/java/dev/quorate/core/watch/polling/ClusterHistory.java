@@ -29,35 +29,35 @@ import java.util.function.UnaryOperator;
 /// The recent history of one cluster. Its size is fixed.
 public final class ClusterHistory {
 
-    private static final Duration BETWEEN_POINTS = Duration.ofSeconds(30);
-    private static final int POINTS = 120;
-    private static final Duration POINTS_KEPT = BETWEEN_POINTS.multipliedBy(POINTS);
-    private static final int SIZES = 48;
-    private static final Duration SIZES_KEPT = Duration.ofDays(3);
-    private static final int EVENTS = 30;
+    private static final Duration POINT_INTERVAL = Duration.ofSeconds(30);
+    private static final int MAX_POINTS = 120;
+    private static final Duration POINT_RETENTION = POINT_INTERVAL.multipliedBy(MAX_POINTS);
+    private static final int MAX_SIZE_POINTS = 48;
+    private static final Duration SIZE_RETENTION = Duration.ofDays(3);
+    private static final int MAX_EVENTS = 30;
     /// Ten times what etcd recommends. A busy disk that merely misses the recommendation is no news.
     private static final int SLOW_FSYNC_MILLIS = 100;
-    private static final int ENOUGH_SYNCS = 5;
+    private static final int MIN_FSYNC_SAMPLES = 5;
 
     /// Tells which endpoint is dialed, because the name that an observation has for it may change.
-    private final UnaryOperator<Url> dialed;
+    private final UnaryOperator<Url> toDialedUrl;
 
     private final Map<Url, MemberSeries> byEndpoint = new HashMap<>();
     /// What the last bot had of the endpoints that this one has not observed yet.
-    private final Map<String, HistoryRows.Member> restored = new HashMap<>();
+    private final Map<String, HistoryRows.Member> restoredSeries = new HashMap<>();
 
     private final List<Past.Event> events = new ArrayList<>();
     private long eventsNoted;
     private Optional<String> leader = Optional.empty();
     private List<Alarm.Kind> alarms = List.of();
     private boolean lostQuorum;
-    private Optional<ClusterKeyCount> counted = Optional.empty();
+    private Optional<ClusterKeyCount> lastKeyCount = Optional.empty();
     private Optional<Past.Deletion> deletion = Optional.empty();
 
     private record ClusterKeyCount(ClusterId cluster, KeyCount count) {}
 
-    public ClusterHistory(UnaryOperator<Url> dialed) {
-        this.dialed = dialed;
+    public ClusterHistory(UnaryOperator<Url> toDialedUrl) {
+        this.toDialedUrl = toDialedUrl;
     }
 
     private static final class MemberSeries {
@@ -66,8 +66,8 @@ public final class ClusterHistory {
         private Address host;
         private long secondsBetweenSizes = 60;
         private int fsyncMillis = Past.Point.NOT_READ;
-        private boolean slow;
-        private Optional<Instant> started = Optional.empty();
+        private boolean isFsyncSlow;
+        private Optional<Instant> startedAt = Optional.empty();
 
         MemberSeries(Address host) {
             this.host = host;
@@ -89,7 +89,7 @@ public final class ClusterHistory {
     }
 
     synchronized HistoryRows toRows() {
-        var members = new HashMap<>(restored);
+        var members = new HashMap<>(restoredSeries);
         byEndpoint.forEach((endpoint, series) -> members.put(
                 endpoint.toString(),
                 new HistoryRows.Member(series.toCourse(), Duration.ofSeconds(series.secondsBetweenSizes))));
@@ -101,14 +101,14 @@ public final class ClusterHistory {
     synchronized void restore(HistoryRows stored, Instant now) {
         stored.members().forEach((endpoint, member) -> {
             var course = new Past.Course(
-                    newerThan(POINTS_KEPT, now, member.course().recent()),
-                    newerThan(SIZES_KEPT, now, member.course().sizes()));
-            restored.put(endpoint, new HistoryRows.Member(course, member.betweenSizes()));
+                    newerThan(POINT_RETENTION, now, member.course().recent()),
+                    newerThan(SIZE_RETENTION, now, member.course().sizes()));
+            restoredSeries.put(endpoint, new HistoryRows.Member(course, member.betweenSizes()));
         });
         events.addAll(stored.events());
         deletion = stored.deletion();
         // What has changed during a long absence would be dated now.
-        if (restored.values().stream()
+        if (restoredSeries.values().stream()
                 .anyMatch(member -> !member.course().recent().isEmpty())) {
             leader = stored.leader();
             alarms = stored.alarms();
@@ -125,7 +125,7 @@ public final class ClusterHistory {
 
     private MemberSeries newSeries(Url endpoint, Address host) {
         var series = new MemberSeries(host);
-        Optional.ofNullable(restored.get(endpoint.toString())).ifPresent(member -> {
+        Optional.ofNullable(restoredSeries.get(endpoint.toString())).ifPresent(member -> {
             series.recent.addAll(member.course().recent());
             series.sizes.addAll(member.course().sizes());
             series.secondsBetweenSizes = member.betweenSizes().toSeconds();
@@ -136,20 +136,20 @@ public final class ClusterHistory {
     /// `sampled`: the observation's metrics are new.
     synchronized void addObservation(ClusterState seen, boolean sampled) {
         var asked = seen.endpoints().stream()
-                .map(view -> dialed.apply(view.endpoint()))
+                .map(view -> toDialedUrl.apply(view.endpoint()))
                 .toList();
         byEndpoint.keySet().retainAll(asked);
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();
-            var series =
-                    byEndpoint.computeIfAbsent(dialed.apply(view.endpoint()), endpoint -> newSeries(endpoint, host));
+            var series = byEndpoint.computeIfAbsent(
+                    toDialedUrl.apply(view.endpoint()), endpoint -> newSeries(endpoint, host));
             series.host = host;
             if (sampled) {
                 seen.exam().of(view.endpoint()).ifPresent(vitals -> addMetrics(series, vitals, seen.at()));
             }
             addPoint(series, toPoint(view, series, seen.at()), view);
         }
-        restored.clear();
+        restoredSeries.clear();
     }
 
     private static Past.Point toPoint(EndpointView view, MemberSeries series, Instant at) {
@@ -188,8 +188,8 @@ public final class ClusterHistory {
         if (series.recent.isEmpty()
                 || before.up() != point.up()
                 || before.leader() != point.leader()
-                || Math.abs(point.second() - before.second()) >= BETWEEN_POINTS.toSeconds()) {
-            appendBounded(series.recent, point, POINTS);
+                || Math.abs(point.second() - before.second()) >= POINT_INTERVAL.toSeconds()) {
+            appendBounded(series.recent, point, MAX_POINTS);
             if (point.up()) {
                 addSizePoint(series, point);
             }
@@ -202,22 +202,23 @@ public final class ClusterHistory {
         if (!sizes.isEmpty() && point.second() - sizes.getLast().second() < series.secondsBetweenSizes) {
             return;
         }
-        if (sizes.size() == SIZES && series.secondsBetweenSizes * 2 * SIZES <= SIZES_KEPT.toSeconds()) {
-            for (var index = SIZES - 1; index > 0; index -= 2) {
+        if (sizes.size() == MAX_SIZE_POINTS
+                && series.secondsBetweenSizes * 2 * MAX_SIZE_POINTS <= SIZE_RETENTION.toSeconds()) {
+            for (var index = MAX_SIZE_POINTS - 1; index > 0; index -= 2) {
                 sizes.remove(index);
             }
             series.secondsBetweenSizes *= 2;
         }
-        appendBounded(sizes, point, SIZES);
+        appendBounded(sizes, point, MAX_SIZE_POINTS);
     }
 
     private void addMetrics(MemberSeries series, Vitals vitals, Instant at) {
-        var started = vitals.latest().flatMap(Metrics::started);
-        if (started.isPresent()) {
-            if (series.started.isPresent() && !series.started.equals(started)) {
+        var startedAt = vitals.latest().flatMap(Metrics::started);
+        if (startedAt.isPresent()) {
+            if (series.startedAt.isPresent() && !series.startedAt.equals(startedAt)) {
                 addEvent(at, "etcd on " + series.host + " was started anew.");
             }
-            series.started = started;
+            series.startedAt = startedAt;
         }
         var syncs = vitals.gained().map(gain -> gain.timesOf(Metric.WAL_FSYNC)).filter(times -> times.count() > 0);
         series.fsyncMillis =
@@ -225,11 +226,11 @@ public final class ClusterHistory {
         if (syncs.isEmpty()) {
             return;
         }
-        var slow = series.fsyncMillis > (series.slow ? SLOW_FSYNC_MILLIS / 2 : SLOW_FSYNC_MILLIS);
-        if (slow != series.slow && (slow || syncs.get().count() >= ENOUGH_SYNCS)) {
-            series.slow = slow;
+        var isFsyncSlow = series.fsyncMillis > (series.isFsyncSlow ? SLOW_FSYNC_MILLIS / 2 : SLOW_FSYNC_MILLIS);
+        if (isFsyncSlow != series.isFsyncSlow && (isFsyncSlow || syncs.get().count() >= MIN_FSYNC_SAMPLES)) {
+            series.isFsyncSlow = isFsyncSlow;
             var time = Amounts.duration(Duration.ofMillis(series.fsyncMillis));
-            addEvent(at, "fsync on " + series.host + (slow ? " rose to " : " fell to ") + time + ".");
+            addEvent(at, "fsync on " + series.host + (isFsyncSlow ? " rose to " : " fell to ") + time + ".");
         }
     }
 
@@ -264,10 +265,11 @@ public final class ClusterHistory {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return Optional.empty();
         }
-        var before = counted.filter(then -> then.cluster().equals(clear.id())).map(ClusterKeyCount::count);
+        var before =
+                lastKeyCount.filter(then -> then.cluster().equals(clear.id())).map(ClusterKeyCount::count);
         var now = KeyLoss.history(seen).map(KeyHistory::now);
         now.ifPresent(count -> {
-            counted = Optional.of(new ClusterKeyCount(clear.id(), count));
+            lastKeyCount = Optional.of(new ClusterKeyCount(clear.id(), count));
             deletion = deletion.filter(then -> then.fall().before().isHalvedAt(count));
         });
         return before.flatMap(had -> now.filter(has -> had.isHalvedAt(has) && has.revision() > had.revision())
@@ -292,13 +294,13 @@ public final class ClusterHistory {
 
     synchronized void noteDeletion(Instant at, KeyFall fall) {
         deletion = deletion.filter(known -> known.fall().isInBulk() && !fall.isInBulk())
-                .or(() -> counted.map(now -> new Past.Deletion(at, now.cluster(), fall)));
+                .or(() -> lastKeyCount.map(now -> new Past.Deletion(at, now.cluster(), fall)));
         var change = "from " + fall.before().keys() + " to " + fall.after().keys();
         addEvent(at, "The number of keys fell " + change + ".");
     }
 
     private void addEvent(Instant at, String text) {
-        appendBounded(events, new Past.Event(at, text), EVENTS);
+        appendBounded(events, new Past.Event(at, text), MAX_EVENTS);
         eventsNoted++;
     }
 

@@ -37,22 +37,22 @@ public final class EndpointPoller {
     private static final Logger LOG = LoggerFactory.getLogger(EndpointPoller.class);
     private static final Duration DEADLINE = Duration.ofSeconds(2);
     /// etcd logs each handshake that only reads its certificate as a rejected connection.
-    private static final Duration BETWEEN_HANDSHAKES = Duration.ofHours(1);
+    private static final Duration HANDSHAKE_INTERVAL = Duration.ofHours(1);
 
-    private static final Duration AFTER_A_CHANGE = Duration.ofMinutes(1);
+    private static final Duration MIN_HANDSHAKE_INTERVAL = Duration.ofMinutes(1);
 
     /// Between two samples while one shows load, so that a single bad one calls nobody.
-    private static final Duration UNDER_LOAD = Duration.ofSeconds(30);
+    private static final Duration LOAD_SAMPLE_INTERVAL = Duration.ofSeconds(30);
 
     private final ClusterReader cluster;
-    private final ClusterReader briefly;
-    private final WatchEnvironment around;
+    private final ClusterReader pollReader;
+    private final WatchEnvironment environment;
     private final Observer observer;
     private final ClusterHistory history;
     private final PollScheduler pollScheduler;
 
     private final RevisionDropTracker revisions = new RevisionDropTracker();
-    private Optional<PollResult> last = Optional.empty();
+    private Optional<PollResult> lastPoll = Optional.empty();
     private Duration sampleDue;
     private volatile PollScheduler.QueueTicket ticket = new PollScheduler.QueueTicket();
 
@@ -61,17 +61,17 @@ public final class EndpointPoller {
     /// The first sample waits for `firstSample`, so that those of many clusters do not come at once.
     public EndpointPoller(
             ClusterReader cluster,
-            WatchEnvironment around,
+            WatchEnvironment environment,
             ClusterHistory history,
             PollScheduler pollScheduler,
             Duration firstSample) {
         this.cluster = LowLoadReader.forDiagnosis(cluster);
-        briefly = LowLoadReader.forPolling(cluster);
-        this.around = around;
-        observer = new Observer(around.clock());
+        pollReader = LowLoadReader.forPolling(cluster);
+        this.environment = environment;
+        observer = new Observer(environment.clock());
         this.history = history;
         this.pollScheduler = pollScheduler;
-        sampleDue = around.clock().elapsed().plus(firstSample);
+        sampleDue = environment.clock().elapsed().plus(firstSample);
     }
 
     /// With `fresh`, the metrics are read even if they are not due. A cluster that `isSuspect` does not queue with the
@@ -90,34 +90,34 @@ public final class EndpointPoller {
 
     /// Whether the findings on load are too old to be judged by.
     public boolean isSampleOverdue() {
-        return around.clock().elapsed().minus(sampleDue).compareTo(UNDER_LOAD) > 0;
+        return environment.clock().elapsed().minus(sampleDue).compareTo(LOAD_SAMPLE_INTERVAL) > 0;
     }
 
-    private boolean hasScheduleChanged(ClusterState known) {
-        return !around.schedules().apply(known.name()).equals(known.schedule());
+    private boolean hasNewSnapshotState(ClusterState known) {
+        return !environment.schedules().apply(known.name()).equals(known.schedule());
     }
 
     private boolean hasLostData() {
-        return last.filter(before -> !before.losses().isEmpty()).isPresent();
+        return lastPoll.filter(before -> !before.losses().isEmpty()).isPresent();
     }
 
     private PollResult pollOnce(boolean fresh, boolean isSuspect) throws InterruptedException {
 
-        var kind = last.map(before -> before.seen().answered().isEmpty()
+        var kind = lastPoll.map(before -> before.seen().answered().isEmpty()
                         ? PollScheduler.Priority.AFTER_SILENCE
                         : PollScheduler.Priority.CONNECTED)
                 .orElse(PollScheduler.Priority.FIRST);
         var polled = pollScheduler.observeInTurn(isSuspect ? PollScheduler.Priority.SUSPECT : kind, ticket, () -> {
             ticket = new PollScheduler.QueueTicket();
-            return observer.observe(briefly, Purpose.POLL);
+            return observer.observe(pollReader, Purpose.POLL);
         });
-        var runs = around.runs().apply(polled.name());
-        var signs = changeSignature(polled, runs);
-        var now = around.clock().elapsed();
+        var runs = environment.runs().apply(polled.name());
+        var signature = changeSignature(polled, runs);
+        var now = environment.clock().elapsed();
         // Only some observations are stored, so the stored revision may be lower than both.
         var higher = revisions.findStateBeforeDrop(polled).map(this::withPast);
         var changed = higher.isPresent()
-                || last.filter(before -> !before.signs().equals(signs)).isPresent();
+                || lastPoll.filter(before -> !before.signs().equals(signature)).isPresent();
         if (fresh || changed) {
             sampleDue = now;
         }
@@ -129,29 +129,29 @@ public final class EndpointPoller {
                 : Optional.<Map<Url, Vitals>>empty();
         PollResult result;
         if (sample.isPresent()) {
-            result = evaluateAnew(polled, runs, signs, sample.get(), true);
+            result = evaluateAnew(polled, runs, signature, sample.get(), true);
             var isUnderLoad =
                     result.findings().stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD);
-            sampleDue = now.plus(isUnderLoad ? UNDER_LOAD : pollScheduler.sampleInterval());
+            sampleDue = now.plus(isUnderLoad ? LOAD_SAMPLE_INTERVAL : pollScheduler.sampleInterval());
         } else if (changed
-                || last.isEmpty()
+                || lastPoll.isEmpty()
                 || hasLostData()
-                || hasScheduleChanged(last.get().seen())) {
-            var known = last.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
-            result = evaluateAnew(polled, runs, signs, known, false);
+                || hasNewSnapshotState(lastPoll.get().seen())) {
+            var known = lastPoll.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
+            result = evaluateAnew(polled, runs, signature, known, false);
         } else {
-            result = reuseFindings(polled, last.get());
+            result = reuseFindings(polled, lastPoll.get());
         }
-        last = Optional.of(result);
+        lastPoll = Optional.of(result);
         return result;
     }
 
     private PollResult evaluateAnew(
-            ClusterState polled, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled)
+            ClusterState polled, List<OpenRun> runs, String signature, Map<Url, Vitals> vitals, boolean sampled)
             throws InterruptedException {
         var snapshots = cluster.etcd().listSnapshots();
         var read = new ClusterState(polled.name(), polled.at(), polled.endpoints(), List.of(), snapshots)
-                .with(around.schedules().apply(polled.name()))
+                .with(environment.schedules().apply(polled.name()))
                 .with(new Examination(Map.of(), vitals, runs));
         history.addObservation(read, sampled);
         history.noteLeaderAndAlarms(read);
@@ -160,23 +160,24 @@ public final class EndpointPoller {
         }
         var seen = withPast(read);
         var findings = Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past())));
-        return toResult(seen, findings, signs, findDefragmenting(seen));
+        return toResult(seen, findings, signature, findDefragmenting(seen));
     }
 
     /// A record that cannot be read must not hide an outage.
     private ClusterState withPast(ClusterState seen) {
         try {
-            return around.remembering().apply(seen);
+            return environment.remembering().apply(seen);
         } catch (AuditRecord.StoreException e) {
             LOG.warn("I watch {} without its past: {}", seen.name(), e.getMessage());
             return seen;
         }
     }
 
-    private PollResult toResult(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
-        var planned = around.planned().apply(seen.name());
+    private PollResult toResult(
+            ClusterState seen, List<Finding> findings, String signature, Set<String> defragmenting) {
+        var planned = environment.planned().apply(seen.name());
         var losses = revisions.noteLosses(seen, planned);
-        return new PollResult(seen, findings, signs, defragmenting, planned, losses, history.massDeletion());
+        return new PollResult(seen, findings, signature, defragmenting, planned, losses, history.massDeletion());
     }
 
     /// Only the history has the exact revision, and a compaction may come at any moment.
@@ -195,7 +196,7 @@ public final class EndpointPoller {
             return Set.of();
         }
         var flagged = BlockedMember.endpoints(seen);
-        var before = last.map(PollResult::defragmenting).orElse(Set.of());
+        var before = lastPoll.map(PollResult::defragmenting).orElse(Set.of());
         return seen.endpoints().stream()
                 .filter(view -> flagged.contains(view.endpoint())
                         || (servesOnlyMetrics(view, seen)
@@ -253,9 +254,9 @@ public final class EndpointPoller {
 
     /// A change may be a restart with new certificates.
     private Examination readCertificatesIfDue(ClusterState polled, boolean changed) throws InterruptedException {
-        var now = around.clock().elapsed();
+        var now = environment.clock().elapsed();
         var due = lastHandshakes
-                .map(then -> now.minus(then).compareTo(changed ? AFTER_A_CHANGE : BETWEEN_HANDSHAKES) >= 0)
+                .map(then -> now.minus(then).compareTo(changed ? MIN_HANDSHAKE_INTERVAL : HANDSHAKE_INTERVAL) >= 0)
                 .orElse(true);
         var urls = polled.endpoints().stream().map(EndpointView::endpoint);
         if (!due || urls.noneMatch(url -> url.scheme().equals("https"))) {
@@ -270,26 +271,26 @@ public final class EndpointPoller {
         var read = ports.of(endpoint)
                 .filter(withPorts -> withPorts.latest().isPresent())
                 .orElseGet(() -> cluster.etcd().readVitals(endpoint, Set.of(Vitals.Part.METRICS), DEADLINE));
-        return last.flatMap(before -> before.seen().exam().of(endpoint))
+        return lastPoll.flatMap(before -> before.seen().exam().of(endpoint))
                 .map(read::following)
                 .orElse(read);
     }
 
     private static String changeSignature(ClusterState seen, List<OpenRun> runs) {
-        var signs = new StringJoiner(" ");
+        var signature = new StringJoiner(" ");
         for (var view : seen.endpoints()) {
             switch (view) {
-                case EndpointView.Silent silent -> signs.add(silent.kind().name());
+                case EndpointView.Silent silent -> signature.add(silent.kind().name());
                 case EndpointView.Answered(_, _, var status, var reading) -> {
-                    signs.add(status.clusterId() + "/" + status.memberId() + "/" + status.version() + "/"
+                    signature.add(status.clusterId() + "/" + status.memberId() + "/" + status.version() + "/"
                             + status.leader() + "/" + status.term());
                     if (reading instanceof EndpointView.Current(_, var members, var alarms)) {
-                        signs.add(members.hashCode() + "/" + alarms);
+                        signature.add(members.hashCode() + "/" + alarms);
                     }
                 }
             }
         }
-        runs.stream().filter(OpenRun::isUnderWay).forEach(run -> signs.add(run.plan() + "/" + run.state()));
-        return signs.toString();
+        runs.stream().filter(OpenRun::isUnderWay).forEach(run -> signature.add(run.plan() + "/" + run.state()));
+        return signature.toString();
     }
 }

@@ -9,7 +9,7 @@ public final class FaultKeys {
     /// Nothing of the cluster answers.
     public static final String SILENCE = "silence";
     /// The members turn the bot away.
-    public static final String SHUT_OUT = "shut-out";
+    public static final String ACCESS_DENIED = "shut-out";
     public static final String SPLIT = "split";
     /// Followed by what tells this loss from an earlier one.
     public static final String LOST_DATA = "lost-data/";
@@ -21,20 +21,20 @@ public final class FaultKeys {
     private FaultKeys() {}
 
     /// Whether the fault key says that the cluster is not seen to serve as one.
-    public static boolean isOutage(String mark) {
-        return Set.of(QUORUM, SILENCE, SHUT_OUT, SPLIT).contains(mark);
+    public static boolean isOutage(String faultKey) {
+        return Set.of(QUORUM, SILENCE, ACCESS_DENIED, SPLIT).contains(faultKey);
     }
 
-    public static boolean isLostData(String mark) {
-        return mark.startsWith(LOST_DATA);
+    public static boolean isLostData(String faultKey) {
+        return faultKey.startsWith(LOST_DATA);
     }
 
-    public static boolean isOutageOrLoss(String mark) {
-        return isOutage(mark) || isLostData(mark);
+    public static boolean isOutageOrLoss(String faultKey) {
+        return isOutage(faultKey) || isLostData(faultKey);
     }
 
     /// An outage that looks different from one observation to the next is still one.
-    public static String kindOf(String mark) {
-        return isOutage(mark) ? QUORUM : isLostData(mark) ? LOST_DATA : mark;
+    public static String kindOf(String faultKey) {
+        return isOutage(faultKey) ? QUORUM : isLostData(faultKey) ? LOST_DATA : faultKey;
     }
 }

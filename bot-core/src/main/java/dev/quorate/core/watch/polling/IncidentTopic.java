@@ -14,7 +14,7 @@ public record IncidentTopic(String name) {
     public static final IncidentTopic CERTIFICATES = new IncidentTopic("certificates");
     public static final IncidentTopic NETWORK = new IncidentTopic("network");
 
-    public static final IncidentTopic LATE = new IncidentTopic("late");
+    public static final IncidentTopic BOT_LATE = new IncidentTopic("late");
     public static final IncidentTopic PAGING = new IncidentTopic("paging");
     public static final IncidentTopic DELETED_KEYS = new IncidentTopic("keys-deleted");
     public static final IncidentTopic DIFFERENT_DATA = new IncidentTopic("data-differs");
@@ -22,7 +22,7 @@ public record IncidentTopic(String name) {
 
     /// Whether it says nothing about any cluster.
     public boolean isAboutBot() {
-        return equals(LATE) || equals(PAGING);
+        return equals(BOT_LATE) || equals(PAGING);
     }
 
     public boolean isAboutSnapshots() {

@@ -48,10 +48,10 @@ public record PollResult(
     }
 
     /// Whether it shows how the cluster is, even if that is down. A refused connection shows a member that is.
-    public boolean showsCluster() {
+    public boolean isConclusive() {
         var isReached = !seen.answered().isEmpty()
                 || !silentHosts(EndpointView.Silence.REFUSED).isEmpty();
-        return hasQuorumRead() || (isReached && !StatusHeadline.cannotSee(seen, findings));
+        return hasQuorumRead() || (isReached && !StatusHeadline.mayBeBotSideOutage(seen, findings));
     }
 
     /// The hosts whose endpoints are silent in this way.

@@ -29,15 +29,15 @@ public final class PollScheduler {
 
     /// An observation that takes longer, not counting the time in which the bot had no CPU, is waiting for the
     /// network. It lets the next one begin.
-    private static final Duration TURN = Duration.ofSeconds(1);
+    private static final Duration TURN_LENGTH = Duration.ofSeconds(1);
 
     /// So that observations of dead hosts cannot hold all turns of a starved bot.
-    private static final int MOST_TURNS = 10;
+    private static final int MAX_TURNS = 10;
 
     /// A bot that has lost this much of the last minute has to choose between its observations.
-    private static final Duration STARVED = Duration.ofSeconds(10);
+    private static final Duration STARVED_STALL = Duration.ofSeconds(10);
 
-    private static final Duration GIVING_WAY = Duration.ofSeconds(2);
+    private static final Duration MAX_YIELD = Duration.ofSeconds(2);
 
     interface Work<T> {
         T run() throws InterruptedException;
@@ -67,38 +67,38 @@ public final class PollScheduler {
         }
     }
 
-    private final Semaphore first = new Semaphore(CONNECTING_AT_ONCE, true);
-    private final Semaphore connected = new Semaphore(CONNECTED_AT_ONCE, true);
-    private final Semaphore afterSilence = new Semaphore(CONNECTING_AT_ONCE, true);
-    private final Semaphore suspect = new Semaphore(SUSPECTS_AT_ONCE, true);
+    private final Semaphore firstPollTurns = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore connectedTurns = new Semaphore(CONNECTED_AT_ONCE, true);
+    private final Semaphore reconnectTurns = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore suspectTurns = new Semaphore(SUSPECTS_AT_ONCE, true);
     private final Semaphore urgentSamples = new Semaphore(CONNECTING_AT_ONCE, true);
-    private final Semaphore outage = new Semaphore(CONNECTING_AT_ONCE, true);
-    private final Semaphore diagnosing = new Semaphore(DIAGNOSES_AT_ONCE);
+    private final Semaphore outageTurns = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore diagnosisTurns = new Semaphore(DIAGNOSES_AT_ONCE);
 
     /// The ends of the observations under way that are urgent, or have outlasted a turn.
-    private final Set<CountDownLatch> pressing = ConcurrentHashMap.newKeySet();
+    private final Set<CountDownLatch> urgentUnderWay = ConcurrentHashMap.newKeySet();
 
-    private final Duration forAllSamples;
-    private final Duration every;
+    private final Duration sampleCycle;
+    private final Duration pollInterval;
     private final Clock clock;
     private double samplesLeft = SAMPLES_AT_ONCE;
-    private Duration counted;
+    private Duration budgetRefilledAt;
 
-    public PollScheduler(long endpoints, Duration every, Clock clock) {
+    public PollScheduler(long endpoints, Duration pollInterval, Clock clock) {
         // A fifth is left for the samples that a change asks for.
-        forAllSamples = Duration.ofMillis(1250 * endpoints / SAMPLES_A_SECOND);
-        this.every = every;
+        sampleCycle = Duration.ofMillis(1250 * endpoints / SAMPLES_A_SECOND);
+        this.pollInterval = pollInterval;
         this.clock = clock;
-        counted = clock.elapsed();
+        budgetRefilledAt = clock.elapsed();
     }
 
     public Duration sampleInterval() {
-        return Collections.max(List.of(forAllSamples, every.multipliedBy(POLLS_BETWEEN_SAMPLES)));
+        return Collections.max(List.of(sampleCycle, pollInterval.multipliedBy(POLLS_BETWEEN_SAMPLES)));
     }
 
     /// Returns when the cluster at this share of the list takes its first sample.
     public Duration firstSampleDelay(int index, int of) {
-        return forAllSamples.multipliedBy(index).dividedBy(of);
+        return sampleCycle.multipliedBy(index).dividedBy(of);
     }
 
     <T> T observeInTurn(Priority kind, Work<T> observation) throws InterruptedException {
@@ -109,11 +109,11 @@ public final class PollScheduler {
     /// SUSPECT one.
     <T> T observeInTurn(Priority kind, QueueTicket ticket, Work<T> observation) throws InterruptedException {
         var turns = switch (kind) {
-            case FIRST -> first;
-            case CONNECTED -> connected;
-            case AFTER_SILENCE -> afterSilence;
-            case SUSPECT -> suspect;
-            case OUTAGE -> outage;
+            case FIRST -> firstPollTurns;
+            case CONNECTED -> connectedTurns;
+            case AFTER_SILENCE -> reconnectTurns;
+            case SUSPECT -> suspectTurns;
+            case OUTAGE -> outageTurns;
         };
         if (kind.isUrgent()) {
             turns.acquire();
@@ -127,11 +127,11 @@ public final class PollScheduler {
     /// Polls come before routine samples. Urgent samples have turns of their own, and borrow from the rate of the
     /// others.
     <T> Optional<T> trySample(Priority kind, int members, Work<T> sample) throws InterruptedException {
-        var turns = kind.isUrgent() ? urgentSamples : first;
+        var turns = kind.isUrgent() ? urgentSamples : firstPollTurns;
         // Unlike `tryAcquire()`, this does not pass those that wait.
         var hasTurn = kind.isUrgent()
-                ? turns.tryAcquire(TURN.toMillis(), TimeUnit.MILLISECONDS)
-                : !connected.hasQueuedThreads() && !mustYield() && turns.tryAcquire(0, TimeUnit.SECONDS);
+                ? turns.tryAcquire(TURN_LENGTH.toMillis(), TimeUnit.MILLISECONDS)
+                : !connectedTurns.hasQueuedThreads() && !mustYield() && turns.tryAcquire(0, TimeUnit.SECONDS);
         if (!hasTurn) {
             return Optional.empty();
         }
@@ -144,21 +144,21 @@ public final class PollScheduler {
 
     /// For an observation that logs in on hosts. Empty if too many are under way.
     <T> Optional<T> tryDiagnose(Work<T> observation) throws InterruptedException {
-        if (!diagnosing.tryAcquire()) {
+        if (!diagnosisTurns.tryAcquire()) {
             return Optional.empty();
         }
         try {
             return Optional.of(observation.run());
         } finally {
-            diagnosing.release();
+            diagnosisTurns.release();
         }
     }
 
     private synchronized boolean takeSampleBudget(int members, int credit) {
         var now = clock.elapsed();
-        samplesLeft =
-                Math.min(SAMPLES_AT_ONCE, samplesLeft + now.minus(counted).toMillis() * SAMPLES_A_SECOND / 1000.0);
-        counted = now;
+        samplesLeft = Math.min(
+                SAMPLES_AT_ONCE, samplesLeft + now.minus(budgetRefilledAt).toMillis() * SAMPLES_A_SECOND / 1000.0);
+        budgetRefilledAt = now;
         if (samplesLeft + credit <= 0) {
             return false;
         }
@@ -172,7 +172,7 @@ public final class PollScheduler {
         var _ = turn.thenRun(turns::release);
         try {
             if (kind.isUrgent()) {
-                pressing.add(ended);
+                urgentUnderWay.add(ended);
             }
             Thread.startVirtualThread(() -> {
                 awaitEndOfTurn(ended);
@@ -181,7 +181,7 @@ public final class PollScheduler {
             return work.run();
         } finally {
             ended.countDown();
-            pressing.remove(ended);
+            urgentUnderWay.remove(ended);
             turn.complete(true);
         }
     }
@@ -224,8 +224,8 @@ public final class PollScheduler {
     }
 
     private boolean mustYield() {
-        return (!pressing.isEmpty() || first.hasQueuedThreads())
-                && clock.recentStall().compareTo(STARVED) >= 0;
+        return (!urgentUnderWay.isEmpty() || firstPollTurns.hasQueuedThreads())
+                && clock.recentStall().compareTo(STARVED_STALL) >= 0;
     }
 
     /// A timeout counts only if the bot had the CPU meanwhile. If routine observations used all of it, a frozen
@@ -235,24 +235,24 @@ public final class PollScheduler {
         if (!mustYield()) {
             return;
         }
-        if (kind == Priority.CONNECTED && first.hasQueuedThreads()) {
-            clock.pause(every);
+        if (kind == Priority.CONNECTED && firstPollTurns.hasQueuedThreads()) {
+            clock.pause(pollInterval);
         }
-        var other = pressing.stream().findAny();
+        var other = urgentUnderWay.stream().findAny();
         if (other.isPresent() && kind != Priority.FIRST) {
-            var _ = other.get().await(GIVING_WAY.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = other.get().await(MAX_YIELD.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
     private void awaitEndOfTurn(CountDownLatch ended) {
-        var left = TURN;
-        for (var count = 0; count < MOST_TURNS && left.isPositive() && ended.getCount() > 0; count++) {
-            var within = Collections.min(List.of(left, TURN));
+        var left = TURN_LENGTH;
+        for (var count = 0; count < MAX_TURNS && left.isPositive() && ended.getCount() > 0; count++) {
+            var within = Collections.min(List.of(left, TURN_LENGTH));
             left = clock.measureStall(() -> endsWithin(ended, within)).lost();
-            pressing.add(ended);
+            urgentUnderWay.add(ended);
         }
         if (ended.getCount() == 0) {
-            pressing.remove(ended);
+            urgentUnderWay.remove(ended);
         }
     }
 

@@ -16,7 +16,7 @@ final class RevisionDropTracker {
     private record LastWithQuorum(ClusterState seen, ClusterHealth.Clear health, boolean hadGivenUpWrites) {}
 
     private Optional<LastWithQuorum> last = Optional.empty();
-    private Optional<Instant> fell = Optional.empty();
+    private Optional<Instant> droppedAt = Optional.empty();
 
     /// Returns the last observation with a quorum, if the cluster has less now.
     Optional<ClusterState> findStateBeforeDrop(ClusterState now) {
@@ -36,14 +36,14 @@ final class RevisionDropTracker {
         var isAnnounced = planned.lostWrites()
                 && last.filter(LastWithQuorum::hadGivenUpWrites).isEmpty();
         if (lost.isEmpty() || isAnnounced) {
-            fell = Optional.empty();
+            droppedAt = Optional.empty();
         } else if (findStateBeforeDrop(seen).isPresent()) {
-            fell = Optional.of(seen.at());
+            droppedAt = Optional.of(seen.at());
         }
         last = Optional.of(new LastWithQuorum(seen, clear, planned.lostWrites()));
         return Stream.concat(
                         lost.filter(_ -> !planned.lostWrites()).map(Sighting::revision).stream(),
-                        fell.map(Instant::toEpochMilli).stream())
+                        droppedAt.map(Instant::toEpochMilli).stream())
                 .map(number -> FaultKeys.LOST_DATA + number)
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -16,8 +16,8 @@ public record WatchStore(Outbox outbox) {
     private static final String OWNER = "watch";
 
     /// Each row is a list of fields, which may hold any text.
-    public List<List<String>> read(String page) {
-        return outbox.metadata(OWNER, page).stream()
+    public List<List<String>> read(String storeKey) {
+        return outbox.metadata(OWNER, storeKey).stream()
                 .flatMap(String::lines)
                 .map(line -> Stream.of(line.split(" ", -1))
                         .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
@@ -25,14 +25,14 @@ public record WatchStore(Outbox outbox) {
                 .toList();
     }
 
-    public void write(String page, List<List<String>> rows) {
-        write(Map.of(page, rows));
+    public void write(String storeKey, List<List<String>> rows) {
+        write(Map.of(storeKey, rows));
     }
 
     /// Writes several pages at once.
     void write(Map<String, List<List<String>>> pages) {
         var texts = pages.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, page -> encodeRows(page.getValue())));
+                .collect(Collectors.toMap(Map.Entry::getKey, storeKey -> encodeRows(storeKey.getValue())));
         outbox.markDelivered(OWNER, List.of(), texts);
     }
 

@@ -56,7 +56,7 @@ final class MirroredRunTest {
         post.auditRecord.append(story.run(), 1, Samples.AT, new RunEvent.Permitted(List.of("bob")));
         post.auditRecord.append(story.run(), 2, Samples.AT.plusSeconds(9), new RunEvent.Closed(RunState.DONE, "done"));
         post.outbox.markDelivered(
-                "chat", List.of(), Map.of(QuorumPictureSender.metadataKey(story.run()), QuorumPictureSender.OWED));
+                "chat", List.of(), Map.of(QuorumPictureSender.metadataKey(story.run()), QuorumPictureSender.PENDING));
         post.approvers(_ -> List.of());
         post.run(Duration.ofMinutes(5));
         assertThat(post.chat.standing()).singleElement().satisfies(message -> {

@@ -48,7 +48,7 @@ final class HostNameMatcherTest {
     void a_wiped_member_is_known_by_its_settings_where_the_bot_cannot_resolve_its_name() {
         var seen = scene().silent(2).host(2, SceneHost::wiped).state();
 
-        assertThat(names(seen, DnsAnswers.NOTHING)).containsEntry(Scene.address(2), SECOND);
+        assertThat(names(seen, DnsAnswers.NONE)).containsEntry(Scene.address(2), SECOND);
     }
 
     @Test
@@ -58,7 +58,7 @@ final class HostNameMatcherTest {
 
         assertThat(names(seen, new DnsAnswers(Map.of(SECOND, address, Scene.address(2), address))))
                 .containsEntry(Scene.address(2), SECOND);
-        assertThat(names(seen, DnsAnswers.NOTHING)).doesNotContainKey(Scene.address(2));
+        assertThat(names(seen, DnsAnswers.NONE)).doesNotContainKey(Scene.address(2));
     }
 
     @Test
@@ -71,7 +71,7 @@ final class HostNameMatcherTest {
                 })
                 .state();
 
-        assertThat(names(seen, DnsAnswers.NOTHING, Scene.address(4))).doesNotContainValue(SECOND);
+        assertThat(names(seen, DnsAnswers.NONE, Scene.address(4))).doesNotContainValue(SECOND);
     }
 
     @Test
@@ -85,7 +85,7 @@ final class HostNameMatcherTest {
                 })
                 .state();
 
-        assertThat(names(seen, DnsAnswers.NOTHING)).doesNotContainValue(SECOND);
+        assertThat(names(seen, DnsAnswers.NONE)).doesNotContainValue(SECOND);
     }
 
     @Test
@@ -96,7 +96,7 @@ final class HostNameMatcherTest {
                 })
                 .state();
 
-        assertThat(names(seen, DnsAnswers.NOTHING)).doesNotContainValue(SECOND);
+        assertThat(names(seen, DnsAnswers.NONE)).doesNotContainValue(SECOND);
     }
 
     /// A default method would pass a member's own name on, or drop the call.

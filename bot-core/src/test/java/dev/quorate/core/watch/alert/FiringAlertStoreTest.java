@@ -56,7 +56,7 @@ final class FiringAlertStoreTest {
                                 List.of("b", "PostgresDown", "", "", at, at, "false")));
         assertThat(alertsIn(outbox).listFiring())
                 .extracting(FiringAlert::topic)
-                .containsExactly(IncidentTopic.MEMBERS, AlertText.OTHER);
+                .containsExactly(IncidentTopic.MEMBERS, AlertText.OTHER_TOPIC);
     }
 
     @Test

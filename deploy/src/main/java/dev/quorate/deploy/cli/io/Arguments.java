@@ -72,7 +72,7 @@ public final class Arguments {
     }
 
     public Path configFile() {
-        return get(Option.CONFIG).orElse(Usage.CONFIG);
+        return get(Option.CONFIG).orElse(Usage.DEFAULT_CONFIG);
     }
 
     public boolean wantsJson() {

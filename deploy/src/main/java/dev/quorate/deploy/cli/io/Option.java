@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /// An option of a command. `names` ends with the long name, and `label` stands for the value in the help.
 public record Option<T>(List<String> names, String label, Class<T> type, String help) {
     public static final Option<Path> CONFIG =
-            file("--config", "The configuration file. Default: " + Usage.CONFIG + ".");
+            file("--config", "The configuration file. Default: " + Usage.DEFAULT_CONFIG + ".");
     public static final Option<Boolean> JSON = flag("--json", "Print one JSON object per line.");
 
     public Option {

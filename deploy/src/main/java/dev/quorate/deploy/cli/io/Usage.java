@@ -22,10 +22,10 @@ public record Usage(
         List<String> examples,
         List<Usage> subcommands) {
     /// Where a package installs the configuration.
-    public static final Path CONFIG = Path.of("/etc/quorate/quorate.yaml");
+    public static final Path DEFAULT_CONFIG = Path.of("/etc/quorate/quorate.yaml");
 
     private static final int WIDTH = 110;
-    private static final int MOST_EXAMPLES = 6;
+    private static final int MAX_EXAMPLES = 6;
 
     public Usage {
         options = List.copyOf(options);
@@ -48,7 +48,7 @@ public record Usage(
         var names = Stream.of(subcommands).map(Usage::name).toList();
         var examples = Stream.of(subcommands)
                 .flatMap(usage -> usage.examples.stream().limit(1))
-                .limit(MOST_EXAMPLES)
+                .limit(MAX_EXAMPLES)
                 .toList();
         Command.Factory incomplete = (given, _, _) -> {
             throw given.usageError("Name a command: " + String.join(", ", names) + ".");
@@ -98,6 +98,6 @@ public record Usage(
         var name = config.toString();
         var word = name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
         return (System.getenv("SUDO_USER") != null && SetupWizard.isRoot() ? "sudo " : "") + "quorate " + command
-                + (config.equals(CONFIG) ? "" : " --config " + word);
+                + (config.equals(DEFAULT_CONFIG) ? "" : " --config " + word);
     }
 }

@@ -37,11 +37,11 @@ final class BotConnection implements AutoCloseable {
 
     private final ClientOptions options;
     private final Consumer<Event> events;
-    private final CountDownLatch closing = new CountDownLatch(1);
+    private final CountDownLatch closeSignal = new CountDownLatch(1);
     private final Thread listener;
     private volatile SocketChannel channel;
-    private long lastSeen;
-    private long deadline;
+    private long lastLineNumber;
+    private long reconnectDeadline;
 
     private BotConnection(ClientOptions options, Consumer<Event> events, SocketChannel channel) {
         this.options = options;
@@ -49,7 +49,7 @@ final class BotConnection implements AutoCloseable {
         this.channel = channel;
         // A virtual thread would read through Java's poller, which delays the program's exit by 300 ms.
         this.listener = Thread.ofPlatform().daemon().name("console-feed").unstarted(this::listen);
-        this.deadline = System.nanoTime() + options.reconnectTimeout().toNanos();
+        this.reconnectDeadline = System.nanoTime() + options.reconnectTimeout().toNanos();
     }
 
     static BotConnection open(ClientOptions options, Consumer<Event> events) throws BotUnreachableException {
@@ -73,7 +73,7 @@ final class BotConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        closing.countDown();
+        closeSignal.countDown();
         disconnect();
         try {
             listener.join(CLOSE_TIMEOUT);
@@ -90,8 +90,8 @@ final class BotConnection implements AutoCloseable {
         var hello = ConsoleProtocol.newObject();
         options.room().ifPresent(room -> hello.put("room", room));
         options.as().ifPresent(as -> hello.put("as", as));
-        if (lastSeen > 0) {
-            hello.put("after", lastSeen);
+        if (lastLineNumber > 0) {
+            hello.put("after", lastLineNumber);
         }
         send(ConsoleProtocol.toLine(hello));
     }
@@ -129,7 +129,7 @@ final class BotConnection implements AutoCloseable {
     }
 
     private void readLines() {
-        var input = new BoundedLineReader(channel, ConsoleProtocol.LONGEST_ANSWER);
+        var input = new BoundedLineReader(channel, ConsoleProtocol.MAX_ANSWER_BYTES);
         try {
             for (var read = input.next(); !(read instanceof BoundedLineReader.End); read = input.next()) {
                 if (read instanceof BoundedLineReader.Line(var text)) {
@@ -144,7 +144,7 @@ final class BotConnection implements AutoCloseable {
     private void dispatch(JsonNode json) {
         if (json.has("welcome")) {
             var welcome = json.path("welcome");
-            deadline = Long.MAX_VALUE;
+            reconnectDeadline = Long.MAX_VALUE;
             var room = welcome.path("room").asText();
             var who = welcome.path("who").asText();
             events.accept(new Welcome(room, who, welcome.path("boot").asLong()));
@@ -155,22 +155,22 @@ final class BotConnection implements AutoCloseable {
             events.accept(new Candidates(lines.toList()));
         } else {
             var line = new ChatLine(json);
-            lastSeen = Math.max(lastSeen, line.number());
+            lastLineNumber = Math.max(lastLineNumber, line.number());
             events.accept(new LineReceived(line));
         }
     }
 
     /// Tries to reconnect and returns whether that succeeded.
     private boolean reconnect() throws InterruptedException {
-        if (closing.getCount() == 0) {
+        if (closeSignal.getCount() == 0) {
             return false;
         }
-        if (deadline == Long.MAX_VALUE) {
-            deadline = System.nanoTime() + options.reconnectTimeout().toNanos();
+        if (reconnectDeadline == Long.MAX_VALUE) {
+            reconnectDeadline = System.nanoTime() + options.reconnectTimeout().toNanos();
             events.accept(new Disconnected());
         }
-        while (System.nanoTime() - deadline < 0) {
-            if (closing.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
+        while (System.nanoTime() - reconnectDeadline < 0) {
+            if (closeSignal.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 return false;
             }
             if (tryConnect()) {

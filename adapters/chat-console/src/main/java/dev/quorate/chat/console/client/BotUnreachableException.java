@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /// The client could not connect to a bot. The message is one line for the person at the terminal.
 final class BotUnreachableException extends Exception {
     private static final long serialVersionUID = 1;
-    private static final String START =
+    private static final String START_ADVICE =
             "If it is just starting, try again in a few seconds. Otherwise start it with `sudo systemctl start"
                     + " quorate` or `quorate serve --config FILE`.";
 
@@ -22,10 +22,10 @@ final class BotUnreachableException extends Exception {
 
     private static String explain(Path socket, IOException cause) {
         if (Files.notExists(socket)) {
-            return "no bot listens at " + socket + ". " + START;
+            return "no bot listens at " + socket + ". " + START_ADVICE;
         }
         return cause instanceof ConnectException
-                ? "the bot that listened at " + socket + " is gone. " + START
+                ? "the bot that listened at " + socket + " is gone. " + START_ADVICE
                 : "you may not open " + socket + "; ask for the group that its directory belongs to";
     }
 }

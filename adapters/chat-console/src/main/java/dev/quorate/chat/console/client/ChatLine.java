@@ -46,15 +46,15 @@ record ChatLine(JsonNode json) {
     /// Returns the exit code for the state of a run that is over or needs a person.
     Optional<Integer> exitCode() {
         return switch (state()) {
-            case "done" -> Optional.of(ChatExitCode.GOOD);
-            case "failed", "denied", "expired", "void" -> Optional.of(ChatExitCode.BAD);
-            case "needs-person", "stopped" -> Optional.of(ChatExitCode.PERSON);
+            case "done" -> Optional.of(ChatExitCode.SUCCESS);
+            case "failed", "denied", "expired", "void" -> Optional.of(ChatExitCode.FAILURE);
+            case "needs-person", "stopped" -> Optional.of(ChatExitCode.NEEDS_PERSON);
             default -> Optional.empty();
         };
     }
 
     boolean needsPerson() {
-        return exitCode().equals(Optional.of(ChatExitCode.PERSON));
+        return exitCode().equals(Optional.of(ChatExitCode.NEEDS_PERSON));
     }
 
     /// Checks whether this person has approved the card and more approvals are needed.

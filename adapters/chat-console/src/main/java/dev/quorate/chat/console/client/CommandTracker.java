@@ -8,7 +8,7 @@ import java.util.Set;
 /// Tracks a script's command: follows its thread and every run mentioned there, and decides when the command is
 /// finished. It only evaluates lines; it neither waits nor prints.
 final class CommandTracker {
-    private static final int MOST_OTHERS = 2000;
+    private static final int MAX_OTHER_LINES = 2000;
 
     /// Whether the command is finished.
     sealed interface CommandState {}
@@ -22,8 +22,8 @@ final class CommandTracker {
 
     private final String thread;
     private final boolean noWait;
-    private final Set<String> runs = new HashSet<>();
-    private final List<ChatLine> others = new ArrayList<>();
+    private final Set<String> followedRuns = new HashSet<>();
+    private final List<ChatLine> otherThreadLines = new ArrayList<>();
     private boolean isRequester;
     private String voter = "";
     private CommandState commandState = new Unfinished();
@@ -33,55 +33,56 @@ final class CommandTracker {
         this.noWait = noWait;
     }
 
-    CommandState verdict() {
+    CommandState commandState() {
         return commandState;
     }
 
     /// Checks whether there is a run, which continues even if the connection breaks.
     boolean hasRun() {
-        return !runs.isEmpty();
+        return !followedRuns.isEmpty();
     }
 
     /// Takes the room's next line and returns the lines to print. Our thread may name a run after its first lines
     /// arrived in another thread, so lines of other threads are kept until then.
     List<ChatLine> accept(ChatLine line) {
-        if (isOwn(line) || runs.contains(line.run())) {
-            var fresh = !line.run().isEmpty() && runs.add(line.run());
+        if (isInOwnThread(line) || followedRuns.contains(line.run())) {
+            var isNewRun = !line.run().isEmpty() && followedRuns.add(line.run());
             var shown = new ArrayList<ChatLine>(List.of(line));
-            updateVerdict(line);
-            if (fresh) {
-                catchUp(line.run(), shown);
+            updateState(line);
+            if (isNewRun) {
+                replayMissedLines(line.run(), shown);
             }
             return shown;
         }
-        others.add(line);
-        if (others.size() > MOST_OTHERS) {
-            others.removeFirst();
+        otherThreadLines.add(line);
+        if (otherThreadLines.size() > MAX_OTHER_LINES) {
+            otherThreadLines.removeFirst();
         }
         return List.of();
     }
 
-    private void catchUp(String run, List<ChatLine> shown) {
-        var missed = others.stream().filter(line -> line.run().equals(run)).toList();
-        others.removeAll(missed);
+    private void replayMissedLines(String run, List<ChatLine> shown) {
+        var missed =
+                otherThreadLines.stream().filter(line -> line.run().equals(run)).toList();
+        otherThreadLines.removeAll(missed);
         missed.forEach(line -> {
             shown.add(line);
-            updateVerdict(line);
+            updateState(line);
         });
     }
 
-    private boolean isOwn(ChatLine line) {
+    private boolean isInOwnThread(ChatLine line) {
         return line.thread().equals(thread);
     }
 
-    private void updateVerdict(ChatLine line) {
+    private void updateState(ChatLine line) {
         if (commandState instanceof Finished) {
             return;
         }
         switch (line.kind()) {
-            case "answer" -> onAnswer(line, ChatExitCode.GOOD);
-            case "health" -> onAnswer(line, line.flag("healthy") ? ChatExitCode.GOOD : ChatExitCode.BAD);
-            case "refusal", "error" -> onAnswer(line, ChatExitCode.BAD);
+            case "answer" -> onAnswer(line, ChatExitCode.SUCCESS);
+            case "health" -> onAnswer(line, line.flag("healthy") ? ChatExitCode.SUCCESS : ChatExitCode.FAILURE);
+            case "refusal", "error" -> onAnswer(line, ChatExitCode.FAILURE);
             case "plan" -> onPlan(line);
             case "card" -> onCard(line);
             case "vote" -> onVote(line);
@@ -92,7 +93,7 @@ final class CommandTracker {
 
     /// An answer finishes a question. During a run it is just one line of many.
     private void onAnswer(ChatLine line, int exitCode) {
-        if (isOwn(line) && !hasRun() && !line.flag("more")) {
+        if (isInOwnThread(line) && !hasRun() && !line.flag("more")) {
             commandState = new Finished(exitCode);
         }
     }
@@ -100,12 +101,12 @@ final class CommandTracker {
     /// A plan without a run is a preview. Nobody was asked to approve, so nothing follows.
     private void onPlan(ChatLine line) {
         if (line.run().isEmpty()) {
-            onAnswer(line, ChatExitCode.GOOD);
+            onAnswer(line, ChatExitCode.SUCCESS);
             return;
         }
-        isRequester = isRequester || isOwn(line);
-        if (noWait && isOwn(line)) {
-            commandState = new Finished(ChatExitCode.GOOD);
+        isRequester = isRequester || isInOwnThread(line);
+        if (noWait && isInOwnThread(line)) {
+            commandState = new Finished(ChatExitCode.SUCCESS);
         } else {
             onCard(line);
         }
@@ -117,19 +118,19 @@ final class CommandTracker {
         if (exitCode.isPresent()) {
             commandState = new AlmostFinished(exitCode.get());
         } else if (line.state().equals("waiting") && line.awaitsOtherApprovers(voter)) {
-            commandState = new Finished(ChatExitCode.GOOD);
+            commandState = new Finished(ChatExitCode.SUCCESS);
         }
     }
 
     /// The client that asked for the plan keeps waiting, however others vote.
     private void onVote(ChatLine line) {
-        if (!isOwn(line) || isRequester) {
+        if (!isInOwnThread(line) || isRequester) {
             return;
         }
         if (!line.flag("counted")) {
-            commandState = new Finished(ChatExitCode.BAD);
+            commandState = new Finished(ChatExitCode.FAILURE);
         } else if (noWait) {
-            commandState = new Finished(ChatExitCode.GOOD);
+            commandState = new Finished(ChatExitCode.SUCCESS);
         } else {
             voter = line.text("person");
         }
@@ -140,8 +141,8 @@ final class CommandTracker {
         var exitCode = line.exitCode();
         if (exitCode.isPresent()) {
             commandState = new Finished(exitCode.get());
-        } else if (noWait && isOwn(line)) {
-            commandState = new Finished(ChatExitCode.GOOD);
+        } else if (noWait && isInOwnThread(line)) {
+            commandState = new Finished(ChatExitCode.SUCCESS);
         } else {
             commandState = new Unfinished();
         }

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /// `in` supplies a script's commands, `out` gets its output, and `err` gets messages about the connection.
 public record ConsoleClient(ClientOptions options, InputStream in, PrintStream out, PrintStream err) {
     /// The command that means: read the commands from standard input.
-    private static final String EACH_LINE = "-";
+    private static final String STDIN_ARGUMENT = "-";
 
     /// Runs to the end and returns the exit code.
     public int run() {
@@ -22,24 +22,24 @@ public record ConsoleClient(ClientOptions options, InputStream in, PrintStream o
             if (command.isEmpty()) {
                 return InteractiveSession.runOnTerminal(options);
             }
-            return command.get().equals(EACH_LINE) ? runStdinCommands() : runCommand(command.get());
+            return command.get().equals(STDIN_ARGUMENT) ? runStdinCommands() : runCommand(command.get());
         } catch (BotUnreachableException e) {
             return reportUnreachable(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return ChatExitCode.TIME;
+            return ChatExitCode.TIMED_OUT;
         }
     }
 
     /// Sends the commands in order, even if one fails, and prints an empty line after each one's output. Returns the
     /// last exit code that was not `GOOD`.
     private int runStdinCommands() throws InterruptedException {
-        var exit = ChatExitCode.GOOD;
+        var exit = ChatExitCode.SUCCESS;
         try (var lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.isBlank()) {
                     var code = runCommand(line.strip());
-                    exit = code == ChatExitCode.GOOD ? exit : code;
+                    exit = code == ChatExitCode.SUCCESS ? exit : code;
                     out.println();
                     out.flush();
                 }

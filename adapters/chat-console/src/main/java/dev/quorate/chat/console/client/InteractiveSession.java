@@ -19,11 +19,11 @@ final class InteractiveSession {
     private final ClientOptions options;
     private final TerminalPrompt prompt;
     private final TranscriptFormatter transcript;
-    private final Thread typing = Thread.currentThread();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final Thread inputThread = Thread.currentThread();
+    private final CountDownLatch sessionEnded = new CountDownLatch(1);
     private final StepStatusLine step = new StepStatusLine();
     private boolean welcomed;
-    private volatile @Nullable Integer end;
+    private volatile @Nullable Integer forcedExitCode;
 
     InteractiveSession(ClientOptions options, Terminal terminal, Duration completionTimeout) {
         this.options = options;
@@ -42,18 +42,18 @@ final class InteractiveSession {
 
     int run() throws BotUnreachableException {
         try (var connection = BotConnection.open(options, this::onEvent)) {
-            prompt.completeWith(connection::requestCompletion);
+            prompt.setCompleter(connection::requestCompletion);
             Thread.ofVirtual().name("console-seconds").start(this::updateStatusLoop);
             return readCommands(connection);
         } finally {
-            over.countDown();
+            sessionEnded.countDown();
             Thread.interrupted(); // Clears our own interrupt, if it came after the prompt had returned.
         }
     }
 
     private int readCommands(BotConnection connection) {
         while (true) {
-            var ended = end;
+            var ended = forcedExitCode;
             if (ended != null) {
                 return ended;
             }
@@ -62,7 +62,7 @@ final class InteractiveSession {
             } catch (UserInterruptException e) {
                 // Either Ctrl-C cleared the line, or the session is ending and the loop will see that.
             } catch (EndOfFileException e) {
-                return Optional.ofNullable(end).orElse(ChatExitCode.GOOD);
+                return Optional.ofNullable(forcedExitCode).orElse(ChatExitCode.SUCCESS);
             }
         }
     }
@@ -78,7 +78,7 @@ final class InteractiveSession {
                         + options.reconnectTimeout().toSeconds() + " s for it to come back.");
             case BotConnection.ReconnectFailed _ -> {
                 printNote("The bot did not come back. Start it with `quorate serve --config FILE`; it knows its runs.");
-                exitWith(ChatExitCode.TIME);
+                exitWith(ChatExitCode.TIMED_OUT);
             }
         }
     }
@@ -104,13 +104,13 @@ final class InteractiveSession {
     }
 
     private void exitWith(int code) {
-        end = code;
-        typing.interrupt();
+        forcedExitCode = code;
+        inputThread.interrupt();
     }
 
     private void updateStatusLoop() {
         try {
-            while (!over.await(1, TimeUnit.SECONDS)) {
+            while (!sessionEnded.await(1, TimeUnit.SECONDS)) {
                 synchronized (step) {
                     prompt.setStatus(step.statusText(System.nanoTime()));
                 }

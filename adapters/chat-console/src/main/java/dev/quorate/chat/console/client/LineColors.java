@@ -5,8 +5,8 @@ import java.util.Set;
 
 /// Colors a line by its kind and state, never by its text. Does nothing if color is off.
 record LineColors(boolean on) {
-    private static final Set<String> GOOD = Set.of("done", "healthy", "verified", "counted");
-    private static final Set<String> BAD =
+    private static final Set<String> GREEN_STATES = Set.of("done", "healthy", "verified", "counted");
+    private static final Set<String> RED_STATES =
             Set.of("failed", "denied", "expired", "void", "unhealthy", "not-counted", "needs-person", "unknown");
 
     List<String> colorize(ChatLine line, List<String> lines) {
@@ -24,7 +24,10 @@ record LineColors(boolean on) {
         return switch (line.kind()) {
             case "journal" -> "\u001b[2m";
             case "refusal", "error" -> "\u001b[31m";
-            default -> GOOD.contains(line.state()) ? "\u001b[32m" : BAD.contains(line.state()) ? "\u001b[31m" : "";
+            default ->
+                GREEN_STATES.contains(line.state())
+                        ? "\u001b[32m"
+                        : RED_STATES.contains(line.state()) ? "\u001b[31m" : "";
         };
     }
 }

@@ -10,41 +10,41 @@ import org.jspecify.annotations.Nullable;
 /// Sends one command, prints the lines that result from it, and returns the exit code when it is finished.
 final class ScriptSession {
     private static final Duration CLOSING_LINE_WAIT = Duration.ofSeconds(2);
-    private static final Duration TICK = Duration.ofSeconds(1);
-    private static final int MOST_UNREAD = 20_000;
+    private static final Duration STATUS_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_QUEUED_EVENTS = 20_000;
 
     private final ClientOptions options;
     private final String command;
     private final PrintStream err;
     private final ScriptPrinter printer;
-    private final BlockingQueue<BotConnection.Event> events = new LinkedBlockingQueue<>(MOST_UNREAD);
+    private final BlockingQueue<BotConnection.Event> events = new LinkedBlockingQueue<>(MAX_QUEUED_EVENTS);
     private @Nullable CommandTracker tracker;
-    private boolean said;
-    private long boot;
-    private long until;
-    private int timeoutExitCode = ChatExitCode.TIME;
+    private boolean isCommandSent;
+    private long botBootMicros;
+    private long deadlineNanos;
+    private int timeoutExitCode = ChatExitCode.TIMED_OUT;
 
     ScriptSession(ClientOptions options, String command, PrintStream out, PrintStream err) {
         this.options = options;
         this.command = command;
         this.err = err;
         this.printer = new ScriptPrinter(options, out);
-        this.until =
+        this.deadlineNanos =
                 System.nanoTime() + options.timeout().map(Duration::toNanos).orElse(Long.MAX_VALUE / 2);
     }
 
     int run() throws BotUnreachableException, InterruptedException {
         try (var connection = BotConnection.open(options, this::enqueue)) {
             while (true) {
-                var left = until - System.nanoTime();
-                if (left <= 0) {
+                var nanosLeft = deadlineNanos - System.nanoTime();
+                if (nanosLeft <= 0) {
                     return onTimeout();
                 }
-                var event = events.poll(Math.min(left, TICK.toNanos()), TimeUnit.NANOSECONDS);
-                var end = event == null ? null : onEvent(event, connection);
+                var event = events.poll(Math.min(nanosLeft, STATUS_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
+                var exitCode = event == null ? null : onEvent(event, connection);
                 printer.updateStatusLine();
-                if (end != null) {
-                    return end;
+                if (exitCode != null) {
+                    return exitCode;
                 }
             }
         } finally {
@@ -77,14 +77,14 @@ final class ScriptSession {
     }
 
     private @Nullable Integer onWelcome(BotConnection.Welcome welcome, BotConnection connection) {
-        if (!said) {
-            said = true;
-            boot = welcome.boot();
+        if (!isCommandSent) {
+            isCommandSent = true;
+            botBootMicros = welcome.boot();
             connection.sendCommand(command);
             return null;
         }
-        if (tracker != null && !tracker.hasRun() && welcome.boot() != boot) {
-            return exitWith(ChatExitCode.TIME, "the bot was restarted before it answered; ask again");
+        if (tracker != null && !tracker.hasRun() && welcome.boot() != botBootMicros) {
+            return exitWith(ChatExitCode.TIMED_OUT, "the bot was restarted before it answered; ask again");
         }
         printError("the bot is back");
         return null;
@@ -93,18 +93,18 @@ final class ScriptSession {
     private @Nullable Integer onLine(ChatLine line) {
         var known = tracker;
         if (known == null) {
-            return onEarlyLine(line);
+            return onLineBeforeAck(line);
         }
         if (line.isProtocolError()) {
             printer.print(line);
         } else {
             known.accept(line).forEach(printer::print);
         }
-        return switch (known.verdict()) {
+        return switch (known.commandState()) {
             case CommandTracker.Unfinished _ -> null;
             case CommandTracker.Finished(var code) -> code;
             case CommandTracker.AlmostFinished(var code) -> {
-                until = Math.min(until, System.nanoTime() + CLOSING_LINE_WAIT.toNanos());
+                deadlineNanos = Math.min(deadlineNanos, System.nanoTime() + CLOSING_LINE_WAIT.toNanos());
                 timeoutExitCode = code;
                 yield null;
             }
@@ -113,18 +113,18 @@ final class ScriptSession {
 
     /// Handles a line that arrives before our command has a thread. Ignores the bot's backlog, but prints an error
     /// about our hello or command.
-    private @Nullable Integer onEarlyLine(ChatLine line) {
+    private @Nullable Integer onLineBeforeAck(ChatLine line) {
         if (!line.isProtocolError()) {
             return null;
         }
         printer.print(line);
-        return said ? ChatExitCode.BAD : ChatExitCode.USAGE;
+        return isCommandSent ? ChatExitCode.FAILURE : ChatExitCode.USAGE;
     }
 
     private @Nullable Integer onDisconnect() {
-        if (said && tracker == null) {
+        if (isCommandSent && tracker == null) {
             return exitWith(
-                    ChatExitCode.TIME,
+                    ChatExitCode.TIMED_OUT,
                     "the bot disconnected before it confirmed the command; ask `status` before saying it again");
         }
         printError("the bot went away; waiting " + options.reconnectTimeout().toSeconds() + " s for it to come back");
@@ -133,12 +133,12 @@ final class ScriptSession {
 
     private int onReconnectFailed() {
         return exitWith(
-                ChatExitCode.TIME,
+                ChatExitCode.TIMED_OUT,
                 "the bot did not come back; start it with `quorate serve --config FILE`, it knows its runs");
     }
 
     private int onTimeout() {
-        return timeoutExitCode == ChatExitCode.TIME
+        return timeoutExitCode == ChatExitCode.TIMED_OUT
                 ? exitWith(timeoutExitCode, "the time is up; what was begun goes on without you, ask `status`")
                 : timeoutExitCode;
     }

@@ -10,30 +10,30 @@ import org.jspecify.annotations.Nullable;
 /// Tracks the running step for the status line, which shows its seconds and its progress. Times come from
 /// System.nanoTime.
 final class StepStatusLine {
-    private static final int MOST_RUNS = 100;
-    private static final long NANOS_A_SECOND = 1_000_000_000L;
+    private static final int MAX_RUNS = 100;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    private final Map<String, ChatLine> plans = new HashMap<>();
+    private final Map<String, ChatLine> plansByRun = new HashMap<>();
     private @Nullable StartedStep started;
 
     /// The card's text at the start of the step, and its latest text. A difference is progress of the step.
-    private String before = "";
+    private String textAtStepStart = "";
 
-    private String latest = "";
+    private String latestText = "";
 
     private record StartedStep(String run, int step, long since) {}
 
     void accept(ChatLine line, long now) {
         switch (line.kind()) {
             case "plan" -> {
-                if (!line.run().isEmpty() && plans.size() < MOST_RUNS) {
-                    plans.put(line.run(), line);
+                if (!line.run().isEmpty() && plansByRun.size() < MAX_RUNS) {
+                    plansByRun.put(line.run(), line);
                 }
             }
             case "step" -> onStep(line, now);
             case "card" -> {
-                latest = line.text("text");
-                before = before.isEmpty() ? latest : before;
+                latestText = line.text("text");
+                textAtStepStart = textAtStepStart.isEmpty() ? latestText : textAtStepStart;
             }
             case "run" -> {
                 if (!line.state().equals("running")) {
@@ -45,8 +45,8 @@ final class StepStatusLine {
     }
 
     private void onStep(ChatLine line, long now) {
-        before = "";
-        latest = "";
+        textAtStepStart = "";
+        latestText = "";
         switch (line.state()) {
             case "verified", "failed" -> started = null;
             case "started" -> started = new StartedStep(line.run(), line.step(), now);
@@ -64,8 +64,8 @@ final class StepStatusLine {
         if (at == null) {
             return Optional.empty();
         }
-        var seconds = (now - at.since()) / NANOS_A_SECOND;
-        var plan = plans.get(at.run());
+        var seconds = (now - at.since()) / NANOS_PER_SECOND;
+        var plan = plansByRun.get(at.run());
         if (plan == null) {
             return Optional.of("step " + at.step() + ", " + seconds + " s" + progressSuffix());
         }
@@ -81,6 +81,8 @@ final class StepStatusLine {
 
     /// Returns the card's text if it changed, without the plan and state at its start.
     private String progressSuffix() {
-        return latest.equals(before) ? "" : "; " + TextEscaper.escapeText(latest.substring(latest.indexOf(": ") + 2));
+        return latestText.equals(textAtStepStart)
+                ? ""
+                : "; " + TextEscaper.escapeText(latestText.substring(latestText.indexOf(": ") + 2));
     }
 }

@@ -24,13 +24,13 @@ import org.jline.utils.Status;
 
 /// The line that a person types on, with its history and completion, and what is printed above and below it.
 final class TerminalPrompt {
-    private static final String SHOW_STATUS = "quorate-status";
+    private static final String STATUS_WIDGET = "quorate-status";
 
     private final Terminal terminal;
     private final Duration completionTimeout;
     private final LineReader reader;
-    private final BlockingQueue<List<String>> offers = new ArrayBlockingQueue<>(1);
-    private volatile Consumer<String> asks = _ -> {};
+    private final BlockingQueue<List<String>> completions = new ArrayBlockingQueue<>(1);
+    private volatile Consumer<String> completionRequester = _ -> {};
     private volatile List<AttributedString> status = List.of();
 
     TerminalPrompt(Terminal terminal, Optional<Path> history, Duration completionTimeout) {
@@ -46,7 +46,7 @@ final class TerminalPrompt {
                 .build();
         history.filter(TerminalPrompt::tryCreateDirectory)
                 .ifPresent(file -> reader.setVariable(LineReader.HISTORY_FILE, file));
-        reader.getWidgets().put(SHOW_STATUS, this::showStatus);
+        reader.getWidgets().put(STATUS_WIDGET, this::showStatus);
     }
 
     /// Treats the whole line as one word, because the completions are whole commands.
@@ -92,14 +92,14 @@ final class TerminalPrompt {
         return !terminal.getType().startsWith(Terminal.TYPE_DUMB);
     }
 
-    void completeWith(Consumer<String> ask) {
-        asks = ask;
+    void setCompleter(Consumer<String> ask) {
+        completionRequester = ask;
     }
 
     /// Receives the reply to the last completion request.
     void offerCompletions(List<String> lines) {
-        offers.poll();
-        offers.offer(lines);
+        completions.poll();
+        completions.offer(lines);
     }
 
     Optional<String> read() {
@@ -118,7 +118,7 @@ final class TerminalPrompt {
         }
         status = next;
         try {
-            reader.callWidget(SHOW_STATUS);
+            reader.callWidget(STATUS_WIDGET);
         } catch (IllegalStateException e) {
             // The reader is not reading at this moment. The next tick, a second later, draws the status.
             status = List.of(AttributedString.EMPTY);
@@ -131,10 +131,10 @@ final class TerminalPrompt {
     }
 
     private void complete(String typed, List<Candidate> found) {
-        offers.clear();
-        asks.accept(typed);
+        completions.clear();
+        completionRequester.accept(typed);
         try {
-            var offered = offers.poll(completionTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            var offered = completions.poll(completionTimeout.toMillis(), TimeUnit.MILLISECONDS);
             for (var line : offered == null ? new ArrayList<String>() : offered) {
                 found.add(new Candidate(TextEscaper.escapeText(line)));
             }

@@ -19,46 +19,46 @@ import java.util.regex.Pattern;
 final class TranscriptFormatter {
     private static final String MARGIN = " ".repeat("02:11:40 UTC ".length());
     private static final int WIDTH = 100;
-    private static final int MOST_HELD = 5;
+    private static final int MAX_HOST_LINES = 5;
 
     /// A row of a card: its label, then its text in a column.
-    private static final Pattern ROW = Pattern.compile("([^\\s\\d]\\S*(?: \\S+){0,5} {2,})(.*)");
+    private static final Pattern CARD_ROW = Pattern.compile("([^\\s\\d]\\S*(?: \\S+){0,5} {2,})(.*)");
 
     private final LineColors colors;
-    private final boolean journal;
+    private final boolean showsJournal;
 
     /// The last lines of a host in the current step. They are printed if the run halts there.
-    private final Deque<ChatLine> held = new ArrayDeque<>();
+    private final Deque<ChatLine> recentHostLines = new ArrayDeque<>();
 
-    TranscriptFormatter(LineColors colors, boolean journal) {
+    TranscriptFormatter(LineColors colors, boolean showsJournal) {
         this.colors = colors;
-        this.journal = journal;
+        this.showsJournal = showsJournal;
     }
 
     List<String> format(ChatLine line) {
-        if (journal) {
+        if (showsJournal) {
             return formatByKind(line, line.text("text"));
         }
         if (line.kind().equals("journal") && !line.run().isEmpty()) {
-            held.addLast(line);
-            if (held.size() > MOST_HELD) {
-                held.removeFirst();
+            recentHostLines.addLast(line);
+            if (recentHostLines.size() > MAX_HOST_LINES) {
+                recentHostLines.removeFirst();
             }
             return List.of();
         }
         var lines = new ArrayList<String>();
         if (line.kind().equals("run")
                 || (line.kind().equals("step") && line.state().equals("verified"))) {
-            held.stream()
+            recentHostLines.stream()
                     .filter(host -> line.needsPerson() && host.run().equals(line.run()))
                     .forEach(host -> lines.addAll(formatByKind(host, host.text("text"))));
-            held.removeIf(host -> host.run().equals(line.run()));
+            recentHostLines.removeIf(host -> host.run().equals(line.run()));
         }
-        if (!line.json().has(ConsoleProtocol.BRIEF)) {
+        if (!line.json().has(ConsoleProtocol.BRIEF_FIELD)) {
             lines.addAll(formatByKind(line, line.text("text")));
-        } else if (!line.text(ConsoleProtocol.BRIEF).isEmpty()) {
+        } else if (!line.text(ConsoleProtocol.BRIEF_FIELD).isEmpty()) {
             var state = line.kind().equals("step") ? line.state() + ": " : "";
-            lines.addAll(formatByKind(line, state + line.text(ConsoleProtocol.BRIEF)));
+            lines.addAll(formatByKind(line, state + line.text(ConsoleProtocol.BRIEF_FIELD)));
         }
         return lines;
     }
@@ -91,7 +91,7 @@ final class TranscriptFormatter {
 
     /// Wraps a row in its column: between steps where it has them, or else between words. Commands stay whole.
     private List<String> wrapRow(String text) {
-        var row = ROW.matcher(text);
+        var row = CARD_ROW.matcher(text);
         if (!row.matches()) {
             return List.of(text);
         }

@@ -38,9 +38,9 @@ final class CommandTrackerTest {
                 .map(row -> DynamicTest.dynamicTest(row.getKey().text(), () -> {
                     var asked = new CommandTracker("mine", false);
                     accept(asked, "other", row.getKey());
-                    assertThat(asked.verdict()).isEqualTo(new CommandTracker.Unfinished());
+                    assertThat(asked.commandState()).isEqualTo(new CommandTracker.Unfinished());
                     accept(asked, "mine", row.getKey());
-                    assertThat(asked.verdict()).isEqualTo(new CommandTracker.Finished(row.getValue()));
+                    assertThat(asked.commandState()).isEqualTo(new CommandTracker.Finished(row.getValue()));
                 }));
     }
 
@@ -51,7 +51,7 @@ final class CommandTrackerTest {
                     var asked = new CommandTracker("mine", false);
                     accept(asked, "mine", Samples.card(RunState.WAITING));
                     accept(asked, "mine", Samples.changed(state));
-                    assertThat(asked.verdict()).isEqualTo(expected(state));
+                    assertThat(asked.commandState()).isEqualTo(expected(state));
                 }));
     }
 
@@ -62,7 +62,7 @@ final class CommandTrackerTest {
         assertThat(accept(voted, "alices", new Notice.Broken(Samples.RUN.value(), "its record cannot be written")))
                 .isTrue();
         assertThat(accept(voted, "alices", new Notice.Broken("", "another"))).isFalse();
-        assertThat(voted.verdict()).isEqualTo(new CommandTracker.Unfinished());
+        assertThat(voted.commandState()).isEqualTo(new CommandTracker.Unfinished());
     }
 
     private static CommandTracker.CommandState expected(RunState state) {
@@ -80,19 +80,19 @@ final class CommandTrackerTest {
                 .forEach(notice -> {
                     var asked = new CommandTracker("mine", true);
                     accept(asked, "mine", notice);
-                    assertThat(asked.verdict()).isEqualTo(new CommandTracker.Finished(0));
+                    assertThat(asked.commandState()).isEqualTo(new CommandTracker.Finished(0));
                 });
     }
 
     @Test
     void a_vote_that_does_not_count_ends_the_vote_and_not_the_wait_of_whoever_asked() {
         accept(tracker, "mine", Samples.voted("mallory", false));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(1));
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Finished(1));
 
         var asker = new CommandTracker("mine", false);
         accept(asker, "mine", Samples.card(RunState.WAITING));
         accept(asker, "mine", Samples.voted("mallory", false));
-        assertThat(asker.verdict()).isEqualTo(new CommandTracker.Unfinished());
+        assertThat(asker.commandState()).isEqualTo(new CommandTracker.Unfinished());
     }
 
     @Test
@@ -101,9 +101,9 @@ final class CommandTrackerTest {
         accept(tracker, "alices", Samples.changed(RunState.RUNNING));
         assertThat(accept(tracker, "alices", Samples.step(1, Notice.StepState.STARTED)))
                 .isTrue();
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Unfinished());
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Unfinished());
         accept(tracker, "alices", Samples.changed(RunState.DONE));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(0));
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Finished(0));
     }
 
     @Test
@@ -113,16 +113,16 @@ final class CommandTrackerTest {
         assertThat(tracker.accept(line("mine", Samples.voted("bob", true))))
                 .extracting(ChatLine::kind)
                 .containsExactly("vote", "run", "run");
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(0));
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Finished(0));
     }
 
     @Test
     void an_approval_that_is_not_enough_is_finished_when_the_card_shows_it() {
         accept(tracker, "mine", Samples.voted("bob", true));
         accept(tracker, "alices", Samples.card(RunState.WAITING));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Unfinished());
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Unfinished());
         accept(tracker, "alices", Samples.card(RunState.WAITING, "bob"));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(0));
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Finished(0));
     }
 
     @Test
@@ -130,25 +130,25 @@ final class CommandTrackerTest {
         accept(tracker, "mine", Samples.voted("bob", true));
         accept(tracker, "alices", Samples.card(RunState.WAITING));
         accept(tracker, "alices", Samples.changed(RunState.DENIED));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(1));
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Finished(1));
     }
 
     @Test
     void the_last_approval_is_not_finished_by_a_card_that_does_not_show_the_run_yet() {
         accept(tracker, "mine", Samples.voted("bob", true));
         accept(tracker, "alices", Samples.card(RunState.WAITING, "carol", "bob"));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Unfinished());
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Unfinished());
     }
 
     @Test
     void a_card_that_is_over_waits_for_the_sentence_that_says_so() {
         accept(tracker, "mine", Samples.card(RunState.WAITING));
         accept(tracker, "mine", Samples.card(RunState.DONE));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.AlmostFinished(0));
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.AlmostFinished(0));
         accept(tracker, "mine", Samples.step(3, Notice.StepState.VERIFIED));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.AlmostFinished(0));
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.AlmostFinished(0));
         accept(tracker, "mine", Samples.changed(RunState.DONE));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Finished(0));
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Finished(0));
     }
 
     @Test
@@ -160,7 +160,7 @@ final class CommandTrackerTest {
         assertThat(accept(tracker, "other", Samples.refused())).isFalse();
         accept(tracker, "mine", Samples.refused());
         accept(tracker, "mine", Samples.health(false));
-        assertThat(tracker.verdict()).isEqualTo(new CommandTracker.Unfinished());
+        assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Unfinished());
     }
 
     /// Whether the line is printed.

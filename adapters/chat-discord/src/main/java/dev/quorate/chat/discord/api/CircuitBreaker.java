@@ -18,15 +18,15 @@ import org.slf4j.LoggerFactory;
 /// Source: discord-api-docs, developers/topics/rate-limits.mdx.
 public final class CircuitBreaker implements Interceptor {
     private static final Logger LOG = LoggerFactory.getLogger(CircuitBreaker.class);
-    private static final int MOST = 100;
+    private static final int MAX_INVALID_CALLS = 100;
     private static final Duration WINDOW = Duration.ofMinutes(10);
-    private static final Duration SHORTLY = Duration.ofSeconds(1);
-    private static final Set<Integer> INVALID = Set.of(401, 403, 429);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Set<Integer> INVALID_STATUSES = Set.of(401, 403, 429);
 
     private final Clock clock;
-    private final Deque<Instant> invalid = new ArrayDeque<>();
-    private int underWay;
-    private Optional<Instant> open = Optional.empty();
+    private final Deque<Instant> invalidCallTimes = new ArrayDeque<>();
+    private int callsInFlight;
+    private Optional<Instant> openUntil = Optional.empty();
 
     public CircuitBreaker(Clock clock) {
         this.clock = clock.monotonic();
@@ -34,8 +34,8 @@ public final class CircuitBreaker implements Interceptor {
 
     /// Returns until when calls are blocked, on the steady clock. Empty if they are allowed.
     public synchronized Optional<Instant> openUntil() {
-        open = open.filter(until -> clock.now().isBefore(until));
-        return open;
+        openUntil = openUntil.filter(until -> clock.now().isBefore(until));
+        return openUntil;
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class CircuitBreaker implements Interceptor {
         admitCall();
         try {
             var answer = chain.proceed(chain.request());
-            if (INVALID.contains(answer.code()) && !"shared".equals(answer.header("X-RateLimit-Scope"))) {
+            if (INVALID_STATUSES.contains(answer.code()) && !"shared".equals(answer.header("X-RateLimit-Scope"))) {
                 countRefusal(answer.code());
             }
             return answer;
@@ -59,27 +59,27 @@ public final class CircuitBreaker implements Interceptor {
             throw new OpenException(until.get());
         }
         var now = clock.now();
-        invalid.removeIf(at -> !at.plus(WINDOW).isAfter(now));
-        if (invalid.size() + underWay >= MOST) {
-            throw new OpenException(now.plus(SHORTLY));
+        invalidCallTimes.removeIf(at -> !at.plus(WINDOW).isAfter(now));
+        if (invalidCallTimes.size() + callsInFlight >= MAX_INVALID_CALLS) {
+            throw new OpenException(now.plus(RETRY_DELAY));
         }
-        underWay++;
+        callsInFlight++;
     }
 
     private synchronized void finishCall() {
-        underWay--;
+        callsInFlight--;
     }
 
     private synchronized void countRefusal(int status) {
         var now = clock.now();
-        invalid.addLast(now);
-        if (invalid.size() >= MOST && openUntil().isEmpty()) {
-            open = Optional.of(now.plus(WINDOW));
-            invalid.clear();
+        invalidCallTimes.addLast(now);
+        if (invalidCallTimes.size() >= MAX_INVALID_CALLS && openUntil().isEmpty()) {
+            openUntil = Optional.of(now.plus(WINDOW));
+            invalidCallTimes.clear();
             LOG.error(
                     "Discord refused {} calls within {} minutes, the last with {}: none is made for {} minutes, for it"
                             + " bans whoever goes on. Look for the first of them in this log, and run `quorate check`.",
-                    MOST,
+                    MAX_INVALID_CALLS,
                     WINDOW.toMinutes(),
                     status,
                     WINDOW.toMinutes());

@@ -18,43 +18,43 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 /// Posts to Discord with the bot's token, because an interaction's token lasts 15 minutes and a run may take longer.
 /// Message ids have the format of MessageRef.
 public final class DiscordClient implements ChatClient<MessageCreateData> {
-    private static final String MESSAGES = "channels/{}/messages";
-    private static final int MOST = 1_000;
+    private static final String MESSAGES_ROUTE = "channels/{}/messages";
+    private static final int MAX_NONCES = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final DiscordRest rest;
     private final InteractionTokens tokens;
-    private final ThreadPoster threads;
-    private final DiscordHistory reader;
+    private final ThreadPoster threadPoster;
+    private final DiscordHistory historyReader;
 
     /// The nonces of private replies that were posted publicly instead and whose outcome is unknown.
-    private final Cache<String, String> unsettled =
-            Caffeine.newBuilder().maximumSize(MOST).build();
+    private final Cache<String, String> unconfirmedNonces =
+            Caffeine.newBuilder().maximumSize(MAX_NONCES).build();
 
     public DiscordClient(DiscordRest rest, InteractionTokens tokens) {
         this.rest = rest;
         this.tokens = tokens;
-        threads = new ThreadPoster(rest);
-        reader = new DiscordHistory(rest);
+        threadPoster = new ThreadPoster(rest);
+        historyReader = new DiscordHistory(rest);
     }
 
     /// Posts the message. A thread is shown below its message anyway, so there is nothing to broadcast.
     @Override
     public Result<String> post(Post<MessageCreateData> post) {
-        var posted = threads.post(
+        var posted = threadPoster.post(
                 post.channel(),
                 post.thread(),
                 where -> postTo(where, DiscordPayloads.forPost(where, post.message(), post.key())));
-        return toMessageRef(narrowRefusal(DiscordErrors.toResult(posted.reply(), DiscordClient::idOf)), posted);
+        return toMessageRef(recheckAccountRefusal(DiscordErrors.toResult(posted.reply(), DiscordClient::idOf)), posted);
     }
 
     private RestReply postTo(String channel, ObjectNode body) {
-        return rest.call(RestCall.post(MESSAGES, body, channel));
+        return rest.call(RestCall.post(MESSAGES_ROUTE, body, channel));
     }
 
     /// Narrows an account-wide refusal if another call succeeds. One message that a proxy blocks must not hold up the
     /// others forever.
-    private <T> Result<T> narrowRefusal(Result<T> outcome) {
+    private <T> Result<T> recheckAccountRefusal(Result<T> outcome) {
         return outcome instanceof Result.Refused<T>(var error, var whatToDo, var scope)
                         && scope == Result.Scope.ACCOUNT
                         && rest.call(RestCall.get("users/@me")) instanceof RestReply.Done
@@ -66,15 +66,15 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     public Result<String> update(String channel, String id, MessageCreateData message) {
         var at = MessageRef.parse(id);
         var body = DiscordPayloads.forEdit(message);
-        var edited = threads.edit(
+        var edited = threadPoster.edit(
                 at.containingChannel(channel),
-                where -> rest.call(RestCall.patch(MESSAGES + "/{}", body, where, at.id())));
-        return isGone(edited)
+                where -> rest.call(RestCall.patch(MESSAGES_ROUTE + "/{}", body, where, at.id())));
+        return isMessageGone(edited)
                 ? DiscordErrors.toMessageResult(edited, _ -> id)
-                : narrowRefusal(DiscordErrors.toResult(edited, _ -> id));
+                : recheckAccountRefusal(DiscordErrors.toResult(edited, _ -> id));
     }
 
-    private static boolean isGone(RestReply reply) {
+    private static boolean isMessageGone(RestReply reply) {
         return reply instanceof RestReply.Refused refused
                 && refused.hasCode(DiscordErrorCodes.UNKNOWN_CHANNEL, DiscordErrorCodes.UNKNOWN_MESSAGE);
     }
@@ -128,20 +128,20 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     private Result<Boolean> postPublicFallback(
             String channel, String user, Optional<String> thread, MessageCreateData message) {
         var name = channel + " " + user + " " + message.toData();
-        var nonce = unsettled.get(
+        var nonce = unconfirmedNonces.get(
                 name, _ -> HiddenMessageKey.nonceFor(UUID.randomUUID().toString()));
         var body = DiscordPayloads.forPublicFallback(message, nonce);
-        var postOutcome = threads.post(channel, thread, where -> postTo(where, body));
+        var postOutcome = threadPoster.post(channel, thread, where -> postTo(where, body));
         if (!(postOutcome.reply() instanceof RestReply.Unknown)) {
-            unsettled.invalidate(name);
+            unconfirmedNonces.invalidate(name);
         }
-        return narrowRefusal(DiscordErrors.toResult(postOutcome.reply(), _ -> true));
+        return recheckAccountRefusal(DiscordErrors.toResult(postOutcome.reply(), _ -> true));
     }
 
     /// Uploads a file. A refusal applies only to that file; other messages may pass.
     @Override
     public Result<String> upload(Upload file, FileBody body) {
-        if (body.length() > MultipartUpload.LARGEST) {
+        if (body.length() > MultipartUpload.MAX_FILE_BYTES) {
             return new Result.Refused<>(
                     "the file has " + body.length() + " bytes", "It is in the record.", Result.Scope.MESSAGE);
         }
@@ -153,18 +153,19 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     }
 
     private Result<String> upload(Upload file, FileBody body, List<MultipartUpload.Part> parts) {
-        var postOutcome = threads.post(file.channel(), file.thread(), where -> {
+        var postOutcome = threadPoster.post(file.channel(), file.thread(), where -> {
             var form = MultipartUpload.buildForm(where, file, body, parts);
-            return rest.call(
-                    RestCall.post(MESSAGES, DiscordPayloads.newObject(), where).withBody(form));
+            return rest.call(RestCall.post(MESSAGES_ROUTE, DiscordPayloads.newObject(), where)
+                    .withBody(form));
         });
         return toMessageRef(
-                narrowRefusal(DiscordErrors.toMessageResult(postOutcome.reply(), DiscordClient::idOf)), postOutcome);
+                recheckAccountRefusal(DiscordErrors.toMessageResult(postOutcome.reply(), DiscordClient::idOf)),
+                postOutcome);
     }
 
     @Override
     public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
-        return reader.readSince(channel, thread, since);
+        return historyReader.readSince(channel, thread, since);
     }
 
     /// A link names the server, which only the channel tells.
@@ -185,8 +186,9 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     public Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
         for (var id : ids) {
             var at = MessageRef.parse(id);
-            var found = rest.call(RestCall.get(MESSAGES + "/{}", at.containingChannel(channel), at.id()), TIMEOUT);
-            if (isGone(found)) {
+            var found =
+                    rest.call(RestCall.get(MESSAGES_ROUTE + "/{}", at.containingChannel(channel), at.id()), TIMEOUT);
+            if (isMessageGone(found)) {
                 return new Result.Done<>(false);
             }
             var exists = DiscordErrors.toResult(

@@ -17,12 +17,12 @@ public final class DiscordDialect implements ChatDialect {
             new Rate(Duration.ofSeconds(1), 5),
             new Rate(Duration.ofMillis(500), 5),
             new Rate(Duration.ofSeconds(1), 5),
-            MultipartUpload.LARGEST,
+            MultipartUpload.MAX_FILE_BYTES,
             1_400);
 
     @Override
     public String chat() {
-        return DiscordLocation.CHAT;
+        return DiscordLocation.CHAT_NAME;
     }
 
     @Override

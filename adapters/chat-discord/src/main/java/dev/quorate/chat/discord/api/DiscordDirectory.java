@@ -23,7 +23,7 @@ public final class DiscordDirectory {
     private final DiscordRest rest;
     private final Set<String> guilds;
     private final Clock clock;
-    private final Cache<String, Optional<JsonNode>> members;
+    private final Cache<String, Optional<JsonNode>> guildMembers;
     private final Cache<String, Optional<JsonNode>> channels;
 
     /// - `guilds`: the ids of the allowed servers; decisions from any other server are refused
@@ -31,7 +31,7 @@ public final class DiscordDirectory {
         this.rest = rest;
         this.guilds = Set.copyOf(guilds);
         this.clock = clock;
-        members = newCache(clock, CACHE_TTL);
+        guildMembers = newCache(clock, CACHE_TTL);
         channels = newCache(clock, CACHE_TTL);
     }
 
@@ -48,14 +48,17 @@ public final class DiscordDirectory {
     private Optional<Refusal> refusalFor(
             People.Account account, Place place, Function<String, Optional<JsonNode>> channels) {
         var channel = DiscordLocation.channelOf(place);
-        if (channel.isEmpty() || !account.chat().equals(DiscordLocation.CHAT) || !DiscordLocation.isId(account.id())) {
+        if (channel.isEmpty()
+                || !account.chat().equals(DiscordLocation.CHAT_NAME)
+                || !DiscordLocation.isId(account.id())) {
             return DiscordEligibility.REFUSALS.inUnknownRoom();
         }
         try {
             var room = channels.apply(channel.get()).orElseThrow(() -> new LookupException("it knows no such channel"));
             return DiscordEligibility.checkRoom(room, channel.get(), guilds)
                     .or(() -> checkThread(place, room, channels))
-                    .or(() -> checkMember(account.id(), room.path("guild_id").asText()));
+                    .or(() ->
+                            checkGuildMember(account.id(), room.path("guild_id").asText()));
         } catch (LookupException e) {
             return DiscordEligibility.REFUSALS.afterFailedLookup(e);
         }
@@ -71,13 +74,14 @@ public final class DiscordDirectory {
     }
 
     /// Checks the membership. Non-members are cached too, so that they cannot use up the calls that members need.
-    private Optional<Refusal> checkMember(String user, String guild) {
+    private Optional<Refusal> checkGuildMember(String user, String guild) {
         var call = RestCall.get("guilds/{}/members/{}", guild, user);
-        return members.get(
+        return guildMembers
+                .get(
                         guild + "/" + user,
                         _ -> fetch(call, DiscordErrorCodes.UNKNOWN_MEMBER, DiscordErrorCodes.UNKNOWN_USER))
-                .map(member -> DiscordEligibility.checkMember(member, user, clock.now()))
-                .orElseGet(DiscordEligibility::refuseNonMember);
+                .map(member -> DiscordEligibility.checkGuildMember(member, user, clock.now()))
+                .orElseGet(DiscordEligibility::refuseNotInGuild);
     }
 
     /// Returns the channel, or empty if there is none. Empty is not cached: the next message may create the thread.
@@ -100,7 +104,7 @@ public final class DiscordDirectory {
             case RestReply.Refused refused when refused.hasCode(notFound) -> Optional.empty();
             case RestReply.Refused refused ->
                 throw new LookupException("it answered " + DiscordErrors.describeError(refused));
-            case RestReply.Later(var pause) ->
+            case RestReply.RetryLater(var pause) ->
                 throw new LookupException("it wants no question for " + pause.toSeconds() + " s");
             case RestReply.Unreached(var why) -> throw new LookupException(why);
             case RestReply.Unknown(var why) -> throw new LookupException(why);

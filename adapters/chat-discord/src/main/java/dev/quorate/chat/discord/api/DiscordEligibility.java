@@ -14,15 +14,15 @@ import java.util.Set;
 /// Pure checks that refuse accounts and rooms that may not decide, with advice. Missing or unknown data in Discord's
 /// answer leads to a refusal. Source: discord-api-docs, developers/resources/{guild,user,channel}.mdx.
 final class DiscordEligibility {
-    private static final String MEMBER = "Let a full member of this server do it.";
-    private static final String ROOM =
+    private static final String ACCOUNT_ADVICE = "Let a full member of this server do it.";
+    private static final String ROOM_ADVICE =
             "Decide in a text channel of a server that the configuration names under guilds.";
 
-    static final AccountRefusals REFUSALS = new AccountRefusals("Discord", ROOM);
+    static final AccountRefusals REFUSALS = new AccountRefusals("Discord", ROOM_ADVICE);
 
     private static final int TEXT_CHANNEL = 0;
-    private static final int DIRECT = 1;
-    private static final int GROUP = 3;
+    private static final int DIRECT_CHANNEL = 1;
+    private static final int GROUP_CHANNEL = 3;
     private static final int PUBLIC_THREAD = 11;
     private static final int PRIVATE_THREAD = 12;
 
@@ -36,45 +36,45 @@ final class DiscordEligibility {
 
     private DiscordEligibility() {}
 
-    static Optional<Refusal> checkMember(JsonNode member, String id, Instant now) {
+    static Optional<Refusal> checkGuildMember(JsonNode member, String id, Instant now) {
         var user = member.path("user");
         if (!id.equals(user.path("id").asText())) {
-            return refuse("Discord told me of another account than I asked for.", MEMBER);
+            return refuse("Discord told me of another account than I asked for.", ACCOUNT_ADVICE);
         }
         if (isSet(user.path("bot")) || isSet(user.path("system")) || isAppAccount(user)) {
-            return refuse("This Discord account is a program.", MEMBER);
+            return refuse("This Discord account is a program.", ACCOUNT_ADVICE);
         }
         if (!member.path("joined_at").isTextual()) {
-            return refuse("This Discord account was invited and has not joined yet.", MEMBER);
+            return refuse("This Discord account was invited and has not joined yet.", ACCOUNT_ADVICE);
         }
         if (isSet(member.path("pending"))) {
-            return refuse("This Discord account has not accepted the rules of the server yet.", MEMBER);
+            return refuse("This Discord account has not accepted the rules of the server yet.", ACCOUNT_ADVICE);
         }
         if (hasAnyFlag(member.path("flags"), MEMBER_IS_GUEST)) {
-            return refuse("This Discord account is a guest.", MEMBER);
+            return refuse("This Discord account is a guest.", ACCOUNT_ADVICE);
         }
         if (hasAnyFlag(member.path("flags"), MEMBER_IS_QUARANTINED)) {
-            return refuse("AutoMod holds this Discord account back.", MEMBER);
+            return refuse("AutoMod holds this Discord account back.", ACCOUNT_ADVICE);
         }
         if (isTimedOut(member.path("communication_disabled_until"), now)) {
-            return refuse("This Discord account is timed out.", MEMBER);
+            return refuse("This Discord account is timed out.", ACCOUNT_ADVICE);
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> checkRoom(JsonNode room, String id, Set<String> guilds) {
         if (!id.equals(room.path("id").asText())) {
-            return refuse("Discord told me of another channel than I asked for.", ROOM);
+            return refuse("Discord told me of another channel than I asked for.", ROOM_ADVICE);
         }
         var type = room.path("type").asInt(-1);
-        if (type == DIRECT || type == GROUP) {
+        if (type == DIRECT_CHANNEL || type == GROUP_CHANNEL) {
             return REFUSALS.inDirectMessage();
         }
         if (!guilds.contains(room.path("guild_id").asText())) {
-            return refuse("This channel belongs to a server that the configuration does not name.", ROOM);
+            return refuse("This channel belongs to a server that the configuration does not name.", ROOM_ADVICE);
         }
         if (type != TEXT_CHANNEL) {
-            return refuse("This is not a text channel.", ROOM);
+            return refuse("This is not a text channel.", ROOM_ADVICE);
         }
         return Optional.empty();
     }
@@ -83,19 +83,19 @@ final class DiscordEligibility {
     static Optional<Refusal> checkThread(JsonNode thread, JsonNode room) {
         var type = thread.path("type").asInt(-1);
         if (type == PRIVATE_THREAD) {
-            return refuse("Nothing is decided in private threads: not everybody here would see it.", ROOM);
+            return refuse("Nothing is decided in private threads: not everybody here would see it.", ROOM_ADVICE);
         }
         var guild = room.path("guild_id").asText();
         if (type != PUBLIC_THREAD
                 || !thread.path("parent_id").asText().equals(room.path("id").asText())
                 || !thread.path("guild_id").asText().equals(guild)) {
-            return refuse("This thread belongs to another channel.", ROOM);
+            return refuse("This thread belongs to another channel.", ROOM_ADVICE);
         }
         return Optional.empty();
     }
 
-    static Optional<Refusal> refuseNonMember() {
-        return refuse("This Discord account is not a member of this server.", MEMBER);
+    static Optional<Refusal> refuseNotInGuild() {
+        return refuse("This Discord account is not a member of this server.", ACCOUNT_ADVICE);
     }
 
     /// Treats any value that is present and not `false` as set.

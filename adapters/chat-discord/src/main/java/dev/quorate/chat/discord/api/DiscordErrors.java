@@ -11,7 +11,7 @@ final class DiscordErrors {
     static <T> Result<T> toResult(RestReply reply, Function<JsonNode, T> value) {
         return switch (reply) {
             case RestReply.Done(var body) -> new Result.Done<>(value.apply(body));
-            case RestReply.Later(var pause) -> new Result.Later<>(pause);
+            case RestReply.RetryLater(var pause) -> new Result.Later<>(pause);
             case RestReply.Unreached(var why) -> new Result.Unreached<>(why);
             case RestReply.Unknown(var why) -> new Result.Unknown<>(why);
             case RestReply.Refused refused -> toRefusal(refused);

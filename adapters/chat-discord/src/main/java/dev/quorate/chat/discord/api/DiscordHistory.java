@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads our own messages back from Discord. Goes by the author, because anybody can imitate our small print.
 final class DiscordHistory {
-    private static final int PAGE = 100;
-    private static final int PAGES = 50;
+    private static final int PAGE_SIZE = 100;
+    private static final int MAX_PAGES = 50;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long EPOCH_MILLIS = 1_420_070_400_000L;
     private static final int TIME_BITS = 22;
 
     private final DiscordRest rest;
-    private volatile @Nullable String self;
+    private volatile @Nullable String botUserId;
 
     DiscordHistory(DiscordRest rest) {
         this.rest = rest;
@@ -27,14 +27,14 @@ final class DiscordHistory {
 
     /// Reads both the thread and the channel. A thread's messages go to the channel if no thread could be created.
     Result<List<ChatClient.OwnMessage>> readSince(String channel, Optional<String> thread, Instant since) {
-        var me = self;
+        var me = botUserId;
         if (me == null) {
             var asked = rest.call(RestCall.get("users/@me"));
             if (!(asked instanceof RestReply.Done(var user))) {
                 return toFailure(asked);
             }
             me = user.path("id").asText();
-            self = me;
+            botUserId = me;
         }
         var ours = new ArrayList<ChatClient.OwnMessage>();
         if (thread.isPresent()) {
@@ -59,9 +59,9 @@ final class DiscordHistory {
     private RestReply readPages(
             String channel, Optional<String> thread, Instant since, String me, List<ChatClient.OwnMessage> ours) {
         var after = firstSnowflakeAt(since);
-        RestReply reply = new RestReply.Later(Duration.ZERO);
-        for (var page = 0; page < PAGES; page++) {
-            var query = "limit=" + PAGE + "&after=" + Long.toUnsignedString(after);
+        RestReply reply = new RestReply.RetryLater(Duration.ZERO);
+        for (var page = 0; page < MAX_PAGES; page++) {
+            var query = "limit=" + PAGE_SIZE + "&after=" + Long.toUnsignedString(after);
             reply = rest.call(RestCall.get("channels/{}/messages", channel).withQuery(query), TIMEOUT);
             if (!(reply instanceof RestReply.Done(var messages))) {
                 return reply;
@@ -72,7 +72,7 @@ final class DiscordHistory {
                     ours.add(toOwnMessage(thread, message));
                 }
             }
-            if (messages.size() < PAGE) {
+            if (messages.size() < PAGE_SIZE) {
                 return reply;
             }
         }

@@ -14,22 +14,22 @@ import org.jspecify.annotations.Nullable;
 /// HTTP to Discord with a timeout on every wait. Only reads are retried automatically. Distinguishes a call that was
 /// never sent from one that broke off in flight.
 public final class DiscordHttp {
-    private static final Duration CONNECT = Duration.ofSeconds(5);
-    private static final Duration READ = Duration.ofSeconds(15);
-    private static final Duration CALL = Duration.ofSeconds(30);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
     private final OkHttpClient http;
 
     /// OkHttp does not test an idle connection before a GET, so the first one after Discord has closed it fails.
-    private final OkHttpClient reads;
+    private final OkHttpClient retryingClient;
 
     DiscordHttp(Network network, CircuitBreaker breaker) {
         Set<okhttp3.Call> underWay = ConcurrentHashMap.newKeySet();
         http = clientBuilder(network)
-                .connectTimeout(CONNECT)
-                .readTimeout(READ)
-                .writeTimeout(READ)
-                .callTimeout(CALL)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .readTimeout(READ_TIMEOUT)
+                .writeTimeout(READ_TIMEOUT)
+                .callTimeout(CALL_TIMEOUT)
                 // OkHttp's own retry could post a message twice.
                 .retryOnConnectionFailure(false)
                 .followRedirects(false)
@@ -40,7 +40,7 @@ public final class DiscordHttp {
                     return chain.proceed(chain.request());
                 })
                 .build();
-        reads = http.newBuilder().retryOnConnectionFailure(true).build();
+        retryingClient = http.newBuilder().retryOnConnectionFailure(true).build();
     }
 
     /// Returns a builder for a client that uses the network's proxy and certificate authorities.
@@ -62,7 +62,9 @@ public final class DiscordHttp {
     }
 
     Response send(Request request) throws IOException {
-        return (request.method().equals("GET") ? reads : http).newCall(request).execute();
+        return (request.method().equals("GET") ? retryingClient : http)
+                .newCall(request)
+                .execute();
     }
 
     void close() {

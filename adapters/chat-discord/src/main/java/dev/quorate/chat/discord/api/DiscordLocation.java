@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 /// - `at`: the id of the message (TOP, DIRECT), of the thread (THREAD), or of the interaction (COMMAND)
 public record DiscordLocation(String channel, Kind kind, String at, String user) {
     /// The name of Discord in places and accounts.
-    public static final String CHAT = "discord";
+    public static final String CHAT_NAME = "discord";
 
-    private static final String ROOM = CHAT + ":";
+    private static final String ROOM_PREFIX = CHAT_NAME + ":";
     private static final Pattern ID = Pattern.compile("[0-9]{1,20}");
 
     /// How the input reached the bot.
@@ -77,13 +77,13 @@ public record DiscordLocation(String channel, Kind kind, String at, String user)
     /// Returns the channel of a Discord room and ignores the thread. Only the room counts for the approver check.
     public static Optional<String> channelOf(Place place) {
         return Optional.of(place.room())
-                .filter(room -> room.startsWith(ROOM))
-                .map(room -> room.substring(ROOM.length()))
+                .filter(room -> room.startsWith(ROOM_PREFIX))
+                .map(room -> room.substring(ROOM_PREFIX.length()))
                 .filter(DiscordLocation::isId);
     }
 
     public Place toPlace() {
-        return new Place(ROOM + channel, kind.word + ":" + at + ":" + user);
+        return new Place(ROOM_PREFIX + channel, kind.word + ":" + at + ":" + user);
     }
 
     /// Returns the thread, if the input came from one.
@@ -93,7 +93,8 @@ public record DiscordLocation(String channel, Kind kind, String at, String user)
 
     /// Returns what this user said here, for the engine. `delivery` is the same if the chat delivers it again.
     public IncomingMessage toIncoming(String text, IncomingMessage.Addressing addressing, String delivery) {
-        return new IncomingMessage(new People.Account(CHAT, user), toPlace(), text, addressing, Optional.of(delivery));
+        return new IncomingMessage(
+                new People.Account(CHAT_NAME, user), toPlace(), text, addressing, Optional.of(delivery));
     }
 
     /// Like `toIncoming`, for a slash command or a click, which is always meant for the bot.

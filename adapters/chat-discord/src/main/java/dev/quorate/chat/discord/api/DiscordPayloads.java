@@ -17,13 +17,13 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 final class DiscordPayloads {
     private static final JsonMapper JSON = new JsonMapper();
     /// The type of a component that is text.
-    private static final int TEXT = 10;
+    private static final int TEXT_COMPONENT = 10;
 
-    private static final Pattern SIGN = Pattern.compile("([\\\\*_~`|<>#\\[\\]()@:-])");
-    private static final Pattern ESCAPED = Pattern.compile("\\\\([\\\\*_~`|<>#\\[\\]()@:-])");
+    private static final Pattern MARKUP_CHAR = Pattern.compile("([\\\\*_~`|<>#\\[\\]()@:-])");
+    private static final Pattern ESCAPED_CHAR = Pattern.compile("\\\\([\\\\*_~`|<>#\\[\\]()@:-])");
 
     /// The number by which the sender tells two files of one title apart. People do not need it.
-    private static final Pattern NUMBER = Pattern.compile(" \\((from )?\\d+\\)$");
+    private static final Pattern TITLE_NUMBER = Pattern.compile(" \\((from )?\\d+\\)$");
 
     private DiscordPayloads() {}
 
@@ -44,7 +44,10 @@ final class DiscordPayloads {
     static ObjectNode forEdit(MessageCreateData message) {
         var body = toJson(message, List.of());
         if (!message.isUsingComponentsV2()) {
-            body.withArray("components").insertObject(0).put("type", TEXT).put("content", message.getContent());
+            body.withArray("components")
+                    .insertObject(0)
+                    .put("type", TEXT_COMPONENT)
+                    .put("content", message.getContent());
         }
         body.putArray("embeds");
         return body.putNull("content").put("flags", MessageFlag.IS_COMPONENTS_V2.getValue());
@@ -70,9 +73,9 @@ final class DiscordPayloads {
     /// - `title`: the first line, by which the message is recognized later
     static ObjectNode forFile(String channel, String title, String comment) {
         var body = newObject();
-        var number = NUMBER.matcher(title);
+        var number = TITLE_NUMBER.matcher(title);
         var line = number.find()
-                ? escape(title.substring(0, number.start())) + HiddenMessageKey.hide(number.group())
+                ? escape(title.substring(0, number.start())) + HiddenMessageKey.encodeInvisibly(number.group())
                 : escape(title);
         body.put("content", comment.isEmpty() ? line : line + "\n" + comment);
         body.put("flags", MessageFlag.NOTIFICATIONS_SUPPRESSED.getValue());
@@ -91,8 +94,11 @@ final class DiscordPayloads {
     /// Returns the file's title from the content of a message with a file.
     static String readFileTitle(String content) {
         var line = content.lines().findFirst().orElse("");
-        var hidden = HiddenMessageKey.reveal(line);
-        return ESCAPED.matcher(line.replace(HiddenMessageKey.hide(hidden), "")).replaceAll("$1") + hidden;
+        var hidden = HiddenMessageKey.decodeInvisible(line);
+        return ESCAPED_CHAR
+                        .matcher(line.replace(HiddenMessageKey.encodeInvisibly(hidden), ""))
+                        .replaceAll("$1")
+                + hidden;
     }
 
     static ObjectNode newObject() {
@@ -100,7 +106,7 @@ final class DiscordPayloads {
     }
 
     private static String escape(String text) {
-        return SIGN.matcher(text).replaceAll("\\\\$1");
+        return MARKUP_CHAR.matcher(text).replaceAll("\\\\$1");
     }
 
     private static ObjectNode toJson(MessageCreateData message, Collection<String> userIds) {

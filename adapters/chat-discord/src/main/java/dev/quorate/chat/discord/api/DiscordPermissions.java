@@ -11,7 +11,7 @@ import net.dv8tion.jda.api.Permission;
 /// The permissions that the bot's role needs in a room and why, and a pure calculation of those it has. Source:
 /// discord-api-docs, developers/topics/permissions.mdx.
 public final class DiscordPermissions {
-    private static final Map<Permission, String> NEEDED = Map.of(
+    private static final Map<Permission, String> REQUIRED = Map.of(
             Permission.VIEW_CHANNEL, "to be in the room at all",
             Permission.MESSAGE_SEND, "to say anything",
             Permission.MESSAGE_ATTACH_FILES, "for journals, whole plans and pictures",
@@ -19,21 +19,21 @@ public final class DiscordPermissions {
                     "to see whether a plan is still there when somebody approves it, and to say nothing twice");
 
     /// Without these, a run's messages go to the channel instead of a thread.
-    private static final Map<Permission, String> FOR_THREADS = Map.of(
+    private static final Map<Permission, String> REQUIRED_FOR_THREADS = Map.of(
             Permission.CREATE_PUBLIC_THREADS, "for the thread of a run",
             Permission.MESSAGE_SEND_IN_THREADS, "for the thread of a run");
 
-    private static final long EVERYTHING = -1L;
+    private static final long ALL_PERMISSIONS = -1L;
 
     private DiscordPermissions() {}
 
     /// Returns the required permissions, named as in Discord's settings, each with its purpose.
-    public static Map<Permission, String> needed() {
-        return NEEDED;
+    public static Map<Permission, String> requiredPermissions() {
+        return REQUIRED;
     }
 
-    public static Map<Permission, String> neededForThreads() {
-        return FOR_THREADS;
+    public static Map<Permission, String> threadPermissions() {
+        return REQUIRED_FOR_THREADS;
     }
 
     /// Returns a member's permissions in a channel.
@@ -46,12 +46,12 @@ public final class DiscordPermissions {
         member.path("roles").forEach(role -> roles.add(role.asText()));
         var base = basePermissions(guild, everyone, roles);
         if (guild.path("owner_id").asText().equals(id) || has(base, Permission.ADMINISTRATOR)) {
-            return EVERYTHING;
+            return ALL_PERMISSIONS;
         }
         var overwrites = overwritesById(channel);
-        var may = applyOverwrites(base, overwrites, List.of(everyone));
-        may = applyOverwrites(may, overwrites, roles);
-        return applyOverwrites(may, overwrites, List.of(id));
+        var granted = applyOverwrites(base, overwrites, List.of(everyone));
+        granted = applyOverwrites(granted, overwrites, roles);
+        return applyOverwrites(granted, overwrites, List.of(id));
     }
 
     static boolean has(long bits, Permission permission) {
@@ -77,7 +77,7 @@ public final class DiscordPermissions {
     }
 
     /// Applies the overwrites of these ids together. An allow by one wins over a deny by another.
-    private static long applyOverwrites(long may, Map<String, JsonNode> overwrites, List<String> ids) {
+    private static long applyOverwrites(long granted, Map<String, JsonNode> overwrites, List<String> ids) {
         var deny = 0L;
         var allow = 0L;
         for (var id : ids) {
@@ -87,7 +87,7 @@ public final class DiscordPermissions {
                 allow |= overwrite.path("allow").asLong();
             }
         }
-        return (may & ~deny) | allow;
+        return (granted & ~deny) | allow;
     }
 
     /// `View Channel, Send Messages`.

@@ -18,13 +18,13 @@ import org.slf4j.LoggerFactory;
 public final class DiscordRest implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiscordRest.class);
     private static final JsonMapper JSON = new JsonMapper();
-    private static final String AGENT = "DiscordBot (https://quorate.invalid, "
+    private static final String USER_AGENT = "DiscordBot (https://quorate.invalid, "
             + Objects.requireNonNullElse(DiscordRest.class.getPackage().getImplementationVersion(), "0") + ")";
     private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(5);
     /// Too many edits of messages that are older than an hour. Newer ones may still be edited.
-    private static final int OLD_MESSAGE = 30_046;
+    private static final int OLD_EDIT_LIMIT_CODE = 30_046;
 
-    private static final int DETAILS = 300;
+    private static final int MAX_LOGGED_LENGTH = 300;
 
     private final String apiUrl;
     private final DiscordToken token;
@@ -46,7 +46,7 @@ public final class DiscordRest implements AutoCloseable {
     RestReply call(RestCall call) {
         var wait = buckets.takeOrDelay(call);
         if (wait.isPresent()) {
-            return new RestReply.Later(wait.get());
+            return new RestReply.RetryLater(wait.get());
         }
         try {
             var share = buckets.reserveGlobalTurn(call);
@@ -63,7 +63,7 @@ public final class DiscordRest implements AutoCloseable {
     /// Makes a read-only call that somebody waits for. Waits out rate limits for at most `timeout`.
     RestReply call(RestCall call, Duration timeout) {
         var reply = call(call);
-        if (!(reply instanceof RestReply.Later(var pause)) || pause.compareTo(timeout) > 0) {
+        if (!(reply instanceof RestReply.RetryLater(var pause)) || pause.compareTo(timeout) > 0) {
             return reply;
         }
         try {
@@ -86,7 +86,8 @@ public final class DiscordRest implements AutoCloseable {
             buckets.readHeaders(call, answer.headers());
             return readReply(call, answer);
         } catch (CircuitBreaker.OpenException e) {
-            return new RestReply.Later(Duration.between(clock.now(), e.until()).plusMillis(1));
+            return new RestReply.RetryLater(
+                    Duration.between(clock.now(), e.until()).plusMillis(1));
         } catch (DiscordHttp.NotSentException e) {
             return new RestReply.Unreached(call.name() + ": no connection");
         } catch (IOException e) {
@@ -97,7 +98,7 @@ public final class DiscordRest implements AutoCloseable {
     private Request buildRequest(RestCall call) {
         var request = new Request.Builder()
                 .url(apiUrl + call.path())
-                .header("User-Agent", AGENT)
+                .header("User-Agent", USER_AGENT)
                 .method(call.method(), call.body().orElse(null));
         return call.isOpen()
                 ? request.build()
@@ -127,17 +128,17 @@ public final class DiscordRest implements AutoCloseable {
                 .orElse(DEFAULT_PAUSE);
         var scope = answer.header("X-RateLimit-Scope");
         var isGlobal = "global".equals(scope) || body.path("global").asBoolean();
-        if (body.path("code").asInt() != OLD_MESSAGE) {
+        if (body.path("code").asInt() != OLD_EDIT_LIMIT_CODE) {
             buckets.block(call, pause, isGlobal);
         }
         LOG.warn("{} was too fast for Discord ({}): again in {} ms", call.name(), scope, pause.toMillis());
-        return new RestReply.Later(pause);
+        return new RestReply.RetryLater(pause);
     }
 
     private static RestReply toRefusal(RestCall call, int status, JsonNode body) {
         var errors = body.path("errors").toString();
         if (!errors.isEmpty()) {
-            LOG.warn("{}: {}", call.name(), errors.substring(0, Math.min(DETAILS, errors.length())));
+            LOG.warn("{}: {}", call.name(), errors.substring(0, Math.min(MAX_LOGGED_LENGTH, errors.length())));
         }
         return new RestReply.Refused(
                 status, body.path("code").asInt(), body.path("message").asText());

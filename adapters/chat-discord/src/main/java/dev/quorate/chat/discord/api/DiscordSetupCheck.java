@@ -104,8 +104,8 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         servers.put(guild, server.get());
         ownMemberships.put(guild, member.get());
         reportOk("server " + guild + ": I am in " + server.get().path("name").asText());
-        var may = DiscordPermissions.effectivePermissions(server.get(), member.get(), MissingNode.getInstance());
-        if (DiscordPermissions.has(may, Permission.ADMINISTRATOR)) {
+        var granted = DiscordPermissions.effectivePermissions(server.get(), member.get(), MissingNode.getInstance());
+        if (DiscordPermissions.has(granted, Permission.ADMINISTRATOR)) {
             reportWarning(
                     "server " + guild + ": the bot is an administrator",
                     "remove Administrator from its role, so that a stolen token can do less");
@@ -127,16 +127,16 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         if (server == null || self == null) {
             return;
         }
-        var may = DiscordPermissions.effectivePermissions(server, self, room);
+        var granted = DiscordPermissions.effectivePermissions(server, self, room);
         var where = "room " + channel + " (#" + room.path("name").asText() + ")";
-        var missing = missingPermissions(may, DiscordPermissions.needed());
-        var threads = missingPermissions(may, DiscordPermissions.neededForThreads());
+        var missing = missingPermissions(granted, DiscordPermissions.requiredPermissions());
+        var threads = missingPermissions(granted, DiscordPermissions.threadPermissions());
         if (missing.isEmpty() && threads.isEmpty()) {
             reportOk(where + ": I have all permissions that I need");
         }
         missing.forEach(permission -> reportFailure(
                 where + ": " + permission.getName() + " is missing, "
-                        + DiscordPermissions.needed().get(permission),
+                        + DiscordPermissions.requiredPermissions().get(permission),
                 "give it to the bot's role there"));
         if (!threads.isEmpty()) {
             var what = DiscordPermissions.joinNames(threads) + " is missing, runs will be told in the channel itself";
@@ -144,9 +144,9 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         }
     }
 
-    private static List<Permission> missingPermissions(long may, Map<Permission, String> needed) {
+    private static List<Permission> missingPermissions(long granted, Map<Permission, String> needed) {
         return needed.keySet().stream()
-                .filter(permission -> !DiscordPermissions.has(may, permission))
+                .filter(permission -> !DiscordPermissions.has(granted, permission))
                 .sorted()
                 .toList();
     }
@@ -158,7 +158,7 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
             }
             case RestReply.Refused refused ->
                 reportFailure(what + ": Discord says " + DiscordErrors.describeError(refused), adviceFor(refused));
-            case RestReply.Later _ ->
+            case RestReply.RetryLater _ ->
                 reportFailure(what + ": Discord is rate-limiting the bot", "try again in a minute");
             case RestReply.Unreached _ ->
                 reportFailure(what + ": no answer from " + apiUrl, "check the network, or chats.discord.api-url");

@@ -13,28 +13,30 @@ import java.util.stream.Collectors;
 /// no metadata and shows a nonce only to the poster. Further entries are written as offsets: `812 +1 +3 tail`. The
 /// line of small print that version 0.1.0 wrote is also read.
 final class HiddenMessageKey {
-    private static final String BEGIN = "-# no. ";
+    private static final String KEY_LINE_PREFIX = "-# no. ";
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
-    private static final Pattern DISTANCE = Pattern.compile("[+-][0-9]{1,18}");
-    private static final int TAGS = 0xe0000;
+    private static final Pattern SIGNED_OFFSET = Pattern.compile("[+-][0-9]{1,18}");
+    private static final int UNICODE_TAG_BASE = 0xe0000;
     private static final int NONCE_BYTES = 15;
 
     private HiddenMessageKey() {}
 
     static String appendKey(String content, MessageKey key) {
-        return content + hide(format(key));
+        return content + encodeInvisibly(format(key));
     }
 
     /// Takes printable ASCII.
-    static String hide(String text) {
-        return text.chars().mapToObj(c -> Character.toString(TAGS + c)).collect(Collectors.joining());
+    static String encodeInvisibly(String text) {
+        return text.chars()
+                .mapToObj(c -> Character.toString(UNICODE_TAG_BASE + c))
+                .collect(Collectors.joining());
     }
 
     /// Returns what is hidden in the text, and nothing else of it.
-    static String reveal(String text) {
+    static String decodeInvisible(String text) {
         return text.codePoints()
-                .filter(c -> c > TAGS && c < TAGS + 0x7f)
-                .mapToObj(c -> Character.toString(c - TAGS))
+                .filter(c -> c > UNICODE_TAG_BASE && c < UNICODE_TAG_BASE + 0x7f)
+                .mapToObj(c -> Character.toString(c - UNICODE_TAG_BASE))
                 .collect(Collectors.joining());
     }
 
@@ -51,19 +53,19 @@ final class HiddenMessageKey {
 
     /// Returns the key in a message's text, or empty if it has none.
     static Optional<MessageKey> findKey(String content) {
-        var hidden = reveal(content);
-        var line = hidden.isEmpty() ? content.substring(content.lastIndexOf('\n') + 1) : BEGIN + hidden;
-        if (!line.startsWith(BEGIN)) {
+        var hidden = decodeInvisible(content);
+        var line = hidden.isEmpty() ? content.substring(content.lastIndexOf('\n') + 1) : KEY_LINE_PREFIX + hidden;
+        if (!line.startsWith(KEY_LINE_PREFIX)) {
             return Optional.empty();
         }
-        var words = List.of(line.substring(BEGIN.length()).split(" ", -1));
+        var words = List.of(line.substring(KEY_LINE_PREFIX.length()).split(" ", -1));
         if (!NUMBER.matcher(words.getFirst()).matches()) {
             return Optional.empty();
         }
         var outboxEntry = Long.parseLong(words.getFirst());
         var with = new ArrayList<Long>();
         var at = 1;
-        while (at < words.size() && DISTANCE.matcher(words.get(at)).matches()) {
+        while (at < words.size() && SIGNED_OFFSET.matcher(words.get(at)).matches()) {
             with.add(outboxEntry + Long.parseLong(words.get(at)));
             at++;
         }

@@ -14,7 +14,7 @@ public final class InteractionTokens {
     private static final Duration VALIDITY = Duration.ofMinutes(14);
 
     /// The time that Discord allows for answering an interaction.
-    private static final Duration A_MOMENT = Duration.ofSeconds(3);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
 
     /// - `application`: Discord's id of the app that received the interaction
     record AppToken(String application, DiscordToken token) {}
@@ -22,7 +22,7 @@ public final class InteractionTokens {
     private record Recipient(String channel, String user) {}
 
     private final Cache<Recipient, AppToken> tokens;
-    private final Set<Recipient> pending = new HashSet<>();
+    private final Set<Recipient> awaitingToken = new HashSet<>();
 
     public InteractionTokens(Clock clock) {
         tokens = DiscordDirectory.newCache(clock, VALIDITY);
@@ -31,16 +31,16 @@ public final class InteractionTokens {
     /// Notes a pending interaction. It is handled before it is acknowledged, so a reply may be ready before the token
     /// is valid and must wait for it.
     public void markPending(DiscordLocation location) {
-        synchronized (pending) {
-            pending.add(new Recipient(location.channel(), location.user()));
+        synchronized (awaitingToken) {
+            awaitingToken.add(new Recipient(location.channel(), location.user()));
         }
     }
 
     /// Ends the wait for an interaction, whether or not it was acknowledged and its token kept.
     public void clearPending(DiscordLocation location) {
-        synchronized (pending) {
-            pending.remove(new Recipient(location.channel(), location.user()));
-            pending.notifyAll();
+        synchronized (awaitingToken) {
+            awaitingToken.remove(new Recipient(location.channel(), location.user()));
+            awaitingToken.notifyAll();
         }
     }
 
@@ -59,11 +59,11 @@ public final class InteractionTokens {
     }
 
     private void awaitPending(Recipient recipient) {
-        var end = System.nanoTime() + A_MOMENT.toNanos();
+        var end = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
         try {
-            synchronized (pending) {
-                for (var left = A_MOMENT.toMillis(); pending.contains(recipient) && left > 0; ) {
-                    pending.wait(left);
+            synchronized (awaitingToken) {
+                for (var left = ANSWER_TIMEOUT.toMillis(); awaitingToken.contains(recipient) && left > 0; ) {
+                    awaitingToken.wait(left);
                     left = Duration.ofNanos(end - System.nanoTime()).toMillis();
                 }
             }

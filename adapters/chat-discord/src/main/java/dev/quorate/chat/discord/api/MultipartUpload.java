@@ -18,14 +18,14 @@ import okio.Okio;
 /// of whole lines: Discord takes ten of 10 MiB each, and 25 MiB in all. Source: discord-api-docs,
 /// developers/reference.mdx and resources/message.mdx.
 final class MultipartUpload {
-    private static final int PART = 8 * 1024 * 1024;
-    private static final int PARTS = 3;
-    private static final int LONGEST_LINE = 64 * 1024;
+    private static final int MAX_PART_BYTES = 8 * 1024 * 1024;
+    private static final int MAX_PARTS = 3;
+    private static final int MAX_LINE_BYTES = 64 * 1024;
 
     /// The largest size that fits into `PARTS` parts of whole lines.
-    static final long LARGEST = (long) PARTS * (PART - LONGEST_LINE);
+    static final long MAX_FILE_BYTES = (long) MAX_PARTS * (MAX_PART_BYTES - MAX_LINE_BYTES);
 
-    private static final int DESCRIPTION = 1_024;
+    private static final int MAX_DESCRIPTION = 1_024;
     private static final MediaType JSON = MediaType.get("application/json");
     private static final MediaType PNG = MediaType.get("image/png");
     private static final MediaType TEXT = MediaType.get("text/plain; charset=utf-8");
@@ -58,7 +58,7 @@ final class MultipartUpload {
                     .addObject()
                     .put("id", at)
                     .put("filename", parts.get(at).name())
-                    .put("description", words.substring(0, Math.min(DESCRIPTION, words.length())));
+                    .put("description", words.substring(0, Math.min(MAX_DESCRIPTION, words.length())));
         }
         return body;
     }
@@ -87,16 +87,16 @@ final class MultipartUpload {
 
     /// Splits the body. Each part but the last ends after a whole line, unless that line is longer than a part.
     static List<Part> splitIntoParts(String name, FileBody from) throws IOException {
-        if (from.length() <= PART) {
+        if (from.length() <= MAX_PART_BYTES) {
             return List.of(new Part(name, 0, from.length()));
         }
         var parts = new ArrayList<Part>();
-        try (var stream = new BufferedInputStream(from.open(), LONGEST_LINE)) {
+        try (var stream = new BufferedInputStream(from.open(), MAX_LINE_BYTES)) {
             var begin = 0L;
             var lineEnd = 0L;
             var at = 0L;
             for (var next = stream.read(); next >= 0; next = stream.read()) {
-                if (at - begin == PART) {
+                if (at - begin == MAX_PART_BYTES) {
                     var end = lineEnd > begin ? lineEnd : at;
                     parts.add(numberedPart(parts.size(), name, begin, end));
                     begin = end;

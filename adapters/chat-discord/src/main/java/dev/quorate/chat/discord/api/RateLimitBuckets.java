@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// developers/topics/rate-limits.mdx.
 final class RateLimitBuckets {
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final int IN_A_SECOND = 19;
-    private static final int MOST = 10_000;
+    private static final int CALLS_PER_SECOND = 19;
+    private static final int MAX_BUCKETS = 10_000;
 
     /// - `calls`: the capacity of a full bucket; zero until Discord reports it
     /// - `window`: the longest time to a reset that Discord has reported
     private record Capacity(int calls, Duration window) {
-        static final Capacity UNTOLD = new Capacity(0, Duration.ZERO);
+        static final Capacity UNKNOWN = new Capacity(0, Duration.ZERO);
 
         Capacity merge(Capacity other) {
             return new Capacity(other.calls, window.compareTo(other.window) > 0 ? window : other.window);
@@ -41,10 +41,10 @@ final class RateLimitBuckets {
     }
 
     private final Clock clock;
-    private final Map<String, String> names = new HashMap<>();
+    private final Map<String, String> bucketNames = new HashMap<>();
     private final Map<String, Bucket> buckets = new HashMap<>();
     private final List<Instant> recentCalls = new ArrayList<>();
-    private Instant heldUntil = Instant.MIN;
+    private Instant allBlockedUntil = Instant.MIN;
 
     RateLimitBuckets(Clock clock) {
         this.clock = clock.monotonic();
@@ -53,8 +53,8 @@ final class RateLimitBuckets {
     /// Counts a call if Discord would accept it immediately. Otherwise returns how long it must wait.
     synchronized Optional<Duration> takeOrDelay(RestCall call) {
         var now = clock.now();
-        if (now.isBefore(heldUntil) && !call.isOpen()) {
-            return Optional.of(Duration.between(now, heldUntil));
+        if (now.isBefore(allBlockedUntil) && !call.isOpen()) {
+            return Optional.of(Duration.between(now, allBlockedUntil));
         }
         var key = bucketKey(call);
         var bucket = buckets.get(key);
@@ -80,9 +80,9 @@ final class RateLimitBuckets {
         }
         var now = clock.now();
         recentCalls.removeIf(at -> !at.plus(SECOND).isAfter(now));
-        var at = recentCalls.size() < IN_A_SECOND
+        var at = recentCalls.size() < CALLS_PER_SECOND
                 ? now
-                : recentCalls.get(recentCalls.size() - IN_A_SECOND).plus(SECOND);
+                : recentCalls.get(recentCalls.size() - CALLS_PER_SECOND).plus(SECOND);
         recentCalls.addLast(at);
         return Duration.between(now, at);
     }
@@ -94,7 +94,7 @@ final class RateLimitBuckets {
         var resetAfter = parseNumber(headers.get("X-RateLimit-Reset-After")).map(RateLimitBuckets::toDuration);
         var calls = parseNumber(headers.get("X-RateLimit-Limit")).orElse(0d).intValue();
         if (name != null) {
-            names.put(call.name(), name);
+            bucketNames.put(call.name(), name);
         }
         if (left.isPresent() && resetAfter.isPresent()) {
             var reset = clock.now().plus(resetAfter.get());
@@ -106,7 +106,7 @@ final class RateLimitBuckets {
     private void updateBucket(RestCall call, int left, Instant reset, Capacity told) {
         var key = bucketKey(call);
         var known = buckets.get(key);
-        if (buckets.size() > MOST) {
+        if (buckets.size() > MAX_BUCKETS) {
             buckets.values().removeIf(bucket -> !clock.now().isBefore(bucket.reset()));
         }
         var capacity = known == null ? told : told.calls() > 0 ? known.size().merge(told) : known.size();
@@ -122,14 +122,14 @@ final class RateLimitBuckets {
     synchronized void block(RestCall call, Duration pause, boolean isGlobal) {
         var until = clock.now().plus(pause);
         if (isGlobal) {
-            heldUntil = until.isAfter(heldUntil) ? until : heldUntil;
+            allBlockedUntil = until.isAfter(allBlockedUntil) ? until : allBlockedUntil;
         } else {
-            updateBucket(call, 0, until, Capacity.UNTOLD);
+            updateBucket(call, 0, until, Capacity.UNKNOWN);
         }
     }
 
     private String bucketKey(RestCall call) {
-        return names.getOrDefault(call.name(), call.name()) + " " + call.majorParameter();
+        return bucketNames.getOrDefault(call.name(), call.name()) + " " + call.majorParameter();
     }
 
     /// Parses the number of a rate limit. Empty if the text is not such a number.

@@ -17,7 +17,7 @@ sealed interface RestReply {
     }
 
     /// The call had no effect, and a retry must wait for this long.
-    record Later(Duration pause) implements RestReply {}
+    record RetryLater(Duration pause) implements RestReply {}
 
     /// The call had no effect.
     record Unreached(String why) implements RestReply {}

@@ -12,13 +12,13 @@ import org.slf4j.LoggerFactory;
 final class ThreadPoster {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadPoster.class);
     private static final int ARCHIVE_MINUTES = 1_440;
-    private static final int MOST = 10_000;
+    private static final int MAX_FALLBACKS = 10_000;
 
     private final DiscordRest rest;
 
     /// Threads that fell back to the channel. They stay there, so that their messages stay together. In memory only.
-    private final Cache<String, Boolean> inChannel =
-            Caffeine.newBuilder().maximumSize(MOST).build();
+    private final Cache<String, Boolean> fallbackThreads =
+            Caffeine.newBuilder().maximumSize(MAX_FALLBACKS).build();
 
     ThreadPoster(DiscordRest rest) {
         this.rest = rest;
@@ -29,15 +29,15 @@ final class ThreadPoster {
 
     /// Posts into the thread, or else into the channel.
     ///
-    /// - `say`: makes one call to the channel or thread that it is given
-    PostOutcome post(String channel, Optional<String> thread, Function<String, RestReply> say) {
-        if (thread.isEmpty() || inChannel.getIfPresent(thread.get()) != null) {
-            return new PostOutcome(say.apply(channel), Optional.empty());
+    /// - `postTo`: makes one call to the channel or thread that it is given
+    PostOutcome post(String channel, Optional<String> thread, Function<String, RestReply> postTo) {
+        if (thread.isEmpty() || fallbackThreads.getIfPresent(thread.get()) != null) {
+            return new PostOutcome(postTo.apply(channel), Optional.empty());
         }
         var root = thread.get();
-        var said = ensureThreadOpen(channel, root, say.apply(root), say);
+        var said = ensureThreadOpen(channel, root, postTo.apply(root), postTo);
         return said instanceof RestReply.Refused refused && isThreadUnavailable(refused)
-                ? fallBackToChannel(channel, root, refused, say)
+                ? fallBackToChannel(channel, root, refused, postTo)
                 : new PostOutcome(said, thread);
     }
 
@@ -49,18 +49,19 @@ final class ThreadPoster {
                 : edited;
     }
 
-    private RestReply ensureThreadOpen(String channel, String root, RestReply first, Function<String, RestReply> say) {
+    private RestReply ensureThreadOpen(
+            String channel, String root, RestReply first, Function<String, RestReply> postTo) {
         if (!(first instanceof RestReply.Refused refused)) {
             return first;
         }
         return switch (refused.code()) {
-            case DiscordErrorCodes.UNKNOWN_CHANNEL -> createThread(channel, root, say);
-            case DiscordErrorCodes.THREAD_ARCHIVED -> unarchive(root, refused, say);
+            case DiscordErrorCodes.UNKNOWN_CHANNEL -> createThread(channel, root, postTo);
+            case DiscordErrorCodes.THREAD_ARCHIVED -> unarchive(root, refused, postTo);
             default -> refused;
         };
     }
 
-    private RestReply createThread(String channel, String root, Function<String, RestReply> say) {
+    private RestReply createThread(String channel, String root, Function<String, RestReply> postTo) {
         var body = DiscordPayloads.newObject()
                 .put("name", ThreadName.of(rest.call(RestCall.get("channels/{}/messages/{}", channel, root))))
                 .put("auto_archive_duration", ARCHIVE_MINUTES);
@@ -68,7 +69,7 @@ final class ThreadPoster {
         return made instanceof RestReply.Done
                         || (made instanceof RestReply.Refused refused
                                 && refused.hasCode(DiscordErrorCodes.THREAD_EXISTS))
-                ? say.apply(root)
+                ? postTo.apply(root)
                 : unknownToUnreached(made);
     }
 
@@ -78,7 +79,7 @@ final class ThreadPoster {
         return switch (revived) {
             case RestReply.Done _ -> act.apply(thread);
             case RestReply.Refused refused when refused.status() != 401 -> archived;
-            case RestReply.Refused _, RestReply.Later _, RestReply.Unreached _, RestReply.Unknown _ ->
+            case RestReply.Refused _, RestReply.RetryLater _, RestReply.Unreached _, RestReply.Unknown _ ->
                 unknownToUnreached(revived);
         };
     }
@@ -102,10 +103,10 @@ final class ThreadPoster {
     }
 
     private PostOutcome fallBackToChannel(
-            String channel, String root, RestReply.Refused refused, Function<String, RestReply> say) {
-        var said = say.apply(channel);
+            String channel, String root, RestReply.Refused refused, Function<String, RestReply> postTo) {
+        var said = postTo.apply(channel);
         if (said instanceof RestReply.Done) {
-            inChannel.put(root, true);
+            fallbackThreads.put(root, true);
             LOG.warn(
                     "no thread for message {} in channel {}: {}; what belongs there is told in the channel. {}",
                     root,

@@ -16,11 +16,11 @@ import net.dv8tion.jda.api.components.buttons.ButtonStyle;
 final class DiscordButtons {
     private DiscordButtons() {}
 
-    /// - `whole`: whether the card shows every step
-    static List<MessageTopLevelComponent> of(Card card, boolean whole) {
+    /// - `showsAllSteps`: whether the card shows every step
+    static List<MessageTopLevelComponent> of(Card card, boolean showsAllSteps) {
         var deciding = new ArrayList<Button>();
         var readOnly = new ArrayList<Button>();
-        for (var choice : CardButtons.of(card, whole)) {
+        for (var choice : CardButtons.of(card, showsAllSteps)) {
             (isReadOnly(choice.id()) ? readOnly : deciding).add(toButton(card, choice));
         }
         return Stream.of(deciding, readOnly)

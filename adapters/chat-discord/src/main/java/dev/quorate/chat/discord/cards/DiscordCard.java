@@ -41,34 +41,36 @@ public final class DiscordCard {
                 .andCode(FullPlanLayout.fileName(card))
                 .and(".");
         var preview = buildContainer(card, layOut(card).asPreview(), false);
-        var hint = TextDisplay.of(DiscordMarkdown.of(file, DiscordLimits.FILE));
+        var hint = TextDisplay.of(DiscordMarkdown.of(file, DiscordLimits.FILE_LINE_CHARS));
         return DiscordLayoutRenderer.componentMessage(List.of(preview, hint), true);
     }
 
     /// Checks whether the card shows every step and note of the plan. If not, only people who have seen the whole plan
     /// can approve it.
-    public static boolean showsAll(Card card) {
+    public static boolean showsWholePlan(Card card) {
         return layOut(card).showsAll();
     }
 
     private static CardView layOut(Card card) {
-        var room = DiscordLimits.CARD - DiscordLimits.TITLE - DiscordLimits.SMALL_PRINT;
+        var room = DiscordLimits.CARD_CHARS - DiscordLimits.TITLE_CHARS - DiscordLimits.SMALL_PRINT_CHARS;
         ToIntFunction<Line> length = line -> DiscordMarkdown.of(line).length();
         return CardView.of(card, new CardView.SizeLimits(room, room, length));
     }
 
-    /// The color accompanies the words of the state. `asks`: whether the card may be answered with a typed command.
-    private static Container buildContainer(Card card, CardView view, boolean asks) {
+    /// The color accompanies the words of the state. `acceptsTypedReply`: whether the card may be answered with a
+    /// typed command.
+    private static Container buildContainer(Card card, CardView view, boolean acceptsTypedReply) {
         var parts = new ArrayList<ContainerChildComponent>();
-        parts.add(TextDisplay.of(DiscordMarkdown.of(Line.bold(view.title()), DiscordLimits.TITLE)));
+        parts.add(TextDisplay.of(DiscordMarkdown.of(Line.bold(view.title()), DiscordLimits.TITLE_CHARS)));
         parts.add(toTextDisplay(view.summaryLines()));
         if (!view.detailLines().isEmpty()) {
             parts.add(Separator.createDivider(Separator.Spacing.SMALL));
             parts.add(toTextDisplay(view.detailLines()));
         }
-        var small = Line.of(TextEscaper.escapeLabel(footerText(card, view.showsAll(), asks)));
-        parts.add(TextDisplay.of(DiscordMarkdown.SMALL
-                + DiscordMarkdown.of(small, DiscordLimits.SMALL_PRINT - DiscordMarkdown.SMALL.length())));
+        var small = Line.of(TextEscaper.escapeLabel(footerText(card, view.showsAll(), acceptsTypedReply)));
+        parts.add(TextDisplay.of(DiscordMarkdown.SMALL_PRINT_PREFIX
+                + DiscordMarkdown.of(
+                        small, DiscordLimits.SMALL_PRINT_CHARS - DiscordMarkdown.SMALL_PRINT_PREFIX.length())));
         return Container.of(parts).withAccentColor(colorOf(card.state()));
     }
 
@@ -77,10 +79,10 @@ public final class DiscordCard {
     }
 
     /// Omits the end of the digest if the card is incomplete: knowing it proves that the user read the whole plan.
-    private static String footerText(Card card, boolean whole, boolean asks) {
+    private static String footerText(Card card, boolean whole, boolean acceptsTypedReply) {
         var brief = card.request().plan().digest().brief();
         return whole
-                ? CardFooter.of(card, asks)
+                ? CardFooter.of(card, acceptsTypedReply)
                 : "Run " + card.run() + ". Plan " + brief + "; its full digest is at the end of the whole plan.";
     }
 

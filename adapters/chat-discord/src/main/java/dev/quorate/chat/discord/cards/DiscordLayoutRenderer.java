@@ -20,7 +20,7 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 /// Discord does not show them to everybody.
 final class DiscordLayoutRenderer {
     /// A message has five rows of five, and the link takes one row.
-    private static final int MOST_BUTTONS = 20;
+    private static final int MAX_BUTTONS = 20;
 
     private DiscordLayoutRenderer() {}
 
@@ -46,8 +46,8 @@ final class DiscordLayoutRenderer {
         for (var sizeLimits : budgets) {
             var some = layoutFor.apply(sizeLimits);
             var text = DiscordMarkdown.of(some.lines(), Integer.MAX_VALUE).length();
-            if (text <= DiscordLimits.CONTENT
-                    && text + DiscordMarkdown.codeBlock(some.columns()).length() <= DiscordLimits.COMPONENTS) {
+            if (text <= DiscordLimits.CONTENT_CHARS
+                    && text + DiscordMarkdown.codeBlock(some.columns()).length() <= DiscordLimits.COMPONENT_CHARS) {
                 return render(some, silent);
             }
         }
@@ -59,7 +59,7 @@ final class DiscordLayoutRenderer {
         var users =
                 layout.calls().stream().filter(id -> id.matches("[0-9]{15,20}")).toList();
         var mentions = users.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
-        var text = DiscordMarkdown.of(layout.lines(), DiscordLimits.CONTENT - mentions.length()) + mentions;
+        var text = DiscordMarkdown.of(layout.lines(), DiscordLimits.CONTENT_CHARS - mentions.length()) + mentions;
         var message = layout.columns().isEmpty()
                 ? textMessage(text.isBlank() ? "(blank)" : text, silent)
                 : messageWithColumns(text, layout, silent);
@@ -70,8 +70,8 @@ final class DiscordLayoutRenderer {
                 .mentionUsers(users);
         if (!layout.buttons().isEmpty()) {
             whole.addComponents(ActionRow.partitionOf(layout.buttons().stream()
-                    .limit(MOST_BUTTONS)
-                    .map(button -> Button.secondary(ButtonId.SAY + button.command(), button.label()))
+                    .limit(MAX_BUTTONS)
+                    .map(button -> Button.secondary(ButtonId.COMMAND_PREFIX + button.command(), button.label()))
                     .toList()));
         }
         layout.link().map(DiscordLayoutRenderer::linkButton).ifPresent(whole::addComponents);
@@ -90,7 +90,7 @@ final class DiscordLayoutRenderer {
         var fence = DiscordMarkdown.codeBlock(layout.columns());
         var parts = text.isEmpty() ? List.of(fence) : List.of(text, fence);
         var whole = String.join("\n", parts);
-        return layout.isHostOutput() || whole.length() > DiscordLimits.CONTENT
+        return layout.isHostOutput() || whole.length() > DiscordLimits.CONTENT_CHARS
                 ? componentMessage(parts.stream().map(TextDisplay::of).toList(), silent)
                 : textMessage(whole, silent);
     }
@@ -99,7 +99,7 @@ final class DiscordLayoutRenderer {
     /// with a state.
     static Optional<MessageCreateData> tryJoin(MessageCreateData first, MessageCreateData next) {
         var content = first.getContent() + "\n" + next.getContent();
-        return content.length() > DiscordLimits.CONTENT || !isText(first) || !isText(next)
+        return content.length() > DiscordLimits.CONTENT_CHARS || !isText(first) || !isText(next)
                 ? Optional.empty()
                 : Optional.of(newMessage(first.isSuppressedNotifications() && next.isSuppressedNotifications())
                         .setContent(content)

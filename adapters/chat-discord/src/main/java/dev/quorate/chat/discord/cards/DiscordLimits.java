@@ -7,23 +7,23 @@ import java.util.stream.Stream;
 /// Our size limits for one message, all below Discord's. They count UTF-16 characters as posted, including escapes.
 final class DiscordLimits {
     /// Discord allows 2,000. The sender adds up to a hundred characters of its own.
-    static final int CONTENT = 1_800;
+    static final int CONTENT_CHARS = 1_800;
     /// Discord allows 4,000 for all texts in a message's components. The sender adds to these too.
-    static final int COMPONENTS = 3_800;
-    static final int TITLE = 250;
+    static final int COMPONENT_CHARS = 3_800;
+    static final int TITLE_CHARS = 250;
 
-    static final int SMALL_PRINT = 300;
+    static final int SMALL_PRINT_CHARS = 300;
     /// The length of the line that names the file with a plan.
-    static final int FILE = 100;
+    static final int FILE_LINE_CHARS = 100;
     /// The length of a card with all its parts.
-    static final int CARD = COMPONENTS - FILE;
+    static final int CARD_CHARS = COMPONENT_CHARS - FILE_LINE_CHARS;
     /// The length of the text above the inputs of a modal.
-    static final int MODAL = 1_500;
+    static final int MODAL_CHARS = 1_500;
 
     /// Returns the budgets for messages other than cards, largest first. Markup makes a text longer by an amount that
     /// is known only after rendering.
     static List<MessageSizeLimits> layoutBudgets() {
-        return Stream.iterate(COMPONENTS - 100, most -> most > 200, most -> most * 7 / 10)
+        return Stream.iterate(COMPONENT_CHARS - 100, most -> most > 200, most -> most * 7 / 10)
                 .map(most -> new MessageSizeLimits(most, most * 9 / 20, most * 4 / 5))
                 .toList();
     }

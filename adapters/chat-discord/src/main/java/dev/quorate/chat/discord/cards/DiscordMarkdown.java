@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 /// markdown (`@`, `://`, an invitation) are broken up in the text itself.
 final class DiscordMarkdown {
     /// The prefix of a line in small print.
-    static final String SMALL = "-# ";
+    static final String SMALL_PRINT_PREFIX = "-# ";
 
-    private static final String ALWAYS = "\\*_~`|<>#[";
+    private static final String ALWAYS_ESCAPED = "\\*_~`|<>#[";
 
     private DiscordMarkdown() {}
 
@@ -37,24 +37,24 @@ final class DiscordMarkdown {
         return text.toString();
     }
 
-    /// Returns at most `most` characters, markup included. A line that is cut says so.
-    static String of(Line line, int most) {
-        var text = of(line.truncate(most));
-        var length = Math.min(line.length(), most);
-        while (text.length() > most && length > 0) {
+    /// Returns at most `maxChars` characters, markup included. A line that is cut says so.
+    static String of(Line line, int maxChars) {
+        var text = of(line.truncate(maxChars));
+        var length = Math.min(line.length(), maxChars);
+        while (text.length() > maxChars && length > 0) {
             text = of(line.truncate(length));
-            length -= Math.max(1, (text.length() - most) / 4);
+            length -= Math.max(1, (text.length() - maxChars) / 4);
         }
         return text;
     }
 
     /// Renders all lines, cutting each one shorter until they fit into `remaining` together.
     static String of(List<Line> lines, int remaining) {
-        var each = remaining;
-        var text = renderLines(lines, each);
-        while (text.length() > remaining && each > 40) {
-            each = each * 3 / 4;
-            text = renderLines(lines, each);
+        var maxLineChars = remaining;
+        var text = renderLines(lines, maxLineChars);
+        while (text.length() > remaining && maxLineChars > 40) {
+            maxLineChars = maxLineChars * 3 / 4;
+            text = renderLines(lines, maxLineChars);
         }
         return text;
     }
@@ -65,8 +65,8 @@ final class DiscordMarkdown {
         return "```\n" + (text.isBlank() ? "(blank)" : text) + "\n```";
     }
 
-    private static String renderLines(List<Line> lines, int each) {
-        return lines.stream().map(line -> of(line, each)).collect(Collectors.joining("\n"));
+    private static String renderLines(List<Line> lines, int maxLineChars) {
+        return lines.stream().map(line -> of(line, maxLineChars)).collect(Collectors.joining("\n"));
     }
 
     /// Merges adjacent spans of the same style, because two markers in a row would be read as one.
@@ -112,7 +112,7 @@ final class DiscordMarkdown {
                 namesEmoji = mayNameEmoji(safe.substring(at, end));
             }
             var c = safe.charAt(at);
-            if (at == opening || ALWAYS.indexOf(c) >= 0 || (c == ':' && namesEmoji)) {
+            if (at == opening || ALWAYS_ESCAPED.indexOf(c) >= 0 || (c == ':' && namesEmoji)) {
                 out.append('\\');
             }
             out.append(c);

@@ -19,22 +19,22 @@ import net.dv8tion.jda.api.modals.Modal;
 /// submission decides. A form's custom id is the tag of the button that opened it.
 public final class DiscordModals {
     /// The custom ids of the inputs.
-    public static final String REASON = "reason";
+    public static final String REASON_INPUT = "reason";
 
-    public static final String CLUSTER = "cluster";
-    public static final String READING = "reading";
-    public static final String SURE = "sure";
+    public static final String CLUSTER_INPUT = "cluster";
+    public static final String DIGEST_INPUT = "reading";
+    public static final String ABORT_INPUT = "sure";
 
-    private static final int LONGEST_REASON = 500;
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final int MAX_NAME_LENGTH = 253;
     private static final int DIGEST_DIGITS = 4;
-    private static final String WORD = "abort";
+    private static final String ABORT_WORD = "abort";
 
     private DiscordModals() {}
 
     /// Builds the approval form, with an input for everything that the rule requires. A reason is always allowed.
     public static Modal approvalForm(Card card) {
-        var whole = DiscordCard.showsAll(card);
+        var whole = DiscordCard.showsWholePlan(card);
         var button = CardButtons.of(card, whole).stream()
                 .map(CardButtons.CardButton::id)
                 .filter(id -> id.id().startsWith(ButtonId.APPROVE.id()))
@@ -61,12 +61,12 @@ public final class DiscordModals {
 
     /// Builds the form to abort a run. The user must type a word, because a tap can be an accident.
     public static Modal abortForm(Card card) {
-        var input = TextInput.create(SURE, TextInputStyle.SHORT)
-                .setRequiredRange(WORD.length(), WORD.length())
-                .setPlaceholder(WORD)
+        var input = TextInput.create(ABORT_INPUT, TextInputStyle.SHORT)
+                .setRequiredRange(ABORT_WORD.length(), ABORT_WORD.length())
+                .setPlaceholder(ABORT_WORD)
                 .build();
         var intro = toTextDisplay(List.of(Line.of(CardButtons.confirmationText(card, ButtonId.ABORT))));
-        var confirmation = Label.of("Type " + WORD + " to confirm", "An aborted run cannot be resumed.", input);
+        var confirmation = Label.of("Type " + ABORT_WORD + " to confirm", "An aborted run cannot be resumed.", input);
         return buildModal(card, ButtonId.ABORT, "Abort run of plan", List.of(intro, confirmation));
     }
 
@@ -77,12 +77,12 @@ public final class DiscordModals {
 
     /// Checks that the text typed into SURE confirms the abort.
     public static boolean confirmsAbort(String typed) {
-        return typed.strip().equalsIgnoreCase(WORD);
+        return typed.strip().equalsIgnoreCase(ABORT_WORD);
     }
 
     private static List<Line> introLines(Card card, boolean whole) {
         var lines = new ArrayList<Line>();
-        lines.add(Line.bold(CardButtons.formHeading(card)));
+        lines.add(Line.bold(CardButtons.dialogHeading(card)));
         lines.addAll(CardView.riskLines(card));
         if (!whole) {
             lines.add(Line.bold("The card does not show all of it.")
@@ -94,11 +94,11 @@ public final class DiscordModals {
     }
 
     private static TextDisplay toTextDisplay(List<Line> lines) {
-        return TextDisplay.of(DiscordMarkdown.of(lines, DiscordLimits.MODAL));
+        return TextDisplay.of(DiscordMarkdown.of(lines, DiscordLimits.MODAL_CHARS));
     }
 
     private static Label digestInput(Card card) {
-        var input = TextInput.create(READING, TextInputStyle.SHORT)
+        var input = TextInput.create(DIGEST_INPUT, TextInputStyle.SHORT)
                 .setRequiredRange(DIGEST_DIGITS, DIGEST_DIGITS)
                 .build();
         var file = FullPlanLayout.toAttachment(card).fileName();
@@ -106,16 +106,16 @@ public final class DiscordModals {
     }
 
     private static Label clusterInput() {
-        var input = TextInput.create(CLUSTER, TextInputStyle.SHORT)
-                .setRequiredRange(1, LONGEST_NAME)
+        var input = TextInput.create(CLUSTER_INPUT, TextInputStyle.SHORT)
+                .setRequiredRange(1, MAX_NAME_LENGTH)
                 .build();
         return Label.of("Type the name of the cluster", "The cluster that this plan changes.", input);
     }
 
     private static Label reasonInput(String label, String description, boolean isRequired) {
-        var input = TextInput.create(REASON, TextInputStyle.PARAGRAPH)
+        var input = TextInput.create(REASON_INPUT, TextInputStyle.PARAGRAPH)
                 .setRequired(isRequired)
-                .setMaxLength(LONGEST_REASON)
+                .setMaxLength(MAX_REASON_LENGTH)
                 .build();
         return Label.of(label, description + (isRequired ? "" : " You may leave it empty."), input);
     }

@@ -22,8 +22,8 @@ public final class DiscordRenderer extends LayoutChatRenderer<MessageCreateData>
     }
 
     @Override
-    public boolean showsAll(Card card) {
-        return DiscordCard.showsAll(card);
+    public boolean showsWholePlan(Card card) {
+        return DiscordCard.showsWholePlan(card);
     }
 
     @Override

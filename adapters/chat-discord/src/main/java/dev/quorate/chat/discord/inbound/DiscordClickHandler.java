@@ -28,10 +28,11 @@ record DiscordClickHandler(
         MessageHandler handler,
         InteractionAcknowledger answers,
         Clock clock) {
-    static final String NOT_READ = "I did nothing. These are not the last four digits of the plan's digest. They are"
-            + " at the end of the file with the whole plan, in this thread; read it and approve again.";
+    static final String WRONG_DIGEST_REPLY =
+            "I did nothing. These are not the last four digits of the plan's digest. They are"
+                    + " at the end of the file with the whole plan, in this thread; read it and approve again.";
 
-    static final String NOT_SURE = "I did nothing. To abort the run, click Abort run again and type abort.";
+    static final String UNCONFIRMED_REPLY = "I did nothing. To abort the run, click Abort run again and type abort.";
 
     /// A valid click: a person pressed the tag on its own card, in one of our rooms.
     private record ValidClick(ButtonTag tag, DiscordLocation location) {}
@@ -44,7 +45,7 @@ record DiscordClickHandler(
                     .locate(click.getMessageId(), user.getId())
                     .ifPresentOrElse(
                             location -> sendCommand(click, location, command.get(), "click/" + click.getId()),
-                            () -> answers.refuse(click, ButtonId.NOT_ON_CARD));
+                            () -> answers.refuse(click, ButtonId.NOT_ON_CARD_TEXT));
         } else {
             onCardClick(click);
         }
@@ -53,7 +54,7 @@ record DiscordClickHandler(
     private void onCardClick(ButtonInteraction click) {
         var press = validateClick(click, click.getComponentId(), click.getMessageId());
         if (press.isEmpty()) {
-            answers.refuse(click, ButtonId.NOT_ON_CARD);
+            answers.refuse(click, ButtonId.NOT_ON_CARD_TEXT);
             return;
         }
         var tag = press.get().tag();
@@ -76,39 +77,39 @@ record DiscordClickHandler(
 
     private void openForm(ButtonInteraction click, Optional<Modal> form) {
         form.ifPresentOrElse(
-                modal -> answers.openModal(click, modal), () -> answers.refuse(click, ButtonId.NOT_ON_CARD));
+                modal -> answers.openModal(click, modal), () -> answers.refuse(click, ButtonId.NOT_ON_CARD_TEXT));
     }
 
     void onSubmit(ModalInteraction form) {
         var message = Optional.ofNullable(form.getMessage()).map(card -> card.getId());
         var press = message.flatMap(card -> validateClick(form, form.getModalId(), card));
         if (press.isEmpty()) {
-            answers.refuse(form, ButtonId.NOT_ON_CARD);
+            answers.refuse(form, ButtonId.NOT_ON_CARD_TEXT);
             return;
         }
         var tag = press.get().tag();
         Optional<String> refusal = switch (tag.button()) {
             case APPROVE, APPROVE_IN_WORDS, DENY -> Optional.empty();
             case APPROVE_AFTER_READING ->
-                DiscordModals.matchesDigestEnd(tag.digest(), inputValue(form, DiscordModals.READING))
+                DiscordModals.matchesDigestEnd(tag.digest(), inputValue(form, DiscordModals.DIGEST_INPUT))
                         ? Optional.empty()
-                        : Optional.of(NOT_READ);
+                        : Optional.of(WRONG_DIGEST_REPLY);
             case ABORT ->
-                DiscordModals.confirmsAbort(inputValue(form, DiscordModals.SURE))
+                DiscordModals.confirmsAbort(inputValue(form, DiscordModals.ABORT_INPUT))
                         ? Optional.empty()
-                        : Optional.of(NOT_SURE);
-            case PLAN, RECHECK, STOP, RESUME, RETRY -> Optional.of(ButtonId.NOT_ON_CARD);
+                        : Optional.of(UNCONFIRMED_REPLY);
+            case PLAN, RECHECK, STOP, RESUME, RETRY -> Optional.of(ButtonId.NOT_ON_CARD_TEXT);
         };
         refusal.ifPresentOrElse(why -> answers.refuse(form, why), () -> sendDecision(form, press.get()));
     }
 
     private void sendDecision(ModalInteraction form, ValidClick validClick) {
         var tag = validClick.tag();
-        var words = ButtonId.formCommand(
+        var words = ButtonId.commandFromForm(
                 tag.button().commandWord(),
                 tag.digest(),
-                inputValue(form, DiscordModals.CLUSTER),
-                inputValue(form, DiscordModals.REASON));
+                inputValue(form, DiscordModals.CLUSTER_INPUT),
+                inputValue(form, DiscordModals.REASON_INPUT));
         sendCommand(form, validClick.location(), words, "form/" + form.getId());
     }
 

@@ -43,17 +43,17 @@ public final class DiscordGateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiscordGateway.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(1);
 
     /// Discord's URLs and the bot's token.
     ///
     /// - `apiUrl`: the base of the REST API with its slash
     /// - `gatewayUrl`: replaces Discord's own gateway URL
     public record Address(String apiUrl, Optional<String> gatewayUrl, DiscordToken token, Network network) {
-        public static final String OWN = "wss://gateway.discord.gg/";
+        public static final String DEFAULT_URL = "wss://gateway.discord.gg/";
 
         String gateway() {
-            return gatewayUrl.orElse(OWN);
+            return gatewayUrl.orElse(DEFAULT_URL);
         }
     }
 
@@ -66,7 +66,7 @@ public final class DiscordGateway implements AutoCloseable {
 
     /// Receives the close code of the latest JDA. Each JDA has its own queue, because one that failed to log in may
     /// report its end when the next is already running.
-    private BlockingQueue<Integer> end = new ArrayBlockingQueue<>(1);
+    private BlockingQueue<Integer> closeCodes = new ArrayBlockingQueue<>(1);
 
     DiscordGateway(Address address, DiscordRest rest, CircuitBreaker breaker, EventListener router, Clock clock) {
         this.address = address;
@@ -114,7 +114,7 @@ public final class DiscordGateway implements AutoCloseable {
             if (session.isEmpty()) {
                 return;
             }
-            var code = awaitEnd(session.get());
+            var code = awaitCloseCode(session.get());
             var advice = GatewayAdvice.forCloseCode(code);
             if (advice.isPresent()) {
                 reconnector.setState(new ConnectionState.Refused(advice.get()));
@@ -128,12 +128,12 @@ public final class DiscordGateway implements AutoCloseable {
     }
 
     /// Waits for the session's close code. Ends the session if this gateway is closed, so that it answers nobody.
-    private int awaitEnd(JDA session) throws InterruptedException {
+    private int awaitCloseCode(JDA session) throws InterruptedException {
         try {
             if (reconnector.isStopped()) {
                 throw new InterruptedException("closed while logging in");
             }
-            return end.take();
+            return closeCodes.take();
         } catch (InterruptedException e) {
             shutDown(session);
             throw e;
@@ -141,18 +141,18 @@ public final class DiscordGateway implements AutoCloseable {
     }
 
     private Result<JDA> logIn() {
-        end = new ArrayBlockingQueue<>(1);
+        closeCodes = new ArrayBlockingQueue<>(1);
         try {
-            return new Result.Done<>(jdaBuilder(end).build());
+            return new Result.Done<>(jdaBuilder(closeCodes).build());
         } catch (InvalidTokenException _) {
-            return new Result.Refused<>("invalid token", GatewayAdvice.BAD_TOKEN, Result.Scope.ACCOUNT);
+            return new Result.Refused<>("invalid token", GatewayAdvice.BAD_TOKEN_ADVICE, Result.Scope.ACCOUNT);
         } catch (RuntimeException e) {
             var cause = e.getCause() == null ? e : e.getCause();
             return new Result.Unreached<>(String.valueOf(cause.getMessage()));
         }
     }
 
-    private JDABuilder jdaBuilder(BlockingQueue<Integer> end) {
+    private JDABuilder jdaBuilder(BlockingQueue<Integer> closeCodes) {
         MessageRequest.setDefaultMentions(EnumSet.noneOf(Message.MentionType.class));
         Message.suppressContentIntentWarning();
         return JDABuilder.createLight(
@@ -167,10 +167,10 @@ public final class DiscordGateway implements AutoCloseable {
                 .setRawEventsEnabled(true)
                 .setCompression(Compression.NONE)
                 .setRequestTimeoutRetry(false)
-                .setMaxReconnectDelay((int) LONGEST_RETRY.toSeconds())
+                .setMaxReconnectDelay((int) MAX_RETRY_DELAY.toSeconds())
                 .setEnableShutdownHook(false)
-                .addEventListeners(
-                        (EventListener) event -> trackConnection(event, end), (EventListener) this::dispatchAsync);
+                .addEventListeners((EventListener) event -> trackConnection(event, closeCodes), (EventListener)
+                        this::dispatchAsync);
     }
 
     /// JDA takes one factory for all of its sockets, so a resumed session goes the way of the first.
@@ -194,7 +194,7 @@ public final class DiscordGateway implements AutoCloseable {
     }
 
     /// Runs on JDA's own threads, so it sees losses and resumes in their order. An event pool would mix them up.
-    private void trackConnection(GenericEvent event, BlockingQueue<Integer> end) {
+    private void trackConnection(GenericEvent event, BlockingQueue<Integer> closeCodes) {
         switch (event) {
             case ReadyEvent _ -> markReady("connected to the gateway");
             case SessionRecreateEvent _ -> markReady("connected to the gateway, with a new session");
@@ -204,7 +204,7 @@ public final class DiscordGateway implements AutoCloseable {
                 LOG.info("Discord: the connection was lost; connecting again");
             }
             case ShutdownEvent last -> {
-                var _ = end.offer(last.getCode());
+                var _ = closeCodes.offer(last.getCode());
             }
             default -> {}
         }

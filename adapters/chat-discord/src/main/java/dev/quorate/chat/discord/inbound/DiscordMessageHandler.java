@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
     private static final Logger LOG = LoggerFactory.getLogger(DiscordMessageHandler.class);
 
-    private static final String NOT_SHOWN =
+    private static final String ROLE_MENTION_REPLY =
             "I did nothing. You mentioned my role, and Discord does not show me what you"
                     + " wrote there. Use `/quorate`, or mention me and not the role of my name.";
 
@@ -70,7 +70,7 @@ record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
                     .map(jda::getGuildById)
                     .filter(guild -> mentionsOwnRole(guild, message))
                     .map(guild -> guild.getChannelById(GuildMessageChannel.class, message.getString("channel_id")))
-                    .ifPresent(channel -> channel.sendMessage(NOT_SHOWN)
+                    .ifPresent(channel -> channel.sendMessage(ROLE_MENTION_REPLY)
                             .setMessageReference(message.getString("id"))
                             .queue());
         }
@@ -106,7 +106,9 @@ record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
         } catch (RuntimeException e) {
             LOG.error("A message of Discord could not be kept", e);
             // The normal path would store the reply first, and Discord does not redeliver a message.
-            message.reply(InteractionHandler.NOT_KEPT).mentionRepliedUser(false).queue();
+            message.reply(InteractionHandler.STORE_FAILED_REPLY)
+                    .mentionRepliedUser(false)
+                    .queue();
         }
     }
 }

@@ -10,7 +10,8 @@ final class DiscordText {
     private static final Pattern MENTION = Pattern.compile("<(@[!&]?|#)([0-9]{1,20})>");
 
     /// `<:name:1>`, `<a:name:1>`, `</name:1>`.
-    private static final Pattern NAMED = Pattern.compile("<(?:a?:([A-Za-z0-9_]{1,32}):|/([^:<>]{1,100}):)[0-9]{1,20}>");
+    private static final Pattern EMOJI_OR_COMMAND =
+            Pattern.compile("<(?:a?:([A-Za-z0-9_]{1,32}):|/([^:<>]{1,100}):)[0-9]{1,20}>");
 
     private static final Pattern LINK = Pattern.compile("<(https?://[^<>\\s]+)>");
 
@@ -20,7 +21,8 @@ final class DiscordText {
     static String toPlainText(String content, String self) {
         var text = content.replace("<@" + self + ">", " ").replace("<@!" + self + ">", " ");
         text = MENTION.matcher(text).replaceAll(found -> (found.group(1).startsWith("#") ? "#" : "@") + found.group(2));
-        text = NAMED.matcher(text)
+        text = EMOJI_OR_COMMAND
+                .matcher(text)
                 .replaceAll(found -> found.group(1) != null
                         ? ":" + found.group(1) + ":"
                         : "/" + Matcher.quoteReplacement(found.group(2)));

@@ -47,7 +47,7 @@ record EventRouter(
     private void registerGlobalCommand(JDA discord) {
         var warning = "Discord did not take the global /{}: {}. Mention me for its commands";
         discord.upsertCommand(tree.globalCommand())
-                .queue(_ -> {}, why -> LOG.warn(warning, SlashCommandTree.ROOT, why.getMessage()));
+                .queue(_ -> {}, why -> LOG.warn(warning, SlashCommandTree.ROOT_NAME, why.getMessage()));
     }
 
     private void registerGuildCommands(Guild guild) {
@@ -64,7 +64,7 @@ record EventRouter(
         guild.updateCommands()
                 .addCommands(tree.guildCommands())
                 .queue(
-                        _ -> LOG.info("Discord: /{} is there in guild {}", SlashCommandTree.ROOT, guild.getId()),
-                        why -> LOG.warn(warning, SlashCommandTree.ROOT, guild.getId(), why.getMessage()));
+                        _ -> LOG.info("Discord: /{} is there in guild {}", SlashCommandTree.ROOT_NAME, guild.getId()),
+                        why -> LOG.warn(warning, SlashCommandTree.ROOT_NAME, guild.getId(), why.getMessage()));
     }
 }

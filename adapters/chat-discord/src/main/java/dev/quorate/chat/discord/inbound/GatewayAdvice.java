@@ -5,15 +5,16 @@ import java.util.Optional;
 /// Advice for gateway rejections that waiting cannot fix. Source: the close event codes of the gateway,
 /// discord-api-docs, topics/opcodes-and-status-codes.
 final class GatewayAdvice {
-    static final String BAD_TOKEN = "Discord does not take the bot's token. Reset it on the page Bot of the app in the"
-            + " developer portal, put the new one into token-file and start again.";
+    static final String BAD_TOKEN_ADVICE =
+            "Discord does not take the bot's token. Reset it on the page Bot of the app in the"
+                    + " developer portal, put the new one into token-file and start again.";
 
     private GatewayAdvice() {}
 
     /// Returns the advice for a close code, or empty if the problem may be temporary.
     static Optional<String> forCloseCode(int closeCode) {
         return switch (closeCode) {
-            case 4004 -> Optional.of(BAD_TOKEN);
+            case 4004 -> Optional.of(BAD_TOKEN_ADVICE);
             case 4010, 4011 ->
                 Optional.of("The bot is in more guilds than one connection may serve. Remove it from those that are"
                         + " not under chats.discord.guilds and start again.");

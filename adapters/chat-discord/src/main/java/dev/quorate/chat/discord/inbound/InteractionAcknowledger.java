@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 final class InteractionAcknowledger {
     private static final Logger LOG = LoggerFactory.getLogger(InteractionAcknowledger.class);
 
-    private static final int MOST = 10_000;
+    private static final int MAX_REMEMBERED = 10_000;
 
     private final InteractionTokens tokens;
-    private final Cache<String, Boolean> answered =
-            Caffeine.newBuilder().maximumSize(MOST).build();
+    private final Cache<String, Boolean> answeredIds =
+            Caffeine.newBuilder().maximumSize(MAX_REMEMBERED).build();
 
     InteractionAcknowledger(InteractionTokens tokens) {
         this.tokens = tokens;
@@ -81,7 +81,7 @@ final class InteractionAcknowledger {
     ///
     /// - `expected`: where a private reply may be waiting for the token; it waits no longer, whatever Discord says
     private void send(Interaction interaction, RestAction<?> answer, Optional<DiscordLocation> expected) {
-        if (answered.asMap().putIfAbsent(interaction.getId(), true) != null) {
+        if (answeredIds.asMap().putIfAbsent(interaction.getId(), true) != null) {
             expected.ifPresent(tokens::clearPending);
             return;
         }
@@ -91,7 +91,7 @@ final class InteractionAcknowledger {
                     expected.ifPresent(tokens::clearPending);
                 },
                 why -> {
-                    answered.invalidate(interaction.getId());
+                    answeredIds.invalidate(interaction.getId());
                     logFailure(why);
                     expected.ifPresent(tokens::clearPending);
                 });

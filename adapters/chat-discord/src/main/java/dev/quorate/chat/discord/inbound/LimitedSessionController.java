@@ -14,35 +14,35 @@ import org.slf4j.LoggerFactory;
 final class LimitedSessionController implements SessionController {
     private static final Logger LOG = LoggerFactory.getLogger(LimitedSessionController.class);
 
-    private final String gateway;
-    private final SessionStartLimiter budget;
+    private final String gatewayUrl;
+    private final SessionStartLimiter startLimiter;
     private final Clock clock;
-    private final Map<SessionConnectNode, Thread> waiting = new HashMap<>();
+    private final Map<SessionConnectNode, Thread> startThreads = new HashMap<>();
 
-    LimitedSessionController(String gateway, SessionStartLimiter budget, Clock clock) {
-        this.gateway = gateway;
-        this.budget = budget;
+    LimitedSessionController(String gatewayUrl, SessionStartLimiter startLimiter, Clock clock) {
+        this.gatewayUrl = gatewayUrl;
+        this.startLimiter = startLimiter;
         this.clock = clock;
     }
 
     @Override
     public String getGateway() {
-        return gateway;
+        return gatewayUrl;
     }
 
     @Override
     public ShardedGateway getShardedGateway(JDA api) {
-        return new ShardedGateway(gateway, 1);
+        return new ShardedGateway(gatewayUrl, 1);
     }
 
     @Override
     public synchronized void appendSession(SessionConnectNode node) {
-        waiting.put(node, Thread.ofVirtual().name("discord-session").start(() -> startSession(node)));
+        startThreads.put(node, Thread.ofVirtual().name("discord-session").start(() -> startSession(node)));
     }
 
     @Override
     public synchronized void removeSession(SessionConnectNode node) {
-        var thread = waiting.remove(node);
+        var thread = startThreads.remove(node);
         if (thread != null && thread != Thread.currentThread()) {
             thread.interrupt();
         }
@@ -51,11 +51,11 @@ final class LimitedSessionController implements SessionController {
     private void startSession(SessionConnectNode node) {
         try {
             for (var tries = 1; ; tries++) {
-                budget.awaitTurn();
+                startLimiter.awaitTurn();
                 if (tryStart(node)) {
                     return;
                 }
-                budget.refund();
+                startLimiter.refund();
                 clock.pause(Reconnector.backoffAfter(tries));
             }
         } catch (InterruptedException _) {
@@ -81,6 +81,6 @@ final class LimitedSessionController implements SessionController {
     }
 
     private synchronized void forget(SessionConnectNode node) {
-        waiting.remove(node, Thread.currentThread());
+        startThreads.remove(node, Thread.currentThread());
     }
 }

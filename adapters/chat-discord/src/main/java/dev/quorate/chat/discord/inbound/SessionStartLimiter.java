@@ -13,16 +13,16 @@ import org.slf4j.LoggerFactory;
 /// thousand a day. A bot in a loop stays far below that, and one that was disconnected five times still reconnects.
 final class SessionStartLimiter {
     private static final Logger LOG = LoggerFactory.getLogger(SessionStartLimiter.class);
-    private static final int AT_ONCE = 5;
-    private static final Duration EACH = Duration.ofMinutes(12);
+    private static final int MAX_BURST = 5;
+    private static final Duration REFILL_INTERVAL = Duration.ofMinutes(12);
 
     /// Discord accepts one new session every five seconds.
-    private static final Duration APART = Duration.ofMillis(5_500);
+    private static final Duration MIN_START_GAP = Duration.ofMillis(5_500);
 
     private final Supplier<Optional<SessionStartLimit>> reportedLimit;
     private final Clock clock;
-    private final RateLimiter starts = new RateLimiter(EACH, AT_ONCE);
-    private final RateLimiter spacing = new RateLimiter(APART, 1);
+    private final RateLimiter startBudget = new RateLimiter(REFILL_INTERVAL, MAX_BURST);
+    private final RateLimiter spacing = new RateLimiter(MIN_START_GAP, 1);
 
     /// `reportedLimit` returns how many session starts Discord still allows, or empty if Discord does not report it.
     SessionStartLimiter(Supplier<Optional<SessionStartLimit>> reportedLimit, Clock clock) {
@@ -37,7 +37,7 @@ final class SessionStartLimiter {
             if (pause.isZero()) {
                 return;
             }
-            if (pause.compareTo(APART) > 0) {
+            if (pause.compareTo(MIN_START_GAP) > 0) {
                 LOG.error(
                         "Discord: too many sessions were begun of late; the next begins in {} s. Look above for why"
                                 + " they ended",
@@ -49,7 +49,7 @@ final class SessionStartLimiter {
 
     /// Refunds a session start that did not happen because the connection failed first.
     void refund() {
-        starts.refund();
+        startBudget.refundToken();
     }
 
     private Duration takeOrDelay() {
@@ -59,10 +59,12 @@ final class SessionStartLimiter {
         }
         synchronized (this) {
             var now = clock.now();
-            var ours = longerOf(Duration.between(now, spacing.freeAt(now)), Duration.between(now, starts.freeAt(now)));
+            var ours = longerOf(
+                    Duration.between(now, spacing.nextAllowedAt(now)),
+                    Duration.between(now, startBudget.nextAllowedAt(now)));
             if (ours.isZero()) {
-                starts.tryTake(now);
-                spacing.tryTake(now);
+                startBudget.tryTakeToken(now);
+                spacing.tryTakeToken(now);
             }
             return ours;
         }

@@ -23,12 +23,13 @@ record SlashCommandHandler(
         Set<String> guilds,
         MessageHandler handler,
         InteractionAcknowledger answers) {
-    static final String NOT_HERE = "I did nothing. I answer in the channels of the servers that I am set up for, and"
-            + " questions in a direct message to me.";
+    static final String WRONG_PLACE_REPLY =
+            "I did nothing. I answer in the channels of the servers that I am set up for, and"
+                    + " questions in a direct message to me.";
 
-    private static final int MOST_CHOICES = 25;
-    private static final int LONGEST_CHOICE = 100;
-    private static final int SHOWN = 300;
+    private static final int MAX_CHOICES = 25;
+    private static final int MAX_CHOICE_LENGTH = 100;
+    private static final int MAX_ECHO_LENGTH = 300;
 
     void onCommand(SlashCommandInteraction command) {
         var sentence = tree.find(command.getFullCommandName())
@@ -44,7 +45,7 @@ record SlashCommandHandler(
             case InputOrigin.Room room -> sendCommand(command, room.commandLocation(id, user.getId()), sentence.get());
             case InputOrigin.DirectMessage(var channel) ->
                 sendCommand(command, DiscordLocation.inDirectMessage(channel, id, user.getId()), sentence.get());
-            case InputOrigin.Elsewhere _ -> answers.refuse(command, NOT_HERE);
+            case InputOrigin.Elsewhere _ -> answers.refuse(command, WRONG_PLACE_REPLY);
         }
     }
 
@@ -57,7 +58,7 @@ record SlashCommandHandler(
 
     /// Echoes the command but promises no answer, because a user who sends too much at once is silently ignored.
     private static String echoText(String sentence) {
-        return "I read: `" + TextEscaper.truncate(TextEscaper.escapeLabel(sentence), SHOWN) + "`";
+        return "I read: `" + TextEscaper.truncate(TextEscaper.escapeLabel(sentence), MAX_ECHO_LENGTH) + "`";
     }
 
     private static Map<String, String> optionValues(CommandInteractionPayload command) {
@@ -71,21 +72,21 @@ record SlashCommandHandler(
         var choices = InputOrigin.of(typing, guilds) instanceof InputOrigin.Room room
                 ? findCandidates(typing, room)
                 : List.<CompletionItem>of();
-        var fitting = choices.stream().filter(choice -> choice.value().length() <= LONGEST_CHOICE);
+        var fitting = choices.stream().filter(choice -> choice.value().length() <= MAX_CHOICE_LENGTH);
         answers.suggest(
                 typing,
-                fitting.limit(MOST_CHOICES).map(SlashCommandHandler::toChoice).toList());
+                fitting.limit(MAX_CHOICES).map(SlashCommandHandler::toChoice).toList());
     }
 
     private static Command.Choice toChoice(CompletionItem item) {
-        var label = TextEscaper.truncate(TextEscaper.escapeForChat(item.label()), LONGEST_CHOICE);
+        var label = TextEscaper.truncate(TextEscaper.escapeForChat(item.label()), MAX_CHOICE_LENGTH);
         return new Command.Choice(label, item.value());
     }
 
     private List<CompletionItem> findCandidates(CommandAutoCompleteInteraction typing, InputOrigin.Room room) {
         var typed = typing.getFocusedOption();
         var cluster = Optional.ofNullable(typing.getOption("cluster")).map(OptionMapping::getAsString);
-        var roomName = DiscordLocation.CHAT + ":" + room.channel();
+        var roomName = DiscordLocation.CHAT_NAME + ":" + room.channel();
         return tree.findField(typing.getFullCommandName(), typed.getName())
                 .map(field -> completion.suggest(
                         field.kind(), roomName, cluster, ChatInputNormalizer.normalize(typed.getValue())))

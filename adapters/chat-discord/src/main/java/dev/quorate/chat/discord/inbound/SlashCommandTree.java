@@ -28,10 +28,10 @@ import net.dv8tion.jda.api.utils.data.DataObject;
 /// An app may have a global command beside a guild's command of the same name, and Discord lists the subcommands of
 /// both. So a global `/quorate` holds the released names that the guild's has no room for.
 final class SlashCommandTree {
-    static final String ROOT = "quorate";
+    static final String ROOT_NAME = "quorate";
 
-    private static final String MORE = "more";
-    private static final Set<String> ON_TOP = Set.of(
+    private static final String MORE_GROUP = "more";
+    private static final Set<String> DIRECT_SUBCOMMANDS = Set.of(
             "replace-member",
             "add-member",
             "promote-member",
@@ -58,9 +58,9 @@ final class SlashCommandTree {
             "help");
 
     /// Only questions: a guild's limits on who may use its `/quorate` do not apply to the global one.
-    private static final List<String> GLOBAL = List.of("page", "check-upgrade", "diagnose");
+    private static final List<String> GLOBAL_SUBCOMMANDS = List.of("page", "check-upgrade", "diagnose");
 
-    private static final Set<String> UNDER_MORE = Set.of(
+    private static final Set<String> MORE_SUBCOMMANDS = Set.of(
             "restore-cluster-from",
             "restart-member",
             "save-snapshot",
@@ -87,18 +87,18 @@ final class SlashCommandTree {
             "fix-peer-url-of",
             "move-leader-to");
 
-    private static final String PREFIX = ROOT + "-";
-    private static final int MOST_COMMANDS = 100;
-    private static final int MOST_CHARACTERS = 8_000;
-    private static final int LONGEST_TEXT = 100;
-    private static final int LONGEST_VALUE = 500;
+    private static final String PREFIX = ROOT_NAME + "-";
+    private static final int MAX_COMMANDS = 100;
+    private static final int MAX_CHARACTERS = 8_000;
+    private static final int MAX_TEXT_LENGTH = 100;
+    private static final int MAX_VALUE_LENGTH = 500;
 
-    private final Map<String, CommandForm> byName = new LinkedHashMap<>();
+    private final Map<String, CommandForm> formsByName = new LinkedHashMap<>();
 
     SlashCommandTree(List<CommandForm> offers) {
         for (var commandForm : offers) {
-            if (byName.put(commandForm.head().replace(' ', '-'), commandForm) != null) {
-                throw new IllegalArgumentException("two commands begin with `" + commandForm.head() + "`");
+            if (formsByName.put(commandForm.leadingWords().replace(' ', '-'), commandForm) != null) {
+                throw new IllegalArgumentException("two commands begin with `" + commandForm.leadingWords() + "`");
             }
         }
     }
@@ -106,7 +106,7 @@ final class SlashCommandTree {
     /// Finds a command by Discord's full name for it, such as `quorate more save-snapshot` or `quorate-add-members`.
     Optional<CommandForm> find(String fullName) {
         var start = fullName.startsWith(PREFIX) ? PREFIX.length() : fullName.lastIndexOf(' ') + 1;
-        return Optional.ofNullable(byName.get(fullName.substring(start)));
+        return Optional.ofNullable(formsByName.get(fullName.substring(start)));
     }
 
     Optional<FormField> findField(String fullName, String option) {
@@ -121,15 +121,15 @@ final class SlashCommandTree {
     List<SlashCommandData> guildCommands() {
         var commands = new ArrayList<SlashCommandData>();
         commands.add(rootCommand()
-                .addSubcommands(subcommands(ON_TOP::contains))
-                .addSubcommandGroups(new SubcommandGroupData(MORE, "More plans and questions")
-                        .addSubcommands(subcommands(UNDER_MORE::contains))));
-        subcommands(name -> !ON_TOP.contains(name) && !UNDER_MORE.contains(name))
+                .addSubcommands(subcommands(DIRECT_SUBCOMMANDS::contains))
+                .addSubcommandGroups(new SubcommandGroupData(MORE_GROUP, "More plans and questions")
+                        .addSubcommands(subcommands(MORE_SUBCOMMANDS::contains))));
+        subcommands(name -> !DIRECT_SUBCOMMANDS.contains(name) && !MORE_SUBCOMMANDS.contains(name))
                 .forEach(own -> commands.add(Commands.slash(PREFIX + own.getName(), own.getDescription())
                         .addOptions(own.getOptions())));
-        requireAtMost(MOST_COMMANDS, commands.size(), "slash commands");
+        requireAtMost(MAX_COMMANDS, commands.size(), "slash commands");
         commands.forEach(command -> requireAtMost(
-                MOST_CHARACTERS, countCharacters(command.toData()), "characters in /" + command.getName()));
+                MAX_CHARACTERS, countCharacters(command.toData()), "characters in /" + command.getName()));
         return commands;
     }
 
@@ -150,30 +150,32 @@ final class SlashCommandTree {
 
     /// Returns the command to register for the app. All that it has is also under `more`.
     SlashCommandData globalCommand() {
-        return rootCommand().setContexts(InteractionContextType.GUILD).addSubcommands(subcommands(GLOBAL::contains));
+        return rootCommand()
+                .setContexts(InteractionContextType.GUILD)
+                .addSubcommands(subcommands(GLOBAL_SUBCOMMANDS::contains));
     }
 
     private static SlashCommandData rootCommand() {
-        return Commands.slash(ROOT, "Ask about your etcd clusters, or for a change");
+        return Commands.slash(ROOT_NAME, "Ask about your etcd clusters, or for a change");
     }
 
     private List<SubcommandData> subcommands(Predicate<String> names) {
-        return byName.entrySet().stream()
+        return formsByName.entrySet().stream()
                 .filter(named -> names.test(named.getKey()))
                 .map(named -> toSubcommand(named.getKey(), named.getValue()))
                 .toList();
     }
 
     private static SubcommandData toSubcommand(String name, CommandForm commandForm) {
-        var summary = TextEscaper.truncate(commandForm.summary(), LONGEST_TEXT);
+        var summary = TextEscaper.truncate(commandForm.summary(), MAX_TEXT_LENGTH);
         var options = commandForm.fields().stream().map(SlashCommandTree::toOption);
         return new SubcommandData(name, summary).addOptions(options.toList());
     }
 
     private static OptionData toOption(FormField field) {
-        var about = TextEscaper.truncate(field.about(), LONGEST_TEXT);
+        var about = TextEscaper.truncate(field.about(), MAX_TEXT_LENGTH);
         return new OptionData(OptionType.STRING, field.name(), about, field.required(), hasAutocomplete(field.kind()))
-                .setMaxLength(LONGEST_VALUE);
+                .setMaxLength(MAX_VALUE_LENGTH);
     }
 
     private static boolean hasAutocomplete(Phrase.Kind kind) {

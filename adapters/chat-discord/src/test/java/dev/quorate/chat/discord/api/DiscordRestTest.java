@@ -97,7 +97,7 @@ final class DiscordRestTest {
                 .withHeader("X-RateLimit-Remaining", "0")
                 .withHeader("X-RateLimit-Reset-After", "4.250"));
         assertThat(rest.call(POST)).isInstanceOf(RestReply.Done.class);
-        assertThat(rest.call(POST)).isEqualTo(new RestReply.Later(Duration.ofMillis(4_250)));
+        assertThat(rest.call(POST)).isEqualTo(new RestReply.RetryLater(Duration.ofMillis(4_250)));
         assertThat(calls()).isEqualTo(1);
         assertThat(rest.call(RestCall.post("channels/{}/messages", DiscordPayloads.newObject(), "43")))
                 .isInstanceOf(RestReply.Done.class);
@@ -118,7 +118,7 @@ final class DiscordRestTest {
         answers(aResponse().withStatus(502));
         assertThat(rest.call(POST)).isInstanceOf(RestReply.Unknown.class);
         assertThat(rest.call(POST)).isInstanceOf(RestReply.Unknown.class);
-        assertThat(rest.call(POST)).isEqualTo(new RestReply.Later(Duration.ofSeconds(4)));
+        assertThat(rest.call(POST)).isEqualTo(new RestReply.RetryLater(Duration.ofSeconds(4)));
         assertThat(calls()).isEqualTo(3);
     }
 
@@ -132,18 +132,18 @@ final class DiscordRestTest {
         rest.call(edit);
         rest.call(POST);
         assertThat(rest.call(edit)).isInstanceOf(RestReply.Done.class);
-        assertThat(rest.call(POST)).isInstanceOf(RestReply.Later.class);
+        assertThat(rest.call(POST)).isInstanceOf(RestReply.RetryLater.class);
     }
 
     @ParameterizedTest
     @CsvSource({"user, 43, false", "shared, 43, false", "global, 43, true"})
     void too_fast_is_later_for_the_bucket_or_for_everything(String scope, String other, boolean all) {
         answers(tooFast(scope));
-        assertThat(rest.call(POST)).isEqualTo(new RestReply.Later(Duration.ofMillis(1_500)));
+        assertThat(rest.call(POST)).isEqualTo(new RestReply.RetryLater(Duration.ofMillis(1_500)));
         answers(okJson("{}"));
-        assertThat(rest.call(POST)).isInstanceOf(RestReply.Later.class);
+        assertThat(rest.call(POST)).isInstanceOf(RestReply.RetryLater.class);
         var elsewhere = rest.call(RestCall.post("channels/{}/messages", DiscordPayloads.newObject(), other));
-        assertThat(elsewhere instanceof RestReply.Later).isEqualTo(all);
+        assertThat(elsewhere instanceof RestReply.RetryLater).isEqualTo(all);
         clock.advance(Duration.ofMillis(1_500));
         assertThat(rest.call(POST)).isInstanceOf(RestReply.Done.class);
     }
@@ -151,7 +151,7 @@ final class DiscordRestTest {
     @Test
     void a_refusal_of_the_proxy_in_front_has_its_time_in_the_header() {
         answers(aResponse().withStatus(429).withHeader("Retry-After", "65").withBody("<html>slow</html>"));
-        assertThat(rest.call(POST)).isEqualTo(new RestReply.Later(Duration.ofSeconds(65)));
+        assertThat(rest.call(POST)).isEqualTo(new RestReply.RetryLater(Duration.ofSeconds(65)));
     }
 
     @ParameterizedTest
@@ -196,10 +196,10 @@ final class DiscordRestTest {
     @Test
     void who_waits_for_a_question_waits_out_a_short_pause_and_no_long_one() {
         answers(tooFast("user"));
-        assertThat(rest.call(POST, Duration.ofMillis(1_499))).isInstanceOf(RestReply.Later.class);
+        assertThat(rest.call(POST, Duration.ofMillis(1_499))).isInstanceOf(RestReply.RetryLater.class);
         assertThat(calls()).isEqualTo(1);
         clock.advance(Duration.ofSeconds(2));
-        assertThat(rest.call(POST, Duration.ofSeconds(4))).isInstanceOf(RestReply.Later.class);
+        assertThat(rest.call(POST, Duration.ofSeconds(4))).isInstanceOf(RestReply.RetryLater.class);
         assertThat(calls()).isEqualTo(4);
     }
 
@@ -211,7 +211,7 @@ final class DiscordRestTest {
             rest.call(RestCall.get("channels/{}", String.valueOf(n)));
         }
         assertThat(breaker.openUntil()).isPresent();
-        assertThat(rest.call(POST)).isInstanceOf(RestReply.Later.class);
+        assertThat(rest.call(POST)).isInstanceOf(RestReply.RetryLater.class);
         assertThat(calls()).isEqualTo(100);
         clock.advance(Duration.ofMinutes(10));
         assertThat(breaker.openUntil()).isEmpty();

@@ -120,7 +120,7 @@ final class DiscordCardTest {
         for (var plan : List.of(Scenes.replace(), Scenes.disaster())) {
             var card = Scenes.waiting(plan, Scenes.TWO);
             var shown = read(DiscordCard.of(card, Optional.empty()));
-            assertThat(DiscordCard.showsAll(card)).isTrue();
+            assertThat(DiscordCard.showsWholePlan(card)).isTrue();
             CardView.unabridged(card)
                     .detailLines()
                     .forEach(line -> assertThat(shown).contains(line.toPlainText()));
@@ -151,7 +151,7 @@ final class DiscordCardTest {
             var message = DiscordCard.of(card, Optional.empty());
             Measure.isWithinLimits(message);
             var last = read(message).contains((steps + 1) + " Remove the member");
-            assertThat(last).as("%s steps", steps).isEqualTo(DiscordCard.showsAll(card));
+            assertThat(last).as("%s steps", steps).isEqualTo(DiscordCard.showsWholePlan(card));
             assertThat(rows(card).getFirst()).startsWith(last ? "approve-in-words " : "approve-after-reading ");
         }
     }

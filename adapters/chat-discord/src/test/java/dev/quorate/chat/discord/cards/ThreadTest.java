@@ -136,7 +136,7 @@ final class ThreadTest {
         Measure.isWithinLimits(excerpt);
         RenderedJson.matches("excerpt", List.of(excerpt));
         assertThat(DiscordCardTest.read(excerpt)).contains("412 lines").endsWith("| line 412 (and more like it)");
-        var file = HostOutputLayout.logFile(Scenes.about(8), lines(412));
+        var file = HostOutputLayout.outputFile(Scenes.about(8), lines(412));
         var body = String.join("\n", lines(412)) + "\n";
         assertThat(file.fileName()).isEqualTo("plan-7f3a91c2-step-8-10.0.1.2.log");
         assertThat(file.text())

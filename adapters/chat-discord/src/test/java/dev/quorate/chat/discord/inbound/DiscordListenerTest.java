@@ -137,11 +137,11 @@ final class DiscordListenerTest {
     void each_command_filled_in_is_parsed_as_its_sentence() {
         var filled = new HashMap<String, Integer>();
         var paths = new HashMap<String, String>();
-        for (var command : new SlashCommandTree(Listener.grammar().forms()).guildCommands()) {
+        for (var command : new SlashCommandTree(Listener.grammar().listCommandForms()).guildCommands()) {
             paths.put(command.getName().replace("quorate-", ""), "quorate-");
             command.getSubcommands().forEach(sub -> paths.put(sub.getName(), "quorate "));
         }
-        for (var commandForm : Listener.grammar().forms()) {
+        for (var commandForm : Listener.grammar().listCommandForms()) {
             var values = new ArrayList<Object>();
             var map = new HashMap<String, String>();
             commandForm.fields().forEach(field -> {
@@ -149,7 +149,7 @@ final class DiscordListenerTest {
                 values.add(field.name());
                 values.add(sample(field));
             });
-            var name = commandForm.head().replace(' ', '-');
+            var name = commandForm.leadingWords().replace(' ', '-');
             var used = alice.commands(ROOM, paths.getOrDefault(name, "quorate more ") + name, values.toArray());
             used.awaitAnswer();
             filled.merge(commandForm.toCommandText(map), 1, Integer::sum);
@@ -199,9 +199,9 @@ final class DiscordListenerTest {
         listener.addCard(DIGEST, ROOM, card);
 
         press(card, ButtonId.STOP).awaitAnswer();
-        assertThat(refusal(press(copy, ButtonId.STOP))).isEqualTo(ButtonId.NOT_ON_CARD);
-        assertThat(refusal(alice.forges(ROOM, card, "stop:" + "0".repeat(64)))).isEqualTo(ButtonId.NOT_ON_CARD);
-        assertThat(refusal(alice.forges(ROOM, card, "stop"))).isEqualTo(ButtonId.NOT_ON_CARD);
+        assertThat(refusal(press(copy, ButtonId.STOP))).isEqualTo(ButtonId.NOT_ON_CARD_TEXT);
+        assertThat(refusal(alice.forges(ROOM, card, "stop:" + "0".repeat(64)))).isEqualTo(ButtonId.NOT_ON_CARD_TEXT);
+        assertThat(refusal(alice.forges(ROOM, card, "stop"))).isEqualTo(ButtonId.NOT_ON_CARD_TEXT);
 
         assertThat(listener.heard()).singleElement().satisfies(incoming -> {
             assertThat(incoming.text()).isEqualTo("stop " + DIGEST);
@@ -245,7 +245,7 @@ final class DiscordListenerTest {
         opened.awaitAnswer();
         listener.addCard(DIGEST, ROOM, alice.writes(ROOM, "the card, posted anew"));
 
-        assertThat(refusal(alice.submits(opened, Map.of("reason", "no")))).isEqualTo(ButtonId.NOT_ON_CARD);
+        assertThat(refusal(alice.submits(opened, Map.of("reason", "no")))).isEqualTo(ButtonId.NOT_ON_CARD_TEXT);
         assertThat(listener.heard()).isEmpty();
     }
 
@@ -256,7 +256,8 @@ final class DiscordListenerTest {
 
         var opened = press(card, ButtonId.ABORT);
         opened.awaitAnswer();
-        assertThat(refusal(alice.submits(opened, Map.of("sure", "well")))).isEqualTo(DiscordClickHandler.NOT_SURE);
+        assertThat(refusal(alice.submits(opened, Map.of("sure", "well"))))
+                .isEqualTo(DiscordClickHandler.UNCONFIRMED_REPLY);
         var again = press(card, ButtonId.ABORT);
         again.awaitAnswer();
         alice.submits(again, Map.of("sure", "abort")).awaitAnswer();
@@ -286,7 +287,7 @@ final class DiscordListenerTest {
             var message = alice.writes(channel, "the card");
             listener.addCard(DIGEST, channel, message);
             assertThat(refusal(alice.forges(channel, message, tag(ButtonId.STOP))))
-                    .isEqualTo(ButtonId.NOT_ON_CARD);
+                    .isEqualTo(ButtonId.NOT_ON_CARD_TEXT);
         }
         assertThat(listener.texts()).noneMatch(text -> text.contains(DIGEST));
     }
@@ -313,7 +314,7 @@ final class DiscordListenerTest {
 
         Await.until("a reply", () -> discord.messages(ROOM).size() > 1);
         assertThat(discord.messages(ROOM)).last().satisfies(reply -> {
-            assertThat(reply.path("content").asText()).isEqualTo(InteractionHandler.NOT_KEPT);
+            assertThat(reply.path("content").asText()).isEqualTo(InteractionHandler.STORE_FAILED_REPLY);
             assertThat(reply.path("message_reference").path("message_id").asText())
                     .isEqualTo(mention);
         });

@@ -74,7 +74,7 @@ final class Listener implements MessageHandler, MessageIndex, ButtonForms, Optio
                 discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.withJavaDefaults());
         return new DiscordListener(
                         Set.of(FakeDiscord.GUILD),
-                        grammar().forms(),
+                        grammar().listCommandForms(),
                         this,
                         this,
                         this,

@@ -27,7 +27,7 @@ final class SlashCommandTreeTest {
 
     @Test
     void each_command_is_a_subcommand_of_one_word_with_its_options() {
-        var tree = new SlashCommandTree(Listener.grammar().forms());
+        var tree = new SlashCommandTree(Listener.grammar().listCommandForms());
         var data = tree.guildCommands().getFirst();
         assertThat(data.getName()).isEqualTo("quorate");
         assertThat(data.getSubcommands())
@@ -38,16 +38,18 @@ final class SlashCommandTreeTest {
                 .extracting(option ->
                         option.getName() + (option.isRequired() ? "!" : "") + (option.isAutoComplete() ? "?" : ""))
                 .containsExactly("member!?", "cluster?", "reason");
-        assertThat(tree.find("quorate replace-member")).map(CommandForm::head).contains("replace member");
+        assertThat(tree.find("quorate replace-member"))
+                .map(CommandForm::leadingWords)
+                .contains("replace member");
         assertThat(tree.find("quorate replace")).isEmpty();
     }
 
     @Test
     void new_commands_stand_alone_and_move_no_other() {
-        var tree = new SlashCommandTree(grammar(60, "replace", "add", "move").forms());
+        var tree = new SlashCommandTree(grammar(60, "replace", "add", "move").listCommandForms());
 
         assertThat(tree.guildCommands().getFirst().toData().toString())
-                .isEqualTo(new SlashCommandTree(grammar(0).forms())
+                .isEqualTo(new SlashCommandTree(grammar(0).listCommandForms())
                         .guildCommands()
                         .getFirst()
                         .toData()
@@ -55,26 +57,28 @@ final class SlashCommandTreeTest {
         assertThat(tree.guildCommands())
                 .filteredOn(command -> command.getName().contains("-thing-"))
                 .hasSize(60);
-        assertThat(tree.find("quorate-add-thing-13")).map(CommandForm::head).contains("add thing 13");
+        assertThat(tree.find("quorate-add-thing-13"))
+                .map(CommandForm::leadingWords)
+                .contains("add thing 13");
         assertThat(tree.findField("quorate-add-thing-13", "member")).isPresent();
     }
 
     @Test
     void too_many_commands_are_refused() {
-        assertThatThrownBy(() -> new SlashCommandTree(grammar(100, "replace").forms()).guildCommands())
+        assertThatThrownBy(() -> new SlashCommandTree(grammar(100, "replace").listCommandForms()).guildCommands())
                 .hasMessageContaining("100 slash commands");
     }
 
     @Test
     void a_long_name_is_refused_and_not_cut() {
-        assertThatThrownBy(() -> new SlashCommandTree(grammar(1, "x".repeat(17)).forms()).guildCommands())
+        assertThatThrownBy(() -> new SlashCommandTree(grammar(1, "x".repeat(17)).listCommandForms()).guildCommands())
                 .hasMessageContaining("32");
     }
 
     @Test
     void a_wordysummary_is_cut_to_what_discord_shows() {
         var wordy = new Named("x", Phrase.of("replace member X:MEMBER"), "very ".repeat(40) + "long");
-        var data = new SlashCommandTree(new Grammar(List.of(wordy)).forms())
+        var data = new SlashCommandTree(new Grammar(List.of(wordy)).listCommandForms())
                 .guildCommands()
                 .getFirst();
         assertThat(data.getSubcommands().getFirst().getDescription())

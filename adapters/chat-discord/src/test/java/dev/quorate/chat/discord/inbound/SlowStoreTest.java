@@ -46,7 +46,7 @@ final class SlowStoreTest {
                 Optional.of(discord.gatewayUrl()),
                 new DiscordToken(FakeDiscord.TOKEN),
                 Set.of(FakeDiscord.GUILD));
-        var commands = new DiscordChat.SlashCommands(Listener.grammar().forms(), new Listener());
+        var commands = new DiscordChat.SlashCommands(Listener.grammar().listCommandForms(), new Listener());
         var dependencies = new RemoteChat.Dependencies(
                 new MemoryAuditRecord().toStore(),
                 _ -> List.of(),

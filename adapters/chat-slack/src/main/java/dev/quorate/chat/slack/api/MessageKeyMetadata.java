@@ -9,19 +9,19 @@ import java.util.Optional;
 
 /// A key as the metadata of a message, which people do not see.
 final class MessageKeyMetadata {
-    private static final String EVENT = "quorate_notice";
+    private static final String EVENT_TYPE = "quorate_notice";
 
     private MessageKeyMetadata() {}
 
     static Message.Metadata of(MessageKey key) {
         var more = String.join(" ", key.with().stream().map(String::valueOf).toList());
-        return new Message.Metadata(EVENT, Map.of("letter", key.entry(), "with", more, "part", key.part()));
+        return new Message.Metadata(EVENT_TYPE, Map.of("letter", key.entry(), "with", more, "part", key.part()));
     }
 
     /// Empty for metadata that is not ours.
     static Optional<MessageKey> readKey(Message.Metadata metadata) {
         var payload = metadata.getEventPayload();
-        return EVENT.equals(metadata.getEventType())
+        return EVENT_TYPE.equals(metadata.getEventType())
                         && payload != null
                         && payload.get("letter") instanceof Number outboxEntry
                         && payload.get("with") instanceof String with

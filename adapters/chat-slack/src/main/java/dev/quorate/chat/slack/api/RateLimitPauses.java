@@ -9,20 +9,20 @@ import java.util.concurrent.ConcurrentHashMap;
 /// a limit reported to one channel's sender applies to all.
 final class RateLimitPauses {
     private final Clock clock;
-    private final Map<String, Duration> until = new ConcurrentHashMap<>();
+    private final Map<String, Duration> pauseEnds = new ConcurrentHashMap<>();
 
     RateLimitPauses(Clock clock) {
         this.clock = clock;
     }
 
-    void begin(String method, Duration pause) {
-        until.merge(method, clock.elapsed().plus(pause), (one, other) -> one.compareTo(other) > 0 ? one : other);
+    void beginPause(String method, Duration pause) {
+        pauseEnds.merge(method, clock.elapsed().plus(pause), (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
 
     /// Returns the remaining pause, or zero if the method may be called.
     Duration remaining(String method) {
         var now = clock.elapsed();
-        var left = until.getOrDefault(method, now).minus(now);
+        var left = pauseEnds.getOrDefault(method, now).minus(now);
         return left.isNegative() ? Duration.ZERO : left;
     }
 }

@@ -19,7 +19,7 @@ import okhttp3.RequestBody;
 /// is invisible to a user who has not opened that thread.
 final class ResponseUrls {
     /// Slack takes five answers within half an hour.
-    private static final int USES = 5;
+    private static final int MAX_USES = 5;
 
     private static final Duration VALIDITY = Duration.ofMinutes(29);
 
@@ -45,7 +45,7 @@ final class ResponseUrls {
     /// Replies through the response URL. Returns false if the message must be sent the ordinary way.
     boolean tryReply(String channel, String user, SlackMessage message) {
         var replyUrl = urls.getIfPresent(channel + " " + user);
-        if (replyUrl == null || replyUrl.used().incrementAndGet() > USES) {
+        if (replyUrl == null || replyUrl.used().incrementAndGet() > MAX_USES) {
             return false;
         }
         var body = new JsonObject();

@@ -27,22 +27,22 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
     private final SlackHttp slack;
     private final SlackToken token;
     private final SlackUploader slackUploader;
-    private final SlackHistory reader;
+    private final SlackHistory historyReader;
     private final RateLimitPauses pauses;
-    private final ResponseUrls responses;
+    private final ResponseUrls responseUrls;
 
     /// `apiUrl` is the base of the Web API with its slash, `https://slack.com/api/`.
     public SlackClient(String apiUrl, SlackToken token, Network network, Clock clock) {
         slack = new SlackHttp(apiUrl, network);
         this.token = token;
         slackUploader = new SlackUploader(slack.http(), this);
-        reader = new SlackHistory(this, clock);
+        historyReader = new SlackHistory(this, clock);
         pauses = new RateLimitPauses(clock);
-        responses = new ResponseUrls(slack.http(), apiUrl, clock);
+        responseUrls = new ResponseUrls(slack.http(), apiUrl, clock);
     }
 
     public void rememberResponseUrl(String channel, String user, String url) {
-        responses.remember(channel, user, url);
+        responseUrls.remember(channel, user, url);
     }
 
     public Result<Boolean> openModal(String trigger, View form) {
@@ -91,7 +91,7 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
 
     @Override
     public Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, SlackMessage message) {
-        if (responses.tryReply(channel, user, message)) {
+        if (responseUrls.tryReply(channel, user, message)) {
             return new Result.Done<>(true);
         }
         return call(
@@ -120,7 +120,7 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
 
     @Override
     public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
-        return reader.readSince(channel, thread, since);
+        return historyReader.readSince(channel, thread, since);
     }
 
     @Override
@@ -150,7 +150,7 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
         }
         var outcome = callOnce(name, method, value);
         if (outcome instanceof Result.Later<T>(var pause)) {
-            pauses.begin(name, pause);
+            pauses.beginPause(name, pause);
         }
         return outcome;
     }

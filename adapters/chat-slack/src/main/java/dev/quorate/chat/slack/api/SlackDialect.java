@@ -25,7 +25,7 @@ public final class SlackDialect implements ChatDialect {
 
     @Override
     public String chat() {
-        return SlackLocation.CHAT;
+        return SlackLocation.CHAT_NAME;
     }
 
     @Override

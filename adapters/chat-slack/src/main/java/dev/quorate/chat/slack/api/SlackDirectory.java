@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /// never cached.
 public final class SlackDirectory {
     private static final Duration CACHE_TTL = Duration.ofSeconds(60);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
     /// Slack wants a command acknowledged within three seconds.
     private static final Duration COMMAND_TIMEOUT = Duration.ofMillis(1_500);
 
@@ -40,7 +40,7 @@ public final class SlackDirectory {
 
     private final MethodsClient methods;
     private final Clock clock;
-    private final RateLimiter roomLookups;
+    private final RateLimiter roomLookupLimiter;
     private final RateLimitPauses pauses;
     private final Cache<String, User> users;
     private final Cache<String, Conversation> rooms;
@@ -52,7 +52,7 @@ public final class SlackDirectory {
     public SlackDirectory(Slack slack, String botToken, Clock clock) {
         methods = slack.methods(botToken);
         this.clock = clock;
-        roomLookups = SlackDialect.newTier3Limiter();
+        roomLookupLimiter = SlackDialect.newTier3Limiter();
         pauses = new RateLimitPauses(clock);
         users = newCache(clock, CACHE_TTL);
         rooms = newCache(clock, CACHE_TTL);
@@ -62,7 +62,7 @@ public final class SlackDirectory {
     /// Returns why this account may not decide in this place at the moment. May take seconds.
     public Optional<Refusal> refusalFor(People.Account account, Place place) {
         var channel = SlackLocation.channelOf(place);
-        if (channel.isEmpty() || !account.chat().equals(SlackLocation.CHAT)) {
+        if (channel.isEmpty() || !account.chat().equals(SlackLocation.CHAT_NAME)) {
             return SlackEligibility.REFUSALS.inUnknownRoom();
         }
         try {
@@ -78,7 +78,7 @@ public final class SlackDirectory {
 
     /// Returns why this account may not ask for a plan at the moment. Facts about the room arrive with the message.
     public Optional<Refusal> refusalForAsker(People.Account account, Place place) {
-        if (SlackLocation.channelOf(place).isEmpty() || !account.chat().equals(SlackLocation.CHAT)) {
+        if (SlackLocation.channelOf(place).isEmpty() || !account.chat().equals(SlackLocation.CHAT_NAME)) {
             return SlackEligibility.REFUSALS.inUnknownRoom();
         }
         try {
@@ -173,7 +173,7 @@ public final class SlackDirectory {
 
     private void awaitTurn(String method) {
         try {
-            if (!roomLookups.awaitTurn(clock, TURN_TIMEOUT)) {
+            if (!roomLookupLimiter.awaitTurn(clock, TURN_TIMEOUT)) {
                 throw new LookupException(method + " was not asked, because too many lookups are waiting");
             }
         } catch (InterruptedException _) {
@@ -185,7 +185,7 @@ public final class SlackDirectory {
     /// Waits out a short rate limit, because a voter would rather wait a few seconds than vote again.
     private void awaitPause(String method) {
         var left = pauses.remaining(method);
-        if (left.compareTo(LONGEST_PAUSE) > 0) {
+        if (left.compareTo(MAX_PAUSE) > 0) {
             throw new LookupException(method + " is not to be asked for another " + left.toSeconds() + " s");
         }
         try {
@@ -209,7 +209,8 @@ public final class SlackDirectory {
             return answer;
         } catch (SlackApiException e) {
             if (e.getResponse().code() == 429) {
-                pauses.begin(method, SlackClient.parseRetryAfter(e.getResponse().header("Retry-After")));
+                pauses.beginPause(
+                        method, SlackClient.parseRetryAfter(e.getResponse().header("Retry-After")));
             }
             throw new LookupException(
                     method + " was answered " + e.getResponse().code());

@@ -15,58 +15,58 @@ import org.jspecify.annotations.Nullable;
 /// organizations can see or soon may. In an Enterprise Grid the whole organization counts as ours: the configuration
 /// names approvers by an id that is the same in all workspaces.
 final class SlackEligibility {
-    private static final String MEMBER = "Let a full member of this workspace do it.";
-    private static final String ROOM =
+    private static final String ACCOUNT_ADVICE = "Let a full member of this workspace do it.";
+    private static final String ROOM_ADVICE =
             "Ask and decide in a channel of this workspace alone, which the configuration names under rooms.";
 
-    static final AccountRefusals REFUSALS = new AccountRefusals("Slack", ROOM);
+    static final AccountRefusals REFUSALS = new AccountRefusals("Slack", ROOM_ADVICE);
 
     private SlackEligibility() {}
 
     static Optional<Refusal> checkUser(User user, String id, SlackDirectory.Workspace workspace) {
         if (!id.equals(user.getId())) {
-            return refuse("Slack told me of another account than I asked for.", MEMBER);
+            return refuse("Slack told me of another account than I asked for.", ACCOUNT_ADVICE);
         }
         if (user.isDeleted()) {
-            return refuse("This Slack account is deactivated.", MEMBER);
+            return refuse("This Slack account is deactivated.", ACCOUNT_ADVICE);
         }
         if (user.isBot() || user.isWorkflowBot() || user.isConnectorBot() || user.isAppUser() || isSlackbot(user)) {
-            return refuse("This Slack account is a program.", MEMBER);
+            return refuse("This Slack account is a program.", ACCOUNT_ADVICE);
         }
         if (user.isStranger()
                 || !(workspace.team().equals(user.getTeamId()) || isInOurEnterprise(user, workspace))
                 || isOtherEnterprise(enterpriseOf(user), workspace)) {
-            return refuse("This Slack account belongs to another workspace.", MEMBER);
+            return refuse("This Slack account belongs to another workspace.", ACCOUNT_ADVICE);
         }
         if (user.isRestricted() || user.isUltraRestricted()) {
-            return refuse("This Slack account is a guest.", MEMBER);
+            return refuse("This Slack account is a guest.", ACCOUNT_ADVICE);
         }
         if (user.isInvitedUser()) {
-            return refuse("This Slack account was invited and has not joined yet.", MEMBER);
+            return refuse("This Slack account was invited and has not joined yet.", ACCOUNT_ADVICE);
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> checkRoom(Conversation room, String id, SlackDirectory.Workspace workspace) {
         if (!id.equals(room.getId())) {
-            return refuse("Slack told me of another channel than I asked for.", ROOM);
+            return refuse("Slack told me of another channel than I asked for.", ROOM_ADVICE);
         }
         if (room.isIm() || room.isMpim() || id.startsWith("D")) {
             return REFUSALS.inDirectMessage();
         }
         if (room.isArchived()) {
-            return refuse("This channel is archived.", ROOM);
+            return refuse("This channel is archived.", ROOM_ADVICE);
         }
         if (room.isExtShared() || room.isPendingExtShared() || hasTeams(room.getPendingShared())) {
-            return refuse("This channel is shared with another organization, or about to be.", ROOM);
+            return refuse("This channel is shared with another organization, or about to be.", ROOM_ADVICE);
         }
         var ofOurGrid = room.isOrgShared() && !workspace.enterprise().isEmpty();
         if (!ofOurGrid && (room.isShared() || room.isOrgShared() || room.isGlobalShared() || room.isOrgDefault())) {
-            return refuse("This channel is shared with other workspaces.", ROOM);
+            return refuse("This channel is shared with other workspaces.", ROOM_ADVICE);
         }
         if (isOtherEnterprise(Objects.requireNonNullElse(room.getEnterpriseId(), ""), workspace)
                 || (!ofOurGrid && isOtherTeam(room.getContextTeamId(), workspace))) {
-            return refuse("This channel belongs to another workspace.", ROOM);
+            return refuse("This channel belongs to another workspace.", ROOM_ADVICE);
         }
         if (!room.isMember()) {
             return refuse("I am not in this channel.", "Invite me there, and decide again.");

@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads our own messages back from Slack. Goes by the author, because another app could imitate our metadata.
 final class SlackHistory {
-    private static final int PAGE = 200;
-    private static final int PAGES = 25;
-    private static final Duration FOR_A_TURN = Duration.ofSeconds(30);
+    private static final int PAGE_SIZE = 200;
+    private static final int MAX_PAGES = 25;
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(30);
 
     private final SlackClient api;
     private final Clock clock;
-    private final RateLimiter inThreads = SlackDialect.newTier3Limiter();
-    private final RateLimiter inChannels = SlackDialect.newTier3Limiter();
-    private volatile @Nullable AuthTestResponse self;
+    private final RateLimiter threadLimiter = SlackDialect.newTier3Limiter();
+    private final RateLimiter channelLimiter = SlackDialect.newTier3Limiter();
+    private volatile @Nullable AuthTestResponse botIdentity;
 
     SlackHistory(SlackClient api, Clock clock) {
         this.api = api;
@@ -36,14 +36,14 @@ final class SlackHistory {
     }
 
     Result<List<ChatClient.OwnMessage>> readSince(String channel, Optional<String> thread, Instant since) {
-        var me = self;
+        var me = botIdentity;
         if (me != null) {
             return readPages(me, channel, thread, since);
         }
         Result<AuthTestResponse> asked =
                 api.call("auth.test", slack -> slack.authTest(request -> request), answer -> answer);
         return asked.flatMap(answer -> {
-            self = answer;
+            botIdentity = answer;
             return readPages(answer, channel, thread, since);
         });
     }
@@ -52,8 +52,8 @@ final class SlackHistory {
             AuthTestResponse me, String channel, Optional<String> thread, Instant since) {
         var ours = new ArrayList<ChatClient.OwnMessage>();
         var cursor = "";
-        for (var page = 0; page < PAGES; page++) {
-            var outcome = readPageInTurn(channel, thread, since, cursor);
+        for (var page = 0; page < MAX_PAGES; page++) {
+            var outcome = readPageThrottled(channel, thread, since, cursor);
             if (!(outcome instanceof Result.Done<Page>(var read))) {
                 return outcome.map(_ -> List.of());
             }
@@ -72,11 +72,11 @@ final class SlackHistory {
     private record Page(List<Message> messages, String next) {}
 
     /// Waits for a turn before each page, because Slack's rate limit counts every page.
-    private Result<Page> readPageInTurn(String channel, Optional<String> thread, Instant since, String cursor) {
+    private Result<Page> readPageThrottled(String channel, Optional<String> thread, Instant since, String cursor) {
         try {
-            return (thread.isPresent() ? inThreads : inChannels).awaitTurn(clock, FOR_A_TURN)
+            return (thread.isPresent() ? threadLimiter : channelLimiter).awaitTurn(clock, TURN_TIMEOUT)
                     ? readPage(channel, thread, since, cursor)
-                    : new Result.Later<>(FOR_A_TURN);
+                    : new Result.Later<>(TURN_TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new Result.Unreached<>("we are going down");
@@ -92,13 +92,17 @@ final class SlackHistory {
                             .ts(thread.get())
                             .oldest(oldest)
                             .cursor(next)
-                            .limit(PAGE)
+                            .limit(PAGE_SIZE)
                             .includeAllMetadata(true));
             return api.call(
                     "conversations.replies", replies, got -> toPage(got.getMessages(), got.getResponseMetadata()));
         }
-        SlackCall<ConversationsHistoryResponse> history = slack -> slack.conversationsHistory(request ->
-                request.channel(channel).oldest(oldest).cursor(next).limit(PAGE).includeAllMetadata(true));
+        SlackCall<ConversationsHistoryResponse> history =
+                slack -> slack.conversationsHistory(request -> request.channel(channel)
+                        .oldest(oldest)
+                        .cursor(next)
+                        .limit(PAGE_SIZE)
+                        .includeAllMetadata(true));
         return api.call("conversations.history", history, got -> toPage(got.getMessages(), got.getResponseMetadata()));
     }
 

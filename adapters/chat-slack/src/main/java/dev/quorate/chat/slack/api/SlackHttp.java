@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// HTTP to Slack with a timeout on every wait and no automatic retries. Distinguishes a call that was never sent from
 /// one that broke off in flight.
 final class SlackHttp {
-    private static final Duration CONNECT = Duration.ofSeconds(5);
-    private static final Duration READ = Duration.ofSeconds(15);
-    static final Duration CALL = Duration.ofSeconds(30);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
+    static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
     private final OkHttpClient http;
     private final Slack sdk;
@@ -70,10 +70,10 @@ final class SlackHttp {
 
     private static OkHttpClient buildClient(OkHttpClient.Builder plain) {
         Set<Call> underWay = ConcurrentHashMap.newKeySet();
-        return plain.connectTimeout(CONNECT)
-                .readTimeout(READ)
-                .writeTimeout(READ)
-                .callTimeout(CALL)
+        return plain.connectTimeout(CONNECT_TIMEOUT)
+                .readTimeout(READ_TIMEOUT)
+                .writeTimeout(READ_TIMEOUT)
+                .callTimeout(CALL_TIMEOUT)
                 // OkHttp's own retry could post a message twice.
                 .retryOnConnectionFailure(false)
                 .followRedirects(false)

@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 /// - `at`: the ts of the message (TOP), the ts of the thread's root (THREAD), or the id of the command (COMMAND)
 public record SlackLocation(String channel, Kind kind, String at, String user) {
     /// The name of Slack in places and accounts.
-    public static final String CHAT = "slack";
+    public static final String CHAT_NAME = "slack";
 
-    private static final String ROOM = CHAT + ":";
-    private static final Pattern CHANNEL = Pattern.compile("[CDG][A-Z0-9]{2,20}");
-    private static final Pattern USER = Pattern.compile("[UW][A-Z0-9]{2,20}");
-    private static final Pattern TS = Pattern.compile("[0-9]{1,12}\\.[0-9]{1,10}");
-    private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+    private static final String ROOM_PREFIX = CHAT_NAME + ":";
+    private static final Pattern CHANNEL_ID = Pattern.compile("[CDG][A-Z0-9]{2,20}");
+    private static final Pattern USER_ID = Pattern.compile("[UW][A-Z0-9]{2,20}");
+    private static final Pattern MESSAGE_TS = Pattern.compile("[0-9]{1,12}\\.[0-9]{1,10}");
+    private static final Pattern COMMAND_ID = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
     /// How the input reached the bot.
     public enum Kind {
@@ -38,9 +38,9 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
 
     /// Throws if an id is not in Slack's format. Nothing else may get into a Place.
     public SlackLocation {
-        if (!CHANNEL.matcher(channel).matches()
-                || !USER.matcher(user).matches()
-                || !(kind == Kind.COMMAND ? ID : TS).matcher(at).matches()) {
+        if (!CHANNEL_ID.matcher(channel).matches()
+                || !USER_ID.matcher(user).matches()
+                || !(kind == Kind.COMMAND ? COMMAND_ID : MESSAGE_TS).matcher(at).matches()) {
             throw new IllegalArgumentException("not a location in Slack");
         }
     }
@@ -61,12 +61,12 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
     /// Parses a place. Empty if it belongs to another chat or was not written by this class.
     public static Optional<SlackLocation> of(Place place) {
         var parts = place.thread().split(":", -1);
-        if (!place.room().startsWith(ROOM) || parts.length != 3) {
+        if (!place.room().startsWith(ROOM_PREFIX) || parts.length != 3) {
             return Optional.empty();
         }
         for (var kind : Kind.values()) {
             if (kind.word.equals(parts[0])) {
-                return tryCreate(place.room().substring(ROOM.length()), kind, parts[1], parts[2]);
+                return tryCreate(place.room().substring(ROOM_PREFIX.length()), kind, parts[1], parts[2]);
             }
         }
         return Optional.empty();
@@ -75,13 +75,13 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
     /// Returns the channel of a Slack room and ignores the thread. Only the room counts for the approver check.
     public static Optional<String> channelOf(Place place) {
         return Optional.of(place.room())
-                .filter(room -> room.startsWith(ROOM))
-                .map(room -> room.substring(ROOM.length()))
-                .filter(id -> CHANNEL.matcher(id).matches());
+                .filter(room -> room.startsWith(ROOM_PREFIX))
+                .map(room -> room.substring(ROOM_PREFIX.length()))
+                .filter(id -> CHANNEL_ID.matcher(id).matches());
     }
 
     public Place toPlace() {
-        return new Place(ROOM + channel, kind.word + ":" + at + ":" + user);
+        return new Place(ROOM_PREFIX + channel, kind.word + ":" + at + ":" + user);
     }
 
     /// Returns where to reply: the thread's root, or the message, which becomes one. Empty for a slash command.
@@ -91,7 +91,8 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
 
     /// Returns what this user said here, for the engine. `delivery` is the same if the chat delivers it again.
     public IncomingMessage toIncoming(String text, IncomingMessage.Addressing addressing, String delivery) {
-        return new IncomingMessage(new People.Account(CHAT, user), toPlace(), text, addressing, Optional.of(delivery));
+        return new IncomingMessage(
+                new People.Account(CHAT_NAME, user), toPlace(), text, addressing, Optional.of(delivery));
     }
 
     /// Like `toIncoming`, for a slash command or a click, which is always meant for the bot.

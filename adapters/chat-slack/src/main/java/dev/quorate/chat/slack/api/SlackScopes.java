@@ -8,7 +8,7 @@ import java.util.TreeSet;
 /// The scopes that the app needs, for each method that we call and each event that we receive.
 /// deploy/slack-manifest.yaml asks for these and no others.
 public final class SlackScopes {
-    private static final Map<String, Set<String>> NEEDED = Map.ofEntries(
+    private static final Map<String, Set<String>> SCOPES_BY_USE = Map.ofEntries(
             Map.entry("auth.test", Set.of()),
             Map.entry("views.open", Set.of()),
             Map.entry("chat.postMessage", Set.of("chat:write")),
@@ -32,7 +32,7 @@ public final class SlackScopes {
     /// Scopes of the bot's token, each with what it is needed for.
     public static Map<String, Set<String>> usesByScope() {
         var reasons = new TreeMap<String, Set<String>>();
-        NEEDED.forEach((use, scopes) -> scopes.forEach(
+        SCOPES_BY_USE.forEach((use, scopes) -> scopes.forEach(
                 scope -> reasons.computeIfAbsent(scope, _ -> new TreeSet<>()).add(use)));
         return Map.copyOf(reasons);
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Checks the app before the bot runs: its tokens are valid, it has exactly the scopes that we need, and it is in its
 /// rooms. Changes nothing and posts nothing.
 public final class SlackSetupCheck extends ChatSetupCheck {
-    private static final String SCOPES = "x-oauth-scopes";
+    private static final String SCOPES_HEADER = "x-oauth-scopes";
 
     private final Slack sdk;
     private final String apiUrl;
@@ -98,7 +98,7 @@ public final class SlackSetupCheck extends ChatSetupCheck {
         var granted = new TreeSet<String>();
         if (headers != null) {
             headers.forEach((name, values) -> {
-                if (name.equalsIgnoreCase(SCOPES)) {
+                if (name.equalsIgnoreCase(SCOPES_HEADER)) {
                     values.forEach(value -> granted.addAll(Arrays.asList(value.split("[,\\s]+", -1))));
                 }
             });

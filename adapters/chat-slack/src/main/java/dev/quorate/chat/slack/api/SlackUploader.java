@@ -17,10 +17,10 @@ import okio.Okio;
 /// Uploads a file in three calls: get a URL, send the bytes there, post the message. Nothing is visible before the
 /// last call, so an upload that fails earlier can be restarted.
 record SlackUploader(OkHttpClient http, SlackClient api) {
-    private static final MediaType BYTES = MediaType.get("application/octet-stream");
+    private static final MediaType OCTET_STREAM = MediaType.get("application/octet-stream");
 
     /// The slowest upload rate that we wait for, in bytes a second.
-    private static final long SLOWEST = 1L << 20;
+    private static final long MIN_BYTES_PER_SECOND = 1L << 20;
 
     Result<String> upload(ChatClient.Upload file, FileBody body) {
         var address = api.call(
@@ -38,8 +38,8 @@ record SlackUploader(OkHttpClient http, SlackClient api) {
                 .url(to.getUploadUrl())
                 .post(streamingBody(body))
                 .build();
-        var most = SlackHttp.CALL.plusSeconds(body.length() / SLOWEST);
-        var client = http.newBuilder().callTimeout(most).build();
+        var timeout = SlackHttp.CALL_TIMEOUT.plusSeconds(body.length() / MIN_BYTES_PER_SECOND);
+        var client = http.newBuilder().callTimeout(timeout).build();
         try (var answer = client.newCall(request).execute()) {
             return answer.isSuccessful()
                     ? completeUpload(file, to.getFileId())
@@ -53,7 +53,7 @@ record SlackUploader(OkHttpClient http, SlackClient api) {
         return new RequestBody() {
             @Override
             public MediaType contentType() {
-                return BYTES;
+                return OCTET_STREAM;
             }
 
             @Override

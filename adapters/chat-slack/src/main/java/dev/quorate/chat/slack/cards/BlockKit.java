@@ -12,16 +12,16 @@ import java.util.List;
 /// Serializes blocks and forms. The SDK writes every unset text style as `false`, including some that Slack does not
 /// support in messages. So only the styles that are set are posted.
 public final class BlockKit {
-    private static final Gson SLACK = GsonFactory.createSnakeCase();
+    private static final Gson GSON = GsonFactory.createSnakeCase();
 
     private BlockKit() {}
 
     public static String toJson(List<LayoutBlock> blocks) {
-        return removeUnsetStyles(SLACK.toJsonTree(blocks)).toString();
+        return removeUnsetStyles(GSON.toJsonTree(blocks)).toString();
     }
 
     public static String toJson(View view) {
-        return removeUnsetStyles(SLACK.toJsonTree(view)).toString();
+        return removeUnsetStyles(GSON.toJsonTree(view)).toString();
     }
 
     private static JsonElement removeUnsetStyles(JsonElement json) {

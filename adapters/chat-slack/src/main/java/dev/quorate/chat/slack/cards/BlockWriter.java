@@ -24,7 +24,9 @@ final class BlockWriter {
     private BlockWriter() {}
 
     static HeaderBlock headerBlock(String text) {
-        return HeaderBlock.builder().text(labelText(text, SlackLimits.HEADER)).build();
+        return HeaderBlock.builder()
+                .text(labelText(text, SlackLimits.HEADER_CHARS))
+                .build();
     }
 
     /// Small print.
@@ -95,9 +97,9 @@ final class BlockWriter {
         var text = new StringBuilder();
         for (var line : lines) {
             var more = Mrkdwn.escape(line.toPlainText());
-            if (text.length() + more.length() + 1 > SlackLimits.TEXT - 40) {
+            if (text.length() + more.length() + 1 > SlackLimits.TEXT_CHARS - 40) {
                 return text.isEmpty()
-                        ? TextEscaper.truncate(more, SlackLimits.TEXT - 40)
+                        ? TextEscaper.truncate(more, SlackLimits.TEXT_CHARS - 40)
                         : text + "\n(more in the message)";
             }
             text.append(text.isEmpty() ? "" : "\n").append(more);
@@ -108,13 +110,13 @@ final class BlockWriter {
     private static List<List<Line>> splitIntoBlocks(List<Line> lines) {
         var pages = new ArrayList<List<Line>>();
         var page = new ArrayList<Line>();
-        var remaining = SlackLimits.BLOCK;
+        var remaining = SlackLimits.BLOCK_CHARS;
         for (var whole : lines) {
-            var line = whole.truncate(SlackLimits.BLOCK - 1);
+            var line = whole.truncate(SlackLimits.BLOCK_CHARS - 1);
             if (line.length() + 1 > remaining) {
                 pages.add(List.copyOf(page));
                 page.clear();
-                remaining = SlackLimits.BLOCK;
+                remaining = SlackLimits.BLOCK_CHARS;
             }
             page.add(line);
             remaining -= line.length() + 1;

@@ -25,9 +25,9 @@ public final class PlanInModal {
         var lines = FullPlanLayout.lines(card);
         var bytes =
                 lines.stream().mapToInt(line -> jsonBytes(line.toPlainText())).sum();
-        return Line.countCharacters(lines) <= SlackLimits.MODAL
+        return Line.countCharacters(lines) <= SlackLimits.MODAL_CHARS
                 && bytes <= SlackLimits.MODAL_BYTES
-                && lines.stream().allMatch(line -> line.length() < SlackLimits.BLOCK - 1);
+                && lines.stream().allMatch(line -> line.length() < SlackLimits.BLOCK_CHARS - 1);
     }
 
     /// Returns the worst-case size as JSON: six bytes for a character that is special in HTML, up to three for others.

@@ -75,7 +75,7 @@ final class SlackButtons {
     static List<LayoutBlock> commandButtons(List<CommandButton> buttons) {
         return toRow(buttons.stream()
                 .<BlockElement>map(button -> ButtonElement.builder()
-                        .actionId(ButtonId.SAY + button.command())
+                        .actionId(ButtonId.COMMAND_PREFIX + button.command())
                         .value(button.command())
                         .text(BlockWriter.plainText(button.label()))
                         .build())

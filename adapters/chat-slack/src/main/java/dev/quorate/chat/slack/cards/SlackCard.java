@@ -18,7 +18,7 @@ import java.util.Optional;
 /// visible.
 public final class SlackCard {
     /// Characters reserved for the header, the small print, and the buttons with their dialogs.
-    private static final int RESERVED = 1_700;
+    private static final int RESERVED_CHARS = 1_700;
 
     private SlackCard() {}
 
@@ -38,7 +38,7 @@ public final class SlackCard {
 
     /// Checks whether the card shows every step and note of the plan. If not, only people who have seen the whole plan
     /// can approve it.
-    public static boolean showsAll(Card card) {
+    public static boolean showsWholePlan(Card card) {
         return layOut(card).showsAll();
     }
 
@@ -67,6 +67,8 @@ public final class SlackCard {
 
     private static CardView layOut(Card card) {
         return CardView.of(
-                card, new CardView.SizeLimits(SlackLimits.MESSAGE - RESERVED, SlackLimits.BLOCK - 1, Line::length));
+                card,
+                new CardView.SizeLimits(
+                        SlackLimits.MESSAGE_CHARS - RESERVED_CHARS, SlackLimits.BLOCK_CHARS - 1, Line::length));
     }
 }

@@ -17,24 +17,24 @@ import java.util.List;
 /// `metadata` is returned to the caller with the submission; Slack keeps up to 3,000 characters of it.
 public final class SlackModals {
     /// The `callback_id` of each form.
-    public static final String APPROVE = "approve";
+    public static final String APPROVE_FORM = "approve";
 
-    public static final String DENY = "deny";
+    public static final String DENY_FORM = "deny";
 
     /// Both the `block_id` and the `action_id` of the inputs.
-    public static final String REASON = "reason";
+    public static final String REASON_INPUT = "reason";
 
-    public static final String CLUSTER = "cluster";
+    public static final String CLUSTER_INPUT = "cluster";
 
-    private static final int LONGEST_REASON = 500;
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final int MAX_NAME_LENGTH = 253;
 
     private SlackModals() {}
 
     /// Builds the approval form: the whole plan if the card does not show it, and the inputs that the rule requires.
     public static View approvalForm(Card card, String metadata) {
         var blocks = new ArrayList<>(headerBlocks(card));
-        if (!SlackCard.showsAll(card)) {
+        if (!SlackCard.showsWholePlan(card)) {
             blocks.addAll(PlanInModal.toBlocks(card));
         }
         if (CardButtons.needsReason(card)) {
@@ -42,18 +42,18 @@ public final class SlackModals {
         }
         if (card.request().rule().typeClusterName()) {
             blocks.add(inputBlock(
-                    CLUSTER,
+                    CLUSTER_INPUT,
                     "Type the name of the cluster that this plan changes.",
-                    PlainTextInputElement.builder().maxLength(LONGEST_NAME)));
+                    PlainTextInputElement.builder().maxLength(MAX_NAME_LENGTH)));
         }
-        return buildModal(card, APPROVE, "Approve", metadata, blocks);
+        return buildModal(card, APPROVE_FORM, "Approve", metadata, blocks);
     }
 
     /// A denial always has a reason.
     public static View denialForm(Card card, String metadata) {
         var blocks = new ArrayList<>(headerBlocks(card));
         blocks.add(reasonInput("Why do you deny it? Everybody in the room sees this."));
-        return buildModal(card, DENY, "Deny", metadata, blocks);
+        return buildModal(card, DENY_FORM, "Deny", metadata, blocks);
     }
 
     private static List<LayoutBlock> headerBlocks(Card card) {
@@ -69,7 +69,9 @@ public final class SlackModals {
 
     private static InputBlock reasonInput(String label) {
         return inputBlock(
-                REASON, label, PlainTextInputElement.builder().multiline(true).maxLength(LONGEST_REASON));
+                REASON_INPUT,
+                label,
+                PlainTextInputElement.builder().multiline(true).maxLength(MAX_REASON_LENGTH));
     }
 
     private static InputBlock inputBlock(

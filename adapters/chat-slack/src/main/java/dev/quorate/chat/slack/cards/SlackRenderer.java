@@ -14,9 +14,9 @@ import java.util.function.Function;
 /// Renders notices as Block Kit.
 public final class SlackRenderer extends LayoutChatRenderer<SlackMessage> {
     /// Limits the lines that share a message. It is far below Slack's limits, even if blocks hold more than the text.
-    private static final int SHARED_CHARACTERS = 2_400;
+    private static final int MAX_JOINED_CHARS = 2_400;
 
-    private static final int SHARED_BLOCKS = 30;
+    private static final int MAX_JOINED_BLOCKS = 30;
 
     public SlackRenderer(Optional<WebPageAddress> page) {
         super(page);
@@ -28,8 +28,8 @@ public final class SlackRenderer extends LayoutChatRenderer<SlackMessage> {
     }
 
     @Override
-    public boolean showsAll(Card card) {
-        return SlackCard.showsAll(card);
+    public boolean showsWholePlan(Card card) {
+        return SlackCard.showsWholePlan(card);
     }
 
     @Override
@@ -40,14 +40,14 @@ public final class SlackRenderer extends LayoutChatRenderer<SlackMessage> {
     @Override
     protected RenderedNotice<SlackMessage> renderLayout(
             Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
-        return BlockWriter.toRenderedNotice(sheet.apply(SlackLimits.LAYOUT));
+        return BlockWriter.toRenderedNotice(sheet.apply(SlackLimits.LAYOUT_LIMITS));
     }
 
     @Override
     public Optional<SlackMessage> tryJoin(SlackMessage first, SlackMessage next) {
         var blocks = new ArrayList<LayoutBlock>(first.blocks());
         blocks.addAll(next.blocks());
-        return first.text().length() + next.text().length() > SHARED_CHARACTERS || blocks.size() > SHARED_BLOCKS
+        return first.text().length() + next.text().length() > MAX_JOINED_CHARS || blocks.size() > MAX_JOINED_BLOCKS
                 ? Optional.empty()
                 : Optional.of(new SlackMessage(first.text() + "\n" + next.text(), blocks));
     }

@@ -23,12 +23,12 @@ import java.util.Map;
 /// The form that asks for a plan, and the Home tab.
 public final class SlackViews {
     /// The `callback_id` of the message shortcut and of its form.
-    public static final String ASK = "ask";
+    public static final String REQUEST_FORM = "ask";
 
-    private static final int MOST_OPTIONS = 100;
-    private static final int LONGEST_OPTION = 75;
-    private static final int LONGEST_REASON = 500;
-    private static final int MOST_LINES = 300;
+    private static final int MAX_OPTIONS = 100;
+    private static final int MAX_OPTION_LENGTH = 75;
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final int MAX_LINES = 300;
 
     private SlackViews() {}
 
@@ -39,15 +39,16 @@ public final class SlackViews {
             List<CompletionItem> clusters,
             List<CompletionItem> members,
             String reason) {
-        var text = PlainTextInputElement.builder().actionId("reason").maxLength(LONGEST_REASON);
+        var text = PlainTextInputElement.builder().actionId("reason").maxLength(MAX_REASON_LENGTH);
         if (!reason.isBlank()) {
-            text.initialValue(TextEscaper.truncate(TextEscaper.escapeForChat(reason), LONGEST_REASON));
+            text.initialValue(TextEscaper.truncate(TextEscaper.escapeForChat(reason), MAX_REASON_LENGTH));
         }
-        var commands =
-                offers.stream().map(offer -> CompletionItem.of(offer.head())).toList();
+        var commands = offers.stream()
+                .map(offer -> CompletionItem.of(offer.leadingWords()))
+                .toList();
         return View.builder()
                 .type("modal")
-                .callbackId(ASK)
+                .callbackId(REQUEST_FORM)
                 .privateMetadata(channel)
                 .title(Views.viewTitle(label -> label.type("plain_text").text("Ask for a plan")))
                 .submit(Views.viewSubmit(label -> label.type("plain_text").text("Post the plan")))
@@ -62,11 +63,11 @@ public final class SlackViews {
 
     private static LayoutBlock selectMenu(String id, String label, List<CompletionItem> candidates) {
         var options = candidates.stream()
-                .filter(one -> one.value().length() <= 2 * LONGEST_OPTION)
-                .limit(MOST_OPTIONS)
+                .filter(one -> one.value().length() <= 2 * MAX_OPTION_LENGTH)
+                .limit(MAX_OPTIONS)
                 .map(one -> OptionObject.builder()
                         .value(one.value())
-                        .text(BlockWriter.labelText(one.label(), LONGEST_OPTION))
+                        .text(BlockWriter.labelText(one.label(), MAX_OPTION_LENGTH))
                         .build())
                 .toList();
         var menu = StaticSelectElement.builder().actionId(id).options(options);
@@ -106,7 +107,7 @@ public final class SlackViews {
                     }
                 });
         var blocks = new ArrayList<LayoutBlock>(List.of(BlockWriter.headerBlock("Clusters, plans and runs")));
-        blocks.addAll(BlockWriter.textBlocks(lines.stream().limit(MOST_LINES).toList()));
+        blocks.addAll(BlockWriter.textBlocks(lines.stream().limit(MAX_LINES).toList()));
         return View.builder().type("home").blocks(blocks).build();
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /// Passes a delivery from Socket Mode or HTTP through Bolt to the RequestRouter.
 final class BoltBridge {
-    private static final Set<String> KNOWN = Set.of("block_actions", "view_submission", "url_verification");
+    private static final Set<String> KNOWN_TYPES = Set.of("block_actions", "view_submission", "url_verification");
 
     private final App app;
     private final SlackRequestParser parser;
@@ -67,7 +67,7 @@ final class BoltBridge {
         var type = JsonFields.getText(payload, "type");
         var event = JsonFields.getObject(payload, "event").orElseGet(JsonObject::new);
         return !JsonFields.getText(payload, "command").isEmpty()
-                || KNOWN.contains(type)
+                || KNOWN_TYPES.contains(type)
                 || (type.equals("event_callback")
                         && !JsonFields.getText(event, "type").isEmpty());
     }

@@ -6,19 +6,19 @@ import java.util.Deque;
 /// Remembers the deliveries that were answered directly with a form, a private reply or a plan, because Slack delivers
 /// some twice. Keeps only the latest, in memory: repeating such an answer decides nothing.
 final class Deduplicator {
-    private static final int MOST = 1_000;
+    private static final int MAX_REMEMBERED = 1_000;
 
-    private final Deque<String> answered = new ArrayDeque<>();
+    private final Deque<String> recentDeliveries = new ArrayDeque<>();
 
     /// Records the delivery and returns whether it is new.
-    synchronized boolean isFirst(String delivery) {
-        if (answered.contains(delivery)) {
+    synchronized boolean recordIfNew(String delivery) {
+        if (recentDeliveries.contains(delivery)) {
             return false;
         }
-        if (answered.size() == MOST) {
-            answered.removeFirst();
+        if (recentDeliveries.size() == MAX_REMEMBERED) {
+            recentDeliveries.removeFirst();
         }
-        answered.addLast(delivery);
+        recentDeliveries.addLast(delivery);
         return true;
     }
 }

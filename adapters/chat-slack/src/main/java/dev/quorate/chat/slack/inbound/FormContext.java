@@ -28,8 +28,11 @@ record FormContext(String action, String digest, String channel, String card, St
 
     /// Returns the form's input as a command of the grammar.
     String toCommand(View view) {
-        return ButtonId.formCommand(
-                action, digest, inputValue(view, SlackModals.CLUSTER), inputValue(view, SlackModals.REASON));
+        return ButtonId.commandFromForm(
+                action,
+                digest,
+                inputValue(view, SlackModals.CLUSTER_INPUT),
+                inputValue(view, SlackModals.REASON_INPUT));
     }
 
     private static String inputValue(View view, String block) {

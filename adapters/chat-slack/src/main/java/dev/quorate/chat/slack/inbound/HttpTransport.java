@@ -21,17 +21,17 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 final class HttpTransport implements SlackTransport {
     /// Slack itself gives up after 3 s. A deliberately slow client can still occupy all connections. Only the proxy
     /// can identify that client, and docs/start/slack.md says what the proxy must do.
-    private static final Duration CONNECTION = Duration.ofSeconds(4);
+    private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(4);
 
-    private static final int HEADER_BYTES = 8 * 1024;
+    private static final int MAX_HEADER_BYTES = 8 * 1024;
 
     /// Each connection uses some memory; further ones wait to be accepted.
-    private static final int CONNECTIONS = 128;
+    private static final int MAX_CONNECTIONS = 128;
 
     private final InboundApi api;
     private final Function<BotIdentity, BoltBridge> bridgeFactory;
     private final Reconnector reconnector;
-    private final SignedRequestHandler requests;
+    private final SignedRequestHandler requestHandler;
     private final Server server = new Server(newThreadPool());
     private final ServerConnector connector;
 
@@ -45,13 +45,13 @@ final class HttpTransport implements SlackTransport {
         this.api = api;
         this.bridgeFactory = bridgeFactory;
         this.reconnector = new Reconnector("Slack", clock);
-        this.requests = new SignedRequestHandler(signature);
+        this.requestHandler = new SignedRequestHandler(signature);
         this.connector = newConnector(connection);
         connector.setHost(listen.getHostString());
         connector.setPort(listen.getPort());
         server.addConnector(connector);
-        server.addBean(new NetworkConnectionLimit(CONNECTIONS, connector));
-        server.setHandler(requests);
+        server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, connector));
+        server.setHandler(requestHandler);
         server.setStopTimeout(3_000);
     }
 
@@ -61,7 +61,7 @@ final class HttpTransport implements SlackTransport {
             InboundApi api,
             Function<BotIdentity, BoltBridge> bridgeFactory,
             Clock clock) {
-        this(listen, signature, api, bridgeFactory, clock, CONNECTION);
+        this(listen, signature, api, bridgeFactory, clock, CONNECTION_TIMEOUT);
     }
 
     /// Throws if the address cannot be listened on.
@@ -77,7 +77,7 @@ final class HttpTransport implements SlackTransport {
 
     /// Fetches the bot's identity as soon as Slack answers. Until then, requests are answered with a call to retry.
     private void fetchIdentity() throws InterruptedException {
-        requests.startAccepting(bridgeFactory.apply(reconnector.retryUntilAllowed(api::fetchIdentity)));
+        requestHandler.startAccepting(bridgeFactory.apply(reconnector.retryUntilAllowed(api::fetchIdentity)));
         reconnector.setState(new ConnectionState.Ready("listening for Slack on port " + port()));
     }
 
@@ -110,7 +110,7 @@ final class HttpTransport implements SlackTransport {
     private ServerConnector newConnector(Duration connection) {
         var config = new HttpConfiguration();
         config.setSendServerVersion(false);
-        config.setRequestHeaderSize(HEADER_BYTES);
+        config.setRequestHeaderSize(MAX_HEADER_BYTES);
         config.setPersistentConnectionsEnabled(false);
         var made = new ServerConnector(server, 1, 1, new HttpConnectionFactory(config));
         made.setIdleTimeout(connection.multipliedBy(3).dividedBy(4).toMillis());

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /// The API calls of the inbound side: get the bot's identity, get the socket's URL, open a form.
 final class InboundApi implements FormOpener {
     private static final Logger LOG = LoggerFactory.getLogger(InboundApi.class);
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Slack slack;
     private final String botToken;
@@ -102,6 +102,6 @@ final class InboundApi implements FormOpener {
             return Duration.ZERO;
         }
         var asked = Duration.ofSeconds(Long.parseLong(header.substring(0, Math.min(5, header.length()))));
-        return asked.compareTo(SHORTEST) < 0 ? SHORTEST : asked;
+        return asked.compareTo(MIN_RETRY_DELAY) < 0 ? MIN_RETRY_DELAY : asked;
     }
 }

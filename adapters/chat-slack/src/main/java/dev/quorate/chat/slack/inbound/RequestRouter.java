@@ -29,8 +29,8 @@ record RequestRouter(
         Predicate<String> isAbsent)
         implements Middleware {
     private static final String JSON = "application/json";
-    private static final String WHY =
-            "{\"response_action\":\"errors\",\"errors\":{\"" + SlackModals.REASON + "\":\"Say why.\"}}";
+    private static final String MISSING_REASON_JSON =
+            "{\"response_action\":\"errors\",\"errors\":{\"" + SlackModals.REASON_INPUT + "\":\"Say why.\"}}";
 
     /// Returns the acknowledgment, after the input is stored durably.
     @Override
@@ -52,7 +52,7 @@ record RequestRouter(
                 yield Response.ok();
             }
             case ViewSubmissionRequest form ->
-                clicks.onSubmit(form.getPayload()) ? Response.ok() : okResponse(JSON, WHY);
+                clicks.onSubmit(form.getPayload()) ? Response.ok() : okResponse(JSON, MISSING_REASON_JSON);
             case UrlVerificationRequest verification -> okResponse("text/plain", verification.getChallenge());
             default -> Response.ok();
         };

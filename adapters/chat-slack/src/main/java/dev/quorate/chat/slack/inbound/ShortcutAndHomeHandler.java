@@ -28,7 +28,7 @@ public record ShortcutAndHomeHandler(
         SlackClient api, SlackMenus menus, MessageHandler handler, ClickReplies replies, Clock clock)
         implements BiConsumer<BotIdentity, JsonObject> {
     private static final Logger LOG = LoggerFactory.getLogger(ShortcutAndHomeHandler.class);
-    private static final Set<String> IN_FORM = Set.of("cluster", "member", "reason");
+    private static final Set<String> FORM_FIELDS = Set.of("cluster", "member", "reason");
 
     @Override
     public void accept(BotIdentity self, JsonObject payload) {
@@ -78,13 +78,13 @@ public record ShortcutAndHomeHandler(
         return menus.offers().stream()
                 .filter(CommandForm::requestsPlan)
                 .filter(offer -> offer.fields().stream().map(FormField::name).anyMatch("member"::equals))
-                .filter(offer ->
-                        offer.fields().stream().allMatch(field -> !field.required() || IN_FORM.contains(field.name())))
+                .filter(offer -> offer.fields().stream()
+                        .allMatch(field -> !field.required() || FORM_FIELDS.contains(field.name())))
                 .toList();
     }
 
     private void onSubmit(JsonObject payload, String user) {
-        if (textAt(payload, "view.callback_id").equals(SlackViews.ASK)) {
+        if (textAt(payload, "view.callback_id").equals(SlackViews.REQUEST_FORM)) {
             var words = inputValue(payload, "command") + " " + inputValue(payload, "member") + " on "
                     + inputValue(payload, "cluster") + " because " + inputValue(payload, "reason");
             SlackLocation.ofCommand(textAt(payload, "view.private_metadata"), textAt(payload, "view.id"), user)
@@ -103,7 +103,7 @@ public record ShortcutAndHomeHandler(
     }
 
     private Map<String, List<Card>> overviewFor(String user) {
-        return menus.overview().apply(new People.Account(SlackLocation.CHAT, user));
+        return menus.overview().apply(new People.Account(SlackLocation.CHAT_NAME, user));
     }
 
     private void publishHome(String user) {

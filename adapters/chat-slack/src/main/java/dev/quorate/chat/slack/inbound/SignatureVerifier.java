@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// Verifies Slack's signature of a request: HMAC-SHA256 over `v0:TIMESTAMP:BODY`, with the body's raw bytes. Refuses a
 /// timestamp that is too old or too new. Source: docs.slack.dev/authentication/verifying-requests-from-slack.
 final class SignatureVerifier {
-    private static final int SHORTEST_SECRET = 32;
-    private static final long SECONDS = Duration.ofMinutes(5).toSeconds();
-    private static final int LONGEST_STAMP = 11;
-    private static final Pattern SHAPE = Pattern.compile("v0=[0-9a-f]{64}");
+    private static final int MIN_SECRET_LENGTH = 32;
+    private static final long MAX_SKEW_SECONDS = Duration.ofMinutes(5).toSeconds();
+    private static final int MAX_STAMP_LENGTH = 11;
+    private static final Pattern SIGNATURE_FORMAT = Pattern.compile("v0=[0-9a-f]{64}");
     private static final String HMAC = "HmacSHA256";
 
     private final SecretKeySpec key;
@@ -25,7 +25,7 @@ final class SignatureVerifier {
 
     /// Throws if the secret is missing or too short to be Slack's. Anybody could sign with an empty one.
     SignatureVerifier(@Nullable String secret, Clock clock) {
-        if (secret == null || secret.strip().length() < SHORTEST_SECRET) {
+        if (secret == null || secret.strip().length() < MIN_SECRET_LENGTH) {
             throw new IllegalArgumentException("Slack's signing secret is missing or too short; copy it from Basic"
                     + " Information of the app's settings into signing-secret-file.");
         }
@@ -39,7 +39,7 @@ final class SignatureVerifier {
         return stamp != null
                 && signature != null
                 && isRecent(stamp)
-                && SHAPE.matcher(signature).matches();
+                && SIGNATURE_FORMAT.matcher(signature).matches();
     }
 
     boolean isValid(@Nullable String stamp, @Nullable String signature, byte[] body) {
@@ -50,10 +50,12 @@ final class SignatureVerifier {
     }
 
     private boolean isRecent(String stamp) {
-        if (stamp.isEmpty() || stamp.length() > LONGEST_STAMP || !stamp.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (stamp.isEmpty()
+                || stamp.length() > MAX_STAMP_LENGTH
+                || !stamp.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return false;
         }
-        return Math.abs(clock.now().getEpochSecond() - Long.parseLong(stamp)) <= SECONDS;
+        return Math.abs(clock.now().getEpochSecond() - Long.parseLong(stamp)) <= MAX_SKEW_SECONDS;
     }
 
     private byte[] expectedSignature(String stamp, byte[] body) {

@@ -29,17 +29,17 @@ import org.slf4j.LoggerFactory;
 /// little memory.
 final class SignedRequestHandler extends Handler.Abstract {
     private static final Logger LOG = LoggerFactory.getLogger(SignedRequestHandler.class);
-    private static final int LONGEST = 1024 * 1024;
+    private static final int MAX_BODY_BYTES = 1024 * 1024;
 
     /// Nearly all of Slack's requests are shorter. A longer one needs one of a few slots.
-    private static final int SMALL = 64 * 1024;
+    private static final int SMALL_BODY_BYTES = 64 * 1024;
 
-    private static final int LARGE_AT_ONCE = 8;
+    private static final int MAX_LARGE_REQUESTS = 8;
     private static final Set<String> PATHS = Set.of("/slack/events", "/slack/interactions", "/slack/commands");
 
     private final SignatureVerifier signature;
-    private final Semaphore largeSlots = new Semaphore(LARGE_AT_ONCE);
-    private volatile Optional<BoltBridge> intake = Optional.empty();
+    private final Semaphore largeSlots = new Semaphore(MAX_LARGE_REQUESTS);
+    private volatile Optional<BoltBridge> activeBridge = Optional.empty();
 
     SignedRequestHandler(SignatureVerifier signature) {
         this.signature = signature;
@@ -47,7 +47,7 @@ final class SignedRequestHandler extends Handler.Abstract {
 
     /// Starts to accept requests.
     void startAccepting(BoltBridge into) {
-        intake = Optional.of(into);
+        activeBridge = Optional.of(into);
     }
 
     /// Reads even a rejected request to its end. Closing a connection with unread bytes resets it, and the response is
@@ -69,32 +69,32 @@ final class SignedRequestHandler extends Handler.Abstract {
     }
 
     private void handlePost(Request request, InputStream in, Response response, Callback callback) throws IOException {
-        var begin = in.readNBytes(SMALL);
-        if (begin.length < SMALL) {
+        var begin = in.readNBytes(SMALL_BODY_BYTES);
+        if (begin.length < SMALL_BODY_BYTES) {
             verifyAndHandle(request, begin, response, callback);
         } else if (largeSlots.tryAcquire()) {
             try {
-                var body = new SequenceInputStream(new ByteArrayInputStream(begin), in).readNBytes(LONGEST + 1);
+                var body = new SequenceInputStream(new ByteArrayInputStream(begin), in).readNBytes(MAX_BODY_BYTES + 1);
                 in.transferTo(OutputStream.nullOutputStream());
                 verifyAndHandle(request, body, response, callback);
             } finally {
                 largeSlots.release();
             }
         } else {
-            LOG.warn("A long request was told to come again, for {} others are still arriving", LARGE_AT_ONCE);
+            LOG.warn("A long request was told to come again, for {} others are still arriving", MAX_LARGE_REQUESTS);
             reject(in, 503, response, callback);
         }
     }
 
     private void verifyAndHandle(Request request, byte[] body, Response response, Callback callback) {
-        if (body.length > LONGEST) {
+        if (body.length > MAX_BODY_BYTES) {
             sendStatus(response, 413, callback);
         } else if (!signature.isValid(timestampHeader(request), signatureHeader(request), body)) {
             sendStatus(response, logBadSignature(), callback);
-        } else if (intake.isEmpty()) {
+        } else if (activeBridge.isEmpty()) {
             sendStatus(response, 503, callback);
         } else {
-            handleBody(intake.get(), request, body, response, callback);
+            handleBody(activeBridge.get(), request, body, response, callback);
         }
     }
 

@@ -48,8 +48,8 @@ record SlackClickHandler(
     /// Returns whether the input came from the plan's current card. If not, it tells the person, once.
     private boolean checkCard(FormContext form, SlackLocation location, String delivery) {
         var isCurrent = isCurrentCard(form);
-        if (!isCurrent && deduplicator.isFirst(delivery)) {
-            replies.replyPrivately(location, ButtonId.NOT_ON_CARD);
+        if (!isCurrent && deduplicator.recordIfNew(delivery)) {
+            replies.replyPrivately(location, ButtonId.NOT_ON_CARD_TEXT);
         }
         return isCurrent;
     }
@@ -70,14 +70,14 @@ record SlackClickHandler(
     }
 
     private void showPlan(Click click) {
-        if (deduplicator.isFirst(click.delivery())) {
+        if (deduplicator.recordIfNew(click.delivery())) {
             replies.showPlan(click.digest(), click.location());
         }
     }
 
     /// Opens the form in another thread, because the acknowledgment must not wait for Slack's answer.
     private void openForm(Click click, View view) {
-        if (!deduplicator.isFirst(click.delivery())) {
+        if (!deduplicator.recordIfNew(click.delivery())) {
             return;
         }
         var form = click.form().writeTo(view);

@@ -18,7 +18,7 @@ record SlackEventHandler(
         ExternalMentionRejecter outsiders,
         Consumer<String> changes) {
     /// The subtypes of messages that people write. All others come from Slack itself or from a program.
-    private static final Set<String> WRITTEN = Set.of("", "file_share", "thread_broadcast", "me_message");
+    private static final Set<String> HUMAN_SUBTYPES = Set.of("", "file_share", "thread_broadcast", "me_message");
 
     void onEvent(JsonObject payload) {
         var event = JsonFields.getObject(payload, "event").orElseGet(JsonObject::new);
@@ -52,7 +52,7 @@ record SlackEventHandler(
 
     /// Checks that the event is a new message written by a person.
     private boolean isWrittenByPerson(JsonObject event) {
-        return WRITTEN.contains(JsonFields.getText(event, "subtype"))
+        return HUMAN_SUBTYPES.contains(JsonFields.getText(event, "subtype"))
                 && !event.has("bot_id")
                 && !event.has("bot_profile")
                 && !event.has("app_id")

@@ -24,6 +24,6 @@ public record SlackMenus(
         return new SlackMenus(
                 engine.listCommands(),
                 (kind, room) -> engine.suggestValues(kind, room, Optional.empty(), ""),
-                engine::overview);
+                engine::openCardsByCluster);
     }
 }

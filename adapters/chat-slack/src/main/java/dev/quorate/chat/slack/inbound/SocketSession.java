@@ -25,21 +25,22 @@ import org.slf4j.LoggerFactory;
 /// busy, reading waits.
 final class SocketSession extends WebSocketClient {
     private static final Logger LOG = LoggerFactory.getLogger(SocketSession.class);
-    private static final Duration BETWEEN_PINGS = Duration.ofSeconds(10);
-    private static final Duration FOR_PONG = Duration.ofSeconds(3);
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration PONG_TIMEOUT = Duration.ofSeconds(3);
 
     private final Network network;
     private final BoltBridge boltBridge;
-    private final Predicate<String> elsewhere;
-    private final Semaphore free;
+    private final Predicate<String> fallbackSender;
+    private final Semaphore handlerSlots;
     private final int concurrency;
-    private final CountDownLatch hello = new CountDownLatch(1);
+    private final CountDownLatch helloReceived = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Semaphore pongs = new Semaphore(0);
-    private volatile boolean refreshed;
+    private volatile boolean refreshRequested;
 
-    /// `elsewhere` sends an acknowledgement through another session, once this one is closed.
-    SocketSession(Network network, String address, BoltBridge boltBridge, int concurrency, Predicate<String> elsewhere)
+    /// `fallbackSender` sends an acknowledgement through another session, once this one is closed.
+    SocketSession(
+            Network network, String address, BoltBridge boltBridge, int concurrency, Predicate<String> fallbackSender)
             throws URISyntaxException {
         super(new URI(address));
         if (getURI().getHost() == null) {
@@ -49,24 +50,24 @@ final class SocketSession extends WebSocketClient {
         setConnectionLostTimeout(0);
         this.network = network;
         this.boltBridge = boltBridge;
-        this.elsewhere = elsewhere;
+        this.fallbackSender = fallbackSender;
         this.concurrency = concurrency;
-        free = new Semaphore(concurrency);
+        handlerSlots = new Semaphore(concurrency);
     }
 
     /// Connects and returns whether Slack's hello arrived in time.
     @SuppressWarnings("deprecation") // the only way to hand the library a connection that is already open
-    boolean connectAndAwaitHello(Duration longest) throws InterruptedException {
+    boolean connectAndAwaitHello(Duration timeout) throws InterruptedException {
         try {
-            setSocket(network.connect(getURI(), longest));
+            setSocket(network.connect(getURI(), timeout));
         } catch (IOException e) {
             onError(e);
             return false;
         }
         connect();
-        var end = System.nanoTime() + longest.toNanos();
+        var end = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() < end && ended.getCount() > 0) {
-            if (hello.await(20, TimeUnit.MILLISECONDS)) {
+            if (helloReceived.await(20, TimeUnit.MILLISECONDS)) {
                 return true;
             }
         }
@@ -75,7 +76,7 @@ final class SocketSession extends WebSocketClient {
 
     /// Returns when the connection is lost, or when Slack wants a new one in its place.
     void awaitEnd() throws InterruptedException {
-        while (!ended.await(BETWEEN_PINGS.toMillis(), TimeUnit.MILLISECONDS)) {
+        while (!ended.await(PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             if (!answersPing()) {
                 LOG.warn("The socket to Slack does not answer; it is replaced");
                 return;
@@ -90,7 +91,7 @@ final class SocketSession extends WebSocketClient {
         } catch (WebsocketNotConnectedException _) {
             return false;
         }
-        return pongs.tryAcquire(FOR_PONG.toMillis(), TimeUnit.MILLISECONDS);
+        return pongs.tryAcquire(PONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -114,14 +115,14 @@ final class SocketSession extends WebSocketClient {
     }
 
     boolean isRefreshRequested() {
-        return refreshed;
+        return refreshRequested;
     }
 
     /// Waits for running deliveries to be acknowledged, then closes.
-    void drainAndClose(Duration longest) {
+    void drainAndClose(Duration timeout) {
         try {
-            if (free.tryAcquire(concurrency, longest.toMillis(), TimeUnit.MILLISECONDS)) {
-                free.release(concurrency);
+            if (handlerSlots.tryAcquire(concurrency, timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                handlerSlots.release(concurrency);
             } else {
                 LOG.warn("A delivery of Slack was still at work when its socket was closed");
             }
@@ -159,7 +160,7 @@ final class SocketSession extends WebSocketClient {
     @Override
     public void onMessage(String text) {
         try {
-            free.acquire();
+            handlerSlots.acquire();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return;
@@ -168,16 +169,16 @@ final class SocketSession extends WebSocketClient {
             try {
                 JsonFields.parseObject(text).ifPresent(this::dispatch);
             } finally {
-                free.release();
+                handlerSlots.release();
             }
         });
     }
 
     private void dispatch(JsonObject message) {
         switch (JsonFields.getText(message, "type")) {
-            case "hello" -> hello.countDown();
+            case "hello" -> helloReceived.countDown();
             case "disconnect" -> {
-                refreshed = true;
+                refreshRequested = true;
                 ended.countDown();
             }
             default -> handleEnvelope(message);
@@ -210,7 +211,7 @@ final class SocketSession extends WebSocketClient {
             ack.add("payload", JsonParser.parseString(body));
         }
         var text = ack.toString();
-        if (!trySend(text) && !elsewhere.test(text)) {
+        if (!trySend(text) && !fallbackSender.test(text)) {
             LOG.info("The socket closed before an acknowledgement; Slack will deliver again");
         }
     }

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /// hello.
 final class SocketTransport implements SlackTransport {
     private static final Logger LOG = LoggerFactory.getLogger(SocketTransport.class);
-    private static final Duration FOR_HELLO = Duration.ofSeconds(10);
-    private static final Duration FOR_WORK = Duration.ofSeconds(3);
+    private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
     private static final int CONCURRENCY = 16;
 
     private final Network network;
@@ -25,7 +25,7 @@ final class SocketTransport implements SlackTransport {
     private final Function<BotIdentity, BoltBridge> bridgeFactory;
     private final Clock clock;
     private final Reconnector reconnector;
-    private volatile Optional<SocketSession> current = Optional.empty();
+    private volatile Optional<SocketSession> currentSession = Optional.empty();
 
     SocketTransport(Network network, InboundApi api, Function<BotIdentity, BoltBridge> bridgeFactory, Clock clock) {
         this.network = network;
@@ -45,14 +45,14 @@ final class SocketTransport implements SlackTransport {
     public ConnectionState connectionState() {
         var state = reconnector.state();
         return state instanceof ConnectionState.Ready
-                        && current.filter(SocketSession::isOpen).isEmpty()
+                        && currentSession.filter(SocketSession::isOpen).isEmpty()
                 ? new ConnectionState.Connecting("the socket was lost")
                 : state;
     }
 
     @Override
     public void close() {
-        reconnector.stop(FOR_HELLO);
+        reconnector.stop(HELLO_TIMEOUT);
         replaceSession(Optional.empty());
     }
 
@@ -100,7 +100,7 @@ final class SocketTransport implements SlackTransport {
         } catch (URISyntaxException _) {
             LOG.warn("Slack handed out an address that is none");
         }
-        if (current.isEmpty()) {
+        if (currentSession.isEmpty()) {
             reconnector.setState(new ConnectionState.Connecting("the socket did not open"));
         }
         return Optional.empty();
@@ -110,7 +110,7 @@ final class SocketTransport implements SlackTransport {
     private static boolean awaitHello(SocketSession session) throws InterruptedException {
         var isGreeted = false;
         try {
-            isGreeted = session.connectAndAwaitHello(FOR_HELLO);
+            isGreeted = session.connectAndAwaitHello(HELLO_TIMEOUT);
             return isGreeted;
         } finally {
             if (!isGreeted) {
@@ -120,12 +120,12 @@ final class SocketTransport implements SlackTransport {
     }
 
     private boolean trySendOnCurrent(String text) {
-        return current.filter(session -> session.trySend(text)).isPresent();
+        return currentSession.filter(session -> session.trySend(text)).isPresent();
     }
 
     private void replaceSession(Optional<SocketSession> fresh) {
-        var old = current;
-        current = fresh;
-        old.ifPresent(session -> Thread.ofVirtual().start(() -> session.drainAndClose(FOR_WORK)));
+        var old = currentSession;
+        currentSession = fresh;
+        old.ifPresent(session -> Thread.ofVirtual().start(() -> session.drainAndClose(DRAIN_TIMEOUT)));
     }
 }

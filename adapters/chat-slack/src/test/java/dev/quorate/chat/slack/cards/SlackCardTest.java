@@ -121,7 +121,7 @@ final class SlackCardTest {
         for (var plan : List.of(Scenes.replace(), Scenes.disaster())) {
             var card = Scenes.waiting(plan, Scenes.TWO);
             var shown = read(SlackCard.of(card, Optional.empty()));
-            assertThat(SlackCard.showsAll(card)).isTrue();
+            assertThat(SlackCard.showsWholePlan(card)).isTrue();
             CardView.unabridged(card)
                     .detailLines()
                     .forEach(line -> assertThat(shown).contains(line.toPlainText()));
@@ -149,7 +149,7 @@ final class SlackCardTest {
             var message = SlackCard.of(card, Optional.empty());
             RenderedJson.isWithinLimits(message);
             var last = read(message).contains((steps + 1) + " Remove the member");
-            assertThat(last).as("%s steps", steps).isEqualTo(SlackCard.showsAll(card));
+            assertThat(last).as("%s steps", steps).isEqualTo(SlackCard.showsWholePlan(card));
             assertThat(actions(card).getFirst()).isEqualTo(last ? "approve-in-words" : "approve-after-reading");
         }
     }

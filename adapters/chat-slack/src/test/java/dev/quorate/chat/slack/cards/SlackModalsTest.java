@@ -34,7 +34,7 @@ final class SlackModalsTest {
         var card = Scenes.waiting(Scenes.ofMany(50), Scenes.ONE);
         var view = SlackModals.approvalForm(card, "C1 1.0");
         RenderedJson.isWithinLimits(view);
-        assertThat(SlackCard.showsAll(card)).isFalse();
+        assertThat(SlackCard.showsWholePlan(card)).isFalse();
         assertThat(PlanInModal.fitsModal(card)).isTrue();
         var shown = SlackCardTest.read(new SlackMessage("", view.getBlocks()));
         PlanPlainText.listCommands(card)

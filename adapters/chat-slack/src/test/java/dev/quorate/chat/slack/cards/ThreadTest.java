@@ -150,7 +150,7 @@ final class ThreadTest {
     }
 
     private static RenderedNotice<SlackMessage> excerpt(Notice.HostLines about, List<String> all) {
-        return BlockWriter.toRenderedNotice(HostOutputLayout.excerpt(about, all, SlackLimits.LAYOUT));
+        return BlockWriter.toRenderedNotice(HostOutputLayout.excerpt(about, all, SlackLimits.LAYOUT_LIMITS));
     }
 
     @Test

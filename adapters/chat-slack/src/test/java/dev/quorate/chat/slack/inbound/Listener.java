@@ -146,7 +146,7 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
         return Views.view(view -> view.type("modal")
                 .title(Views.viewTitle(text -> text.type("plain_text").text(title)))
                 .submit(Views.viewSubmit(text -> text.type("plain_text").text("Send")))
-                .blocks(List.of(input(SlackModals.REASON), input(SlackModals.CLUSTER))));
+                .blocks(List.of(input(SlackModals.REASON_INPUT), input(SlackModals.CLUSTER_INPUT))));
     }
 
     private static com.slack.api.model.block.LayoutBlock input(String id) {

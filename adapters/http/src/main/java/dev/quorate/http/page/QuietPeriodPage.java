@@ -5,15 +5,15 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.QuietPeriods;
 
 /// The page of a `quiet` command. The audit record keeps it as a run, but it has no vote, step or host output.
-record QuietPage(String title, String cluster, String clusterHref, String asked, String reason, String id) {
+record QuietPeriodPage(String title, String cluster, String clusterHref, String asked, String reason, String id) {
 
-    static boolean isQuietRun(RunProgress run) {
+    static boolean isQuietPeriodRun(RunProgress run) {
         return run.request().plan().ask().runbook().equals(QuietPeriods.RUNBOOK);
     }
 
-    static QuietPage of(RunProgress run) {
+    static QuietPeriodPage of(RunProgress run) {
         var plan = run.request().plan();
-        return new QuietPage(
+        return new QuietPeriodPage(
                 plan.title(),
                 plan.ask().cluster().value(),
                 SiteLink.to(plan.ask().cluster()),
