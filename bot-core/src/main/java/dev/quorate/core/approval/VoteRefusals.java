@@ -58,7 +58,7 @@ final class VoteRefusals {
         return refuse(person + " is not in " + groups + ".", "Ask somebody in " + groups + ".");
     }
 
-    static Optional<Refusal> planUnreadable(Request request, String why) {
+    static Optional<Refusal> planNotFullyShown(Request request, String why) {
         var brief = shortDigest(request);
         return refuse(
                 "Not all of plan " + brief + " can be read here: " + why + ".",

@@ -33,7 +33,7 @@ public record Address(String value) implements Comparable<Address> {
         return value.matches("[0-9.]+|.*:.*");
     }
 
-    /// Whether it means another machine wherever it is read.
+    /// Whether it means "this machine", as `localhost` does, and so names no particular host.
     public boolean isLocal() {
         return value.matches("(?i)localhost\\.?|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
     }

@@ -199,7 +199,7 @@ public record ClusterState(
 
     /// Returns the member list. Without a quorum it is the last one that is known, and may be stale or empty.
     public List<Member> lastMemberList() {
-        return KnownMemberList.of(this).members();
+        return TrustedMemberList.of(this).members();
     }
 
     /// Returns the hosts of the voters. If no list is known, the endpoints stand for them.

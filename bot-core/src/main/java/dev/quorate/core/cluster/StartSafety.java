@@ -215,7 +215,8 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     }
 
     private boolean isMemberRemoved(HostView.WalIdentity wal) {
-        return KnownMemberList.ignoringHosts(start.givenUp(), seen).provesRemoval(wal.member(), Copy.on(host(), seen));
+        return TrustedMemberList.ignoringHosts(start.givenUp(), seen)
+                .provesRemoval(wal.member(), Copy.on(host(), seen));
     }
 
     public Address host() {

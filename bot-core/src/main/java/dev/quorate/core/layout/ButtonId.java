@@ -41,7 +41,7 @@ public enum ButtonId {
         return Arrays.stream(values()).filter(button -> button.id.equals(id)).findFirst();
     }
 
-    /// Returns the command of a `SAY` button, or empty for any other button.
+    /// Returns the command of a `COMMAND_PREFIX` button, or empty for any other button.
     public static Optional<String> parseCommand(String id) {
         return Optional.of(id)
                 .filter(one -> one.startsWith(COMMAND_PREFIX))

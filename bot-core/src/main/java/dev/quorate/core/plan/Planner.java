@@ -4,7 +4,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import java.util.Optional;
 
-/// Tells what the bot would answer to a command. It changes nothing, but may read facts that the observation lacks.
+/// Plans a command without posting it, so that the advisor offers no command that would be refused. It changes
+/// nothing, but may read facts that the observation lacks.
 public interface Planner {
     /// Leaves every command unchecked.
     Planner NONE = (_, _) -> Optional.empty();

@@ -98,7 +98,7 @@ final class KnownSecretMatcher {
         return form.substring(0, Math.min(PREFIX_LENGTH, form.length()));
     }
 
-    /// Outside ASCII, two characters may share a symbol; the full comparison tells them apart.
+    /// Outside ASCII_SIZE, two characters may share a symbol; the full comparison tells them apart.
     private int symbolOf(int c) {
         return symbols[c & (ASCII_SIZE - 1)];
     }

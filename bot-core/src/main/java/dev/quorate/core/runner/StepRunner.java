@@ -68,7 +68,7 @@ public final class StepRunner implements AutoCloseable {
     private final AbsenceWait absenceWait;
     private final RebootHandler rebootHandler;
     private final HaltHandler haltHandler;
-    private final RetryBackoff retryBackoff;
+    private final NotNowPauses retryBackoff;
     /// Whether the check that has just failed will not hold by waiting.
     private boolean isFailurePermanent;
     /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
@@ -89,7 +89,7 @@ public final class StepRunner implements AutoCloseable {
                 clock,
                 this::isStopRequested);
         this.executor = new ActionExecutor(cluster, startGuard);
-        this.retryBackoff = new RetryBackoff(clock);
+        this.retryBackoff = new NotNowPauses(clock);
         this.preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
         this.journal = new JournalRecorder(
                 run, cluster.hosts(), recorder, context.store().spool());

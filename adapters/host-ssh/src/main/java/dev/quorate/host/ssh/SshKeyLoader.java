@@ -30,7 +30,7 @@ final class SshKeyLoader {
         }
     }
 
-    /// Returns the plain key, whatever lies beside it. `client` only parses.
+    /// Returns the key without a certificate, even if one lies beside it. `client` only parses the file.
     synchronized KeyProvider read(Path file, Optional<Path> passphraseFile, SSHClient client)
             throws UnusableKeyException {
         var text = readSecretFile("the private key", file);

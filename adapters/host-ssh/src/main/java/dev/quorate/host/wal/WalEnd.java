@@ -51,7 +51,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
             throws IOException {
         var end = EMPTY;
         var checksum = 0;
-        var removal = new SelfRemovalFinder();
+        var removal = new SelfRemovalRewriter();
         for (var file : files) {
             var last = file.equals(files.getLast());
             var records = new WalRecordReader(wal, file, last, checksum, removal::isPending);

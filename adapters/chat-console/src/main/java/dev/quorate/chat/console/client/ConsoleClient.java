@@ -32,7 +32,7 @@ public record ConsoleClient(ClientOptions options, InputStream in, PrintStream o
     }
 
     /// Sends the commands in order, even if one fails, and prints an empty line after each one's output. Returns the
-    /// last exit code that was not `GOOD`.
+    /// last exit code that was not `SUCCESS`.
     private int runStdinCommands() throws InterruptedException {
         var exit = ChatExitCode.SUCCESS;
         try (var lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {

@@ -22,7 +22,7 @@ final class MultipartUpload {
     private static final int MAX_PARTS = 3;
     private static final int MAX_LINE_BYTES = 64 * 1024;
 
-    /// The largest size that fits into `PARTS` parts of whole lines.
+    /// The largest size that fits into `MAX_PARTS` parts of whole lines.
     static final long MAX_FILE_BYTES = (long) MAX_PARTS * (MAX_PART_BYTES - MAX_LINE_BYTES);
 
     private static final int MAX_DESCRIPTION = 1_024;

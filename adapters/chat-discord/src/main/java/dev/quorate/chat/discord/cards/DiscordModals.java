@@ -70,12 +70,12 @@ public final class DiscordModals {
         return buildModal(card, ButtonId.ABORT, "Abort run of plan", List.of(intro, confirmation));
     }
 
-    /// Checks that READING has the digest's last digits, which appear only at the end of the whole plan.
+    /// Checks that DIGEST_INPUT has the digest's last digits, which appear only at the end of the whole plan.
     public static boolean matchesDigestEnd(String digest, String typed) {
         return typed.strip().equalsIgnoreCase(digest.substring(digest.length() - DIGEST_DIGITS));
     }
 
-    /// Checks that the text typed into SURE confirms the abort.
+    /// Checks that the text typed into ABORT_INPUT confirms the abort.
     public static boolean confirmsAbort(String typed) {
         return typed.strip().equalsIgnoreCase(ABORT_WORD);
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Five endpoints and no quorum. The stopped members' databases list three voters.
-class KnownMemberListTest {
+class TrustedMemberListTest {
     private static StoredMembers.One entry(int id, String host) {
         return new StoredMembers.One(Scene.id(id), false, "http://" + host + ":2380");
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /// Follows a log's records and finds a removal of its own member among the entries that are not known to be committed.
 /// etcd would apply that removal and exit, at this start and at every later one.
-final class SelfRemovalFinder {
+final class SelfRemovalRewriter {
     private long member;
     private final List<ProtobufFields> entries = new ArrayList<>();
 

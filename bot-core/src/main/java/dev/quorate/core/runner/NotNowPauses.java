@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// How long to wait after each "not now" from etcd. The usual cause is that every voter must have been connected for
 /// five seconds before etcd allows an add, which each recovery meets.
-final class RetryBackoff {
+final class NotNowPauses {
     private static final Duration MIN_CONNECTED_TIME = Duration.ofSeconds(5);
 
     /// 18 s in all.
@@ -16,7 +16,7 @@ final class RetryBackoff {
     private final Clock clock;
     private Duration connectedLongEnough = Duration.ZERO;
 
-    RetryBackoff(Clock clock) {
+    NotNowPauses(Clock clock) {
         this.clock = clock;
     }
 

@@ -13,25 +13,25 @@ import java.util.stream.Stream;
 ///
 /// - `members`: empty if no list is known
 /// - `source`: the copy that the list is from; empty with a quorum
-record KnownMemberList(List<Member> members, Optional<Copy> source) {
-    static KnownMemberList of(ClusterState seen) {
+record TrustedMemberList(List<Member> members, Optional<Copy> source) {
+    static TrustedMemberList of(ClusterState seen) {
         return ignoringHosts(Set.of(), seen);
     }
 
     /// Leaves out the lists on these hosts.
-    static KnownMemberList ignoringHosts(Set<Address> givenUp, ClusterState seen) {
+    static TrustedMemberList ignoringHosts(Set<Address> givenUp, ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
-            return new KnownMemberList(clear.members(), Optional.empty());
+            return new TrustedMemberList(clear.members(), Optional.empty());
         }
         var hosts = seen.addresses().stream()
                 .filter(host -> !givenUp.contains(host) && !seen.seemsRetired(host) && isOfThisCluster(host, seen))
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
-                .map(host -> new KnownMemberList(
+                .map(host -> new TrustedMemberList(
                         readReportedList(host, seen).orElseGet(() -> readStoredList(host, seen)), Copy.on(host, seen)))
                 .filter(known -> !known.members().isEmpty())
                 .findFirst()
-                .orElse(new KnownMemberList(List.of(), Optional.empty()));
+                .orElse(new TrustedMemberList(List.of(), Optional.empty()));
     }
 
     /// A disk of another cluster has another list. If its past ids are unknown, the cluster that answers counts.
