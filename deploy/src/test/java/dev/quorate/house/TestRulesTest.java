@@ -55,8 +55,6 @@ final class TestRulesTest {
     /// Excludes `lab`, whose tests run on real hosts and have to wait for machines.
     private static boolean isTest(Path file) {
         String path = Tree.root().relativize(file).toString();
-        return path.contains("src/test/")
-                && !path.contains("/lab/")
-                && !file.endsWith("TestRulesTest.java");
+        return path.contains("src/test/") && !path.contains("/lab/") && !file.endsWith("TestRulesTest.java");
     }
 }

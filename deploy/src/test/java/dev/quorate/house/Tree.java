@@ -35,7 +35,9 @@ final class Tree {
 
     /// Leaves out `contract`, which has only tests.
     static List<Path> modulesWithMainCode() {
-        return modules().stream().filter(module -> Files.exists(module.resolve("src/main"))).toList();
+        return modules().stream()
+                .filter(module -> Files.exists(module.resolve("src/main")))
+                .toList();
     }
 
     static List<Path> adapters() {

@@ -28,7 +28,7 @@ public final class Network {
 
     private Network(WebProxySelector proxies, X509ExtendedTrustManager authorities) {
         this.proxies = proxies;
-        trust = new ExplainingTrustManager(authorities);
+        trust = new ExplainedServerTrust(authorities);
         try {
             tls = SSLContext.getInstance("TLS");
             tls.init(null, new TrustManager[] {trust}, null);
@@ -128,7 +128,7 @@ public final class Network {
             socket.startHandshake();
             return socket;
         } catch (SSLHandshakeException e) {
-            throw e.getCause() instanceof ExplainingTrustManager.CertificateRefused refused
+            throw e.getCause() instanceof ExplainedServerTrust.CertificateRefused refused
                     ? new ConnectionBlocked(target + ": " + refused.getMessage(), refused.advice)
                     : e;
         }

@@ -95,13 +95,13 @@ public final class ScriptedChat implements ChatPort.Live {
 
     /// Waits in real time until a notice fits, and returns the first that does.
     public synchronized Notice await(Predicate<Notice> fits, Duration atMost) throws InterruptedException {
-        var deadline = System.nanoTime() + atMost.toNanos();
+        var start = System.nanoTime();
         while (true) {
             var found = told.stream().map(Told::notice).filter(fits).findFirst();
             if (found.isPresent()) {
                 return found.get();
             }
-            var left = deadline - System.nanoTime();
+            var left = atMost.toNanos() - (System.nanoTime() - start);
             if (left <= 0) {
                 throw new IllegalStateException("nothing of the kind was told in " + atMost + "; told was:\n"
                         + String.join("\n", transcript()));

@@ -94,11 +94,11 @@ final class ServerProcessTest {
             throws IOException, InterruptedException {
         try (var reader = bot.inputReader()) {
             assertThat(linesUntil(reader, "ready,").getLast())
-                    .contains(" INFO  Serving - quorate ")
+                    .contains(" INFO  ServerProcess - quorate ")
                     .endsWith(" ready, 1 cluster, console at " + temporary.resolve("chat.sock"));
             assertThat(bot.toHandle().destroy()).isTrue();
             assertThat(Await.exitCode("the end of the bot", bot)).isZero();
-            assertThat(linesUntil(reader, "Serving - stopped").getLast()).endsWith("LeadershipLoop - stopped");
+            assertThat(linesUntil(reader, "ServerProcess - stopped").getLast()).endsWith("LeadershipLoop - stopped");
         }
         assertThat(ServerProcess.STOP_DEADLINE).as("the last of those limits").isLessThan(Duration.ofSeconds(20));
         assertThat(temporary.resolve("chat.sock")).doesNotExist();

@@ -49,7 +49,8 @@ final class LargeDatabaseTest {
             assertThat(told(room, 8))
                     .hasSizeBetween(10, 100)
                     .anySatisfy(event -> assertThat(event.how())
-                            .matches("[\\d.]+ [MG]iB of 8\\.0 GiB have arrived, 1\\d\\.\\d MiB/s, \\d+ (s|min) left"));
+                            .matches("[\\d.]+ [MG]iB of 8\\.0 GiB have arrived, 1\\d\\.\\d MiB/s, \\d+"
+                                    + " (seconds?|minutes) left"));
             assertThat(room.outboxEntries())
                     .anySatisfy(outboxEntry -> assertThat(outboxEntry.notice())
                             .isInstanceOfSatisfying(

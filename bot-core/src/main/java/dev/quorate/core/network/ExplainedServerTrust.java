@@ -9,12 +9,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Leaves every decision to Java, and puts a refusal into plain words in place of "PKIX path building failed".
-final class ExplainingTrustManager extends X509ExtendedTrustManager {
+final class ExplainedServerTrust extends X509ExtendedTrustManager {
     private static final int LONGEST_NAME = 200;
 
     private final X509ExtendedTrustManager delegate;
 
-    ExplainingTrustManager(X509ExtendedTrustManager delegate) {
+    ExplainedServerTrust(X509ExtendedTrustManager delegate) {
         this.delegate = delegate;
     }
 
