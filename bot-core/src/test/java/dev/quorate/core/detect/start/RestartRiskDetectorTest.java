@@ -68,6 +68,23 @@ final class RestartRiskDetectorTest {
     }
 
     @Test
+    void the_v2_api_is_on_or_off_in_each_spelling_that_etcd_accepts() {
+        for (var on : List.of("1", "t", "True")) {
+            assertThat(obstacleToUpgradeWithV2(on)).as(on).startsWith("restart-unfit-version");
+        }
+        for (var off : List.of("0", "f", "false")) {
+            assertThat(obstacleToUpgradeWithV2(off)).as(off).isEmpty();
+        }
+    }
+
+    private String obstacleToUpgradeWithV2(String value) {
+        return obstacle(host -> {
+            host.environment.put("ETCD_ENABLE_V2", value);
+            host.installed = Version.parse("3.6.17");
+        });
+    }
+
+    @Test
     void settings_that_were_changed_under_the_running_process_are_found() {
         assertThat(obstacle(host -> host.arguments = List.of("/usr/bin/etcd", "--name", "x")))
                 .contains("ETCD_NAME is set both");
