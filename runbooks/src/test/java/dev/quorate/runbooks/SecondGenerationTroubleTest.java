@@ -29,7 +29,7 @@ class SecondGenerationTroubleTest {
             bot.cluster.repairEtcd(2);
             var told = bot.told();
             bot.says("bob", "retry");
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 of 3 members");
             assertThat(bot.cluster.acts()).doesNotHaveDuplicates();
         }
     }
@@ -44,7 +44,7 @@ class SecondGenerationTroubleTest {
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("Steps 1 to 18 were not undone", "First ask `health`");
             bot.cluster.repairEtcd(2);
-            assertThat(bot.answer("bob", "health")).contains("2 voters, 2 healthy");
+            assertThat(bot.answer("bob", "health")).contains("2 of 2 members");
         }
     }
 
@@ -71,7 +71,7 @@ class SecondGenerationTroubleTest {
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("aborted: ");
             assertThat(bot.kinds()).isEqualTo("BackUpData Disable StopMember UnmaskAndReload UnmaskAndStart Enable");
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
+            assertThat(bot.answer("bob", "health")).contains("3 of 3 members");
         }
     }
 }

@@ -30,16 +30,22 @@ public record Quorum(int voters, int healthy) {
         return failureTolerance() >= 0;
     }
 
-    /// The quorum in words, for a card: `3 voters, 2 healthy, quorum 2, can lose 0`.
+    /// The one wording of a cluster's health, for a row or a line: `2 of 3 members up, can lose 0`. Learners do not
+    /// count. Without a quorum no member proves healthy although it runs, so a count of zero is left out.
     public String words() {
-        return Amounts.count(voters, "voter") + ", " + healthy + " healthy, quorum " + majority()
-                + (holds() ? ", can lose " + failureTolerance() : ", " + -failureTolerance() + " short");
+        if (healthy == 0) {
+            return "no quorum";
+        }
+        return count() + " up, " + (holds() ? "can lose " + failureTolerance() : "no quorum");
     }
 
-    /// The count as a clause of a sentence: `2 of 3 voters are healthy`.
+    /// The same count as a clause of a sentence: `2 of 3 members are up`.
     public String tally() {
-        return healthy + " of " + Amounts.count(voters, "voter") + (healthy == 1 || voters == 1 ? " is" : " are")
-                + " healthy";
+        return count() + (healthy == 1 || voters == 1 ? " is up" : " are up");
+    }
+
+    private String count() {
+        return healthy + " of " + Amounts.count(voters, "member");
     }
 
     @Override

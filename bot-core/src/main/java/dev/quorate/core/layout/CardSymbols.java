@@ -37,7 +37,7 @@ public final class CardSymbols {
         return FILLED_CELL.repeat(full) + EMPTY_CELL.repeat(BAR_CELLS - full);
     }
 
-    /// Returns a dot for each member, and `2 of 3 up, can lose 0`.
+    /// Returns a dot for each member, and `2 of 3 members up, can lose 0`.
     static String drawMembers(Arithmetic members) {
         var dots = members.seats().stream()
                 .sorted(Comparator.comparing(Arithmetic.Seat::where))
@@ -57,8 +57,6 @@ public final class CardSymbols {
         if (quorum.voters() == 0) {
             return "No quorum answers";
         }
-        return (dots.size() > MAX_MEMBERS ? "" : String.join("", dots) + " ") + quorum.healthy() + " of "
-                + quorum.voters()
-                + (quorum.holds() ? " up, can lose " + quorum.failureTolerance() : " serve, no quorum");
+        return (dots.size() > MAX_MEMBERS ? "" : String.join("", dots) + " ") + quorum.words();
     }
 }

@@ -94,13 +94,9 @@ public final class ThreadNoticeFilter {
 
     /// Describes the quorum, and warns explicitly if one more failure would lose the cluster.
     public static String describeQuorum(Quorum quorum) {
-        if (!quorum.holds()) {
-            return "no quorum";
-        }
-        return quorum.healthy() + " of " + quorum.voters() + " voters healthy, "
-                + (quorum.failureTolerance() == 0
-                        ? "one more failure stops the cluster"
-                        : "can lose " + quorum.failureTolerance());
+        return quorum.failureTolerance() == 0
+                ? quorum.tally() + ", and one more failure stops the cluster"
+                : quorum.words();
     }
 
     private static String summarizeRun(RunProgress now) {

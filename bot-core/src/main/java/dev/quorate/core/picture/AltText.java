@@ -30,9 +30,7 @@ final class AltText {
     private static String describeColumn(RunTimeline timeline, TimelineColumn column) {
         var quorum = column.quorum();
         var others = listUnhealthyMembers(timeline, column);
-        var counted = quorum.voters() == 0
-                ? "voters not to be seen"
-                : quorum.healthy() + " of " + quorum.voters() + " voters healthy, " + quorum.majority() + " needed";
+        var counted = quorum.voters() == 0 ? "voters not to be seen" : quorum.words();
         return describeStepRange(column) + ": " + counted + (others.isEmpty() ? "" : "; " + String.join("; ", others))
                 + ".";
     }

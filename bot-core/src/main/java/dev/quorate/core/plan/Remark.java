@@ -13,6 +13,8 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
     public enum Kind {
         NOTE(""),
         WARNING(WARNING_LABEL),
+        /// The plan may damage data, as a known bug of this etcd release can. The card shows that first under Risk.
+        DATA_RISK(WARNING_LABEL),
         /// The reason for the plan.
         CAUSE("Cause: "),
         /// What the bot would advise in place of the plan. It is shown at the top of the card.

@@ -1,6 +1,5 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -65,9 +64,7 @@ public final class StatusHeadline {
 
     private static String of(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
         var quorum = clear.quorum();
-        var count = quorum.healthy() == quorum.voters()
-                ? Amounts.count(quorum.voters(), "voter") + ", " + quorum.healthy() + " healthy."
-                : quorum.healthy() + " of " + quorum.voters() + " members are up.";
+        var count = quorum.tally() + ".";
         var reserve = quorum.failureTolerance() > 0
                 ? " It can lose " + quorum.failureTolerance() + "."
                 : quorum.healthy() == quorum.voters() ? " One failure stops it." : " One more failure stops it.";

@@ -116,8 +116,8 @@ class ArithmeticTest {
 
     @Test
     void quorum_in_words_speaks_of_one_voter_in_the_singular() {
-        assertThat(new Quorum(1, 1).words()).isEqualTo("1 voter, 1 healthy, quorum 1, can lose 0");
-        assertThat(new Quorum(3, 2).words()).isEqualTo("3 voters, 2 healthy, quorum 2, can lose 0");
+        assertThat(new Quorum(1, 1).words()).isEqualTo("1 of 1 member up, can lose 0");
+        assertThat(new Quorum(3, 2).words()).isEqualTo("2 of 3 members up, can lose 0");
     }
 
     @Test

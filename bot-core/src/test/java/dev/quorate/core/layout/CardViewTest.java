@@ -33,8 +33,8 @@ final class CardViewTest {
                     Risk         The cluster keeps its data. Step 3 (remove member 10.0.1.2) cannot be undone. \
                     Until step 10, losing 10.0.1.1 or \
                     10.0.1.3 stops the cluster.
-                    Now          🟢🔴🟢 2 of 3 up, can lose 0
-                    After        🟢🟢🟢 3 of 3 up, can lose 1
+                    Now          🟢🔴🟢 2 of 3 members up, can lose 0
+                    After        🟢🟢🟢 3 of 3 members up, can lose 1
                     Ready        I tried ports and disks.
                     Who          Anybody in etcd-oncall may approve, except alice.
 
@@ -99,7 +99,7 @@ final class CardViewTest {
         assertThat(CardView.unabridged(seen).toPlainText())
                 .containsSubsequence(
                         "🟩🟩🟩🟩🟩⬜⬜⬜⬜⬜ Phase 3 of 4: Rejoin 10.0.1.2",
-                        "🟢🟡🟢 2 of 2 up, can lose 0; 1 learner",
+                        "🟢🟡🟢 2 of 2 members up, can lose 0; 1 learner",
                         "One more failure stops the cluster.",
                         "✅ Take out 10.0.1.2",
                         "7 Unmask ✅   8 Start (now)   9 Catch up");

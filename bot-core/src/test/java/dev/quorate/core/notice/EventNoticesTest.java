@@ -121,11 +121,11 @@ class EventNoticesTest {
                         "running: approved by bob.",
                         "... step 1 of 7: Save a snapshot",
                         "ok  step 1 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
-                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
+                        "health: 2 of 3 members up, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
                         "... step 2 of 7: Stop and mask etcd2.service",
                         "??  step 2 of 7: outcome unknown: no answer. I am checking whether it happened.",
                         "ok  step 2 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
-                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
+                        "health: 2 of 3 members up, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
                         "bob asked to stop: I finish the current step first",
                         "stopped: Nothing has been changed.\nSay `resume` or `abort`.");
     }
@@ -147,9 +147,10 @@ class EventNoticesTest {
     void what_a_stop_leaves_names_the_steps_done_and_the_point_passed() {
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1"))).isEqualTo("Nothing has been changed.");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 did:3")))
-                .isEqualTo("Steps 1 to 3 of 7 are done. After the last step: 2 of 3 voters healthy, one more failure"
-                        + " stops the cluster. Step 3 cannot be undone: a removed member can only rejoin as a new"
-                        + " one. Next is step 4: Set the data aside.");
+                .isEqualTo(
+                        "Steps 1 to 3 of 7 are done. After the last step: 2 of 3 members are up, and one more failure"
+                            + " stops the cluster. Step 3 cannot be undone: a removed member can only rejoin as a new"
+                            + " one. Next is step 4: Set the data aside.");
     }
 
     /// An abort may have a cost, so the bot reports that before somebody orders one.
@@ -169,13 +170,15 @@ class EventNoticesTest {
     void a_halt_on_the_way_back_counts_only_the_steps_still_in_effect() {
         var back = "permitted did:1 did:2 did:3 did:4 did:5 stop stopped abort did:-5 intended:-4 failed:-4";
         assertThat(HaltedRunText.of(SampleRuns.progress(back)))
-                .startsWith("Steps 1 to 4 of 7 are done. After the last step: 2 of 3 voters healthy, one more failure"
-                        + " stops the cluster.")
+                .startsWith(
+                        "Steps 1 to 4 of 7 are done. After the last step: 2 of 3 members are up, and one more failure"
+                                + " stops the cluster.")
                 .endsWith(" Next is undo of step 4: Set the data aside.");
         assertThat(EventNotices.statusLine(SampleRuns.progress(back))).contains(", undo of step 4 of 7: refused");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
-                .isEqualTo("None of the 7 steps is done. After the last step: 2 of 3 voters healthy, one more failure"
-                        + " stops the cluster.");
+                .isEqualTo(
+                        "None of the 7 steps is done. After the last step: 2 of 3 members are up, and one more failure"
+                                + " stops the cluster.");
         assertThat(HaltedRunText.of(SampleRuns.progress(
                         "permitted did:1 did:2 stop stopped abort intended:-2 failed:-2 needsperson" + " abort")))
                 .startsWith("Step 1 of 7 is done. Not undone: step 2 (Stop and mask etcd2.service).");

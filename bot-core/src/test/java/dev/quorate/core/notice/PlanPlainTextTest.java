@@ -19,7 +19,7 @@ class PlanPlainTextTest {
     void the_plan_in_full_has_the_quorum_and_the_undo_of_every_step() {
         assertThat(anonymous(PlanPlainText.of(Plans.replace()))).isEqualTo("""
             replace member 10.0.1.2 in prod-eu - observed 02:11:40 UTC
-            risk: destructive - 3 voters, 2 healthy, quorum 2, can lose 0 -> at worst 3 voters, 2 healthy, quorum 2, can lose 0 -> after 2 voters, 2 healthy, quorum 2, can lose 0
+            risk: destructive - 2 of 3 members up, can lose 0 -> at worst 2 of 3 members up, can lose 0 -> after 2 of 2 members up, can lose 0
             cluster prod-eu (181c969f82c4656), etcd 3.4.23, state STATE---
              1 Save a snapshot                                            3/2/2            undo: nothing to undo
              2 Stop and mask etcd2.service                                3/2/2            undo: start etcd on 10.0.1.2 again

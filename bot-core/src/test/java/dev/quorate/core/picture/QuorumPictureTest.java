@@ -132,10 +132,10 @@ final class QuorumPictureTest {
     void the_picture_has_an_alt_text() {
         assertThat(QuorumPicture.of(replaced()).altText())
                 .startsWith("Quorum of prod-eu through run " + RUN + ", plan ")
-                .contains("Before step 1: 2 of 3 voters healthy, 2 needed; 10.0.1.2:2380 down voter.")
-                .contains("After step 5 to 6: 2 of 2 voters healthy, 2 needed;"
+                .contains("Before step 1: 2 of 3 members up, can lose 0; 10.0.1.2:2380 down voter.")
+                .contains("After step 5 to 6: 2 of 2 members up, can lose 0;"
                         + " 10.0.1.2:2380 healthy learner, no vote.")
-                .endsWith("After step 7 to 8: 3 of 3 voters healthy, 2 needed.");
+                .endsWith("After step 7 to 8: 3 of 3 members up, can lose 1.");
     }
 
     @Test

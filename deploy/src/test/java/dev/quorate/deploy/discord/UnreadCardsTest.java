@@ -37,7 +37,7 @@ final class UnreadCardsTest {
                 .startsWith("**Replace member 10.0.1.2")
                 .contains(
                         "Step 3 (remove member 10.0.1.2) cannot be undone.",
-                        "2 of 3 up",
+                        "2 of 3 members up",
                         "1 Snapshot from",
                         plan.digest());
         assertThat(discord.violations()).isEmpty();

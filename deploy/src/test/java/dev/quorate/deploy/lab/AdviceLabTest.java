@@ -50,7 +50,7 @@ final class AdviceLabTest {
         dropIn("Environment=ETCD_DATA_DIR=/var/lib/etcd2/");
         Lab.on(1, "until etcdctl member remove $(etcdctl member list | grep 10.0.1.2 | cut -d, -f1); do sleep 1; done");
         try (var bot = LabBot.ofTheLab()) {
-            awaits(bot, "2 healthy");
+            awaits(bot, "2 of 2 members");
             follows(bot, "replace member 10.0.1.2");
             isWhole(bot);
         }
@@ -185,7 +185,7 @@ final class AdviceLabTest {
         try (var bot = LabBot.ofTheLab()) {
             awaits(bot, "2 of 3 members are up");
             assertThat(follows(bot, "replace member 10.0.1.2")).contains("it has caught up, but was never promoted");
-            awaits(bot, "4 voters, 4 healthy");
+            awaits(bot, "4 of 4 members");
         }
     }
 
@@ -248,7 +248,7 @@ final class AdviceLabTest {
     }
 
     static void isWhole(LabBot bot) throws InterruptedException {
-        awaits(bot, "3 voters, 3 healthy");
+        awaits(bot, "3 of 3 members");
         assertThat(bot.says("alice", "health").text()).contains("hold the same data");
         assertThat(Lab.get("story")).endsWith("written before");
     }

@@ -60,7 +60,7 @@ final class ByHandLabTest {
             person.follows("restore cluster from latest");
             isWhole(bot);
             person.follows("remove member 10.0.1.3");
-            awaits(bot, "2 voters, 2 healthy");
+            awaits(bot, "2 of 2 members");
         }
     }
 
@@ -99,7 +99,7 @@ final class ByHandLabTest {
                 }
             }
             if (step.contains("cluster-id")) {
-                awaits(bot, "3 healthy");
+                awaits(bot, "3 of 3 members");
                 var id = all(
                                 "cluster (\\p{XDigit}+)",
                                 bot.says("alice", "members").text())
@@ -111,7 +111,7 @@ final class ByHandLabTest {
                 bot.restart();
             }
             if (step.startsWith("Wait until")) {
-                awaits(bot, "1 healthy");
+                awaits(bot, "1 of 1 member");
             }
             for (var ask : all("^Ask me `([^`]+)`", step)) {
                 Await.until(

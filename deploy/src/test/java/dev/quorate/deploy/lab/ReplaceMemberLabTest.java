@@ -95,7 +95,7 @@ final class ReplaceMemberLabTest {
             assertThat(record.events(RunEvent.Closed.class).map(RunEvent.Closed::summary))
                     .singleElement()
                     .asString()
-                    .contains("replace member 10.0.1.2", "3 voters, 3 healthy");
+                    .contains("replace member 10.0.1.2", "3 of 3 members");
         }
     }
 

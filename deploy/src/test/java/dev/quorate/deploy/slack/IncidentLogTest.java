@@ -50,7 +50,7 @@ final class IncidentLogTest {
 
         assertThat(card(plan, "Stopped before step 7"))
                 .contains(
-                        "2 of 2 up, can lose 0",
+                        "2 of 2 members up, can lose 0",
                         "One more failure stops the cluster.",
                         "6 Write its settings",
                         "Steps 1 to 3 stay")

@@ -35,7 +35,7 @@ class LeftoversTest {
     void a_removed_member_can_be_added_again() throws InterruptedException {
         try (var bot = new TestBot(4)) {
             assertThat(run(bot, "remove member 10.0.1.2")).startsWith("done");
-            assertThat(run(bot, ADD)).startsWith("done: add member").contains("4 voters, 4 healthy");
+            assertThat(run(bot, ADD)).startsWith("done: add member").contains("4 of 4 members");
         }
     }
 
@@ -54,7 +54,7 @@ class LeftoversTest {
             bot.cluster.wipeMemberData(2);
             assertThat(abortedAfter("Start", bot, REPLACE))
                     .contains("10.0.1.2 is no longer a member", "ask `add member ");
-            assertThat(run(bot, ADD)).startsWith("done: add member").contains("3 voters, 3 healthy");
+            assertThat(run(bot, ADD)).startsWith("done: add member").contains("3 of 3 members");
         }
     }
 

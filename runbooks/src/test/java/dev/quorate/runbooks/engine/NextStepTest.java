@@ -39,7 +39,7 @@ class NextStepTest {
             var step = lastLine(bot.answer("alice", "diagnose"));
 
             assertThat(step).isEqualTo("replace members 10.0.1.2,10.0.1.4");
-            assertThat(follows(bot, step)).startsWith("done: ").contains("5 voters, 5 healthy");
+            assertThat(follows(bot, step)).startsWith("done: ").contains("5 of 5 members");
         }
     }
 
@@ -86,7 +86,7 @@ class NextStepTest {
                     .contains("the data on 10.0.1.2 and 10.0.1.3 is gone")
                     .doesNotContain("start member");
             assertThat(lastLine(answer)).isEqualTo("recover cluster from 10.0.1.1");
-            assertThat(follows(bot, lastLine(answer))).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(follows(bot, lastLine(answer))).startsWith("done: ").contains("3 of 3 members");
         }
     }
 
@@ -182,7 +182,7 @@ class NextStepTest {
 
             var told = bot.told();
             bot.says("bob", "retry");
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 of 3 members");
         }
     }
 

@@ -111,7 +111,7 @@ final class TiredWordsTest {
         bot.runs("restart member 10.0.1.2");
         assertThat(bot.outcome().text()).startsWith("done");
         assertThat(bot.cluster.memberOn(2)).isEqualTo(member);
-        assertThat(bot.answer("alice", "health")).contains("3 healthy");
+        assertThat(bot.answer("alice", "health")).contains("3 of 3 members");
     }
 
     @Test

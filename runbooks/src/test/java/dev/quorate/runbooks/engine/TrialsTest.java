@@ -136,7 +136,7 @@ final class TrialsTest {
 
         hosts.answer(into(2), new Probe.Result.Met());
         bot.says("alice", "retry");
-        assertThat(bot.awaits(RunState.DONE).text()).contains("3 voters, 3 healthy");
+        assertThat(bot.awaits(RunState.DONE).text()).contains("3 of 3 members");
     }
 
     @Test

@@ -14,7 +14,7 @@ class AddMembersTest {
         try (var bot = new TestBot(new Size(3, 0, 2))) {
             bot.runs("add member 10.0.1.4,10.0.1.5");
 
-            assertThat(bot.outcome().text()).startsWith("done: ").contains("5 voters, 5 healthy");
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("5 of 5 members");
             assertThat(bot.kinds()).containsSubsequence("AddLearner", "Promote", "AddLearner", "Promote");
         }
     }
@@ -30,7 +30,7 @@ class AddMembersTest {
             bot.says("bob", "abort");
 
             assertThat(bot.outcomeAfter(told).text()).contains("the new member on 10.0.1.4 stays");
-            assertThat(bot.answer("alice", "health")).contains("4 voters, 4 healthy");
+            assertThat(bot.answer("alice", "health")).contains("4 of 4 members");
         }
     }
 

@@ -56,7 +56,7 @@ class GrowTroubleTest {
             bot.cluster.repairEtcd(4);
             var told = bot.told();
             bot.says("bob", "retry");
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("4 voters, 4 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("4 of 4 members");
         }
     }
 
@@ -74,7 +74,7 @@ class GrowTroubleTest {
             bot.clock.advance(Duration.ofSeconds(1));
             told = bot.told();
             bot.runs(ADD);
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("4 voters, 4 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("4 of 4 members");
         }
     }
 
@@ -172,7 +172,7 @@ class GrowTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.runs("promote proxy 10.0.1.5");
-            assertThat(bot.outcomeAfter(told).text()).contains("5 voters, 5 healthy, quorum 3, can lose 2");
+            assertThat(bot.outcomeAfter(told).text()).contains("5 of 5 members up, can lose 2");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);
         }
     }

@@ -24,7 +24,7 @@ class MoveTroubleTest {
             var id = bot.cluster.memberOn(old);
             bot.interceptor.before("Promote", () -> bot.leads(old));
             bot.runs(ask(old));
-            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 of 3 members");
             assertThat(bot.kinds()).contains("MoveLeader RemoveMember");
             assertThat(bot.cluster.leader()).isNotEqualTo(id);
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);
@@ -58,7 +58,7 @@ class MoveTroubleTest {
             bot.cluster.revive(dies);
             var told = bot.told();
             bot.says("bob", "retry");
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 of 3 members");
         }
     }
 
@@ -71,7 +71,7 @@ class MoveTroubleTest {
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
+            assertThat(bot.answer("bob", "health")).contains("3 of 3 members");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);
         }
     }
@@ -83,7 +83,7 @@ class MoveTroubleTest {
             bot.runs(ask(old));
             bot.outcome();
             bot.cluster.reboot(old);
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
+            assertThat(bot.answer("bob", "health")).contains("3 of 3 members");
             assertThat(bot.cluster.acts()).doesNotHaveDuplicates();
         }
     }

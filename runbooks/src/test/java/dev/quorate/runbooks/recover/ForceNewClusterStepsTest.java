@@ -47,7 +47,7 @@ class ForceNewClusterStepsTest {
             assertThat(bot.kinds())
                     .doesNotContain("PutBack")
                     .endsWith("Fence RemoveDropIn UnmaskAndReload UnmaskAndStart");
-            assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy", revision);
+            assertThat(bot.answer("bob", "health")).contains("1 of 1 member", revision);
         }
     }
 
@@ -96,7 +96,7 @@ class ForceNewClusterStepsTest {
             bot.cluster.raise(new Alarm(bot.cluster.memberOn(3), kind));
             bot.runs(ASK);
 
-            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 of 3 members");
             assertThat(bot.answer("bob", "health")).doesNotContain(kind.name());
         }
     }
@@ -109,9 +109,7 @@ class ForceNewClusterStepsTest {
             bot.interceptor.before(before, () -> bot.cluster.raise(full));
             bot.runs(ASK);
 
-            assertThat(bot.outcome().text())
-                    .startsWith("done: ")
-                    .contains("3 voters, 3 healthy", "The database is full");
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 of 3 members", "The database is full");
         }
     }
 

@@ -109,7 +109,7 @@ class KeptCopiesTest {
         try (var bot = new TestBot(3)) {
             bot.cluster.wipeMemberData(2);
             bot.runs("replace member 10.0.1.2");
-            assertThat(bot.outcome().text()).contains("3 healthy").doesNotContain("old data");
+            assertThat(bot.outcome().text()).contains("3 of 3 members").doesNotContain("old data");
         }
     }
 }

@@ -46,10 +46,10 @@ class LoginAfterRestoreTest {
         assertThat(bot.outcomeAfter(told).text())
                 .startsWith("done: ")
                 .contains("passwords of the snapshot")
-                .doesNotContain("0 voters");
+                .doesNotContain(" of 0 members");
         assertThat(bot.answer("alice", "diagnose")).contains("passwords of that snapshot");
         bot.interceptor.denies = _ -> false;
-        assertThat(bot.answer("alice", "health")).contains("5 voters, 5 healthy");
+        assertThat(bot.answer("alice", "health")).contains("5 of 5 members");
     }
 
     @Test

@@ -198,7 +198,7 @@ class RecoverTroubleTest {
         bot.cluster.repairEtcd(1);
         told = bot.told();
         bot.runs(ASK);
-        assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+        assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 of 3 members");
     }
 
     @Test
@@ -210,7 +210,7 @@ class RecoverTroubleTest {
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("The other steps were undone.");
-            assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy");
+            assertThat(bot.answer("bob", "health")).contains("1 of 1 member");
         }
     }
 
@@ -235,7 +235,7 @@ class RecoverTroubleTest {
                             "etcd2.service; systemctl daemon-reload` and `mv -nT /var/lib/etcd2/member"
                                     + " /var/lib/etcd2/member.quorate-20261122T021140Z`. That starts nothing");
             assertThat(bot.answer("bob", "health"))
-                    .startsWith("prod-eu is up, but needs attention: 1 voter, 1 healthy")
+                    .startsWith("prod-eu is up, but needs attention: 1 of 1 member")
                     .contains(
                             "my configuration has 3 endpoints, and 1 voter is left.",
                             "Losing 10.0.1.1 stops the cluster.");
@@ -243,7 +243,7 @@ class RecoverTroubleTest {
             unmasks(bot, 2);
             told = bot.told();
             bot.runs(last.replaceAll("(?s).*`(add member \\w+ at 10.0.1.2)`.*", "$1"));
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("2 voters, 2 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("2 of 2 members");
             assertThat(bot.answer("bob", "health")).contains("A plan of mine has left 10.0.1.3 out of the cluster.");
         }
     }
@@ -283,11 +283,11 @@ class RecoverTroubleTest {
             bot.cluster.kill(2);
             bot.cluster.kill(1);
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 2 healthy");
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("2 of 3 members");
             assertThat(bot.kinds()).isEqualTo("Start Start");
             var told = bot.told();
             bot.runs("replace member 10.0.1.3");
-            assertThat(bot.outcomeAfter(told).text()).contains("3 voters, 3 healthy");
+            assertThat(bot.outcomeAfter(told).text()).contains("3 of 3 members");
             assertThat(bot.cluster.memberOn(3)).isNotEqualTo(old);
         }
     }
@@ -308,7 +308,7 @@ class RecoverTroubleTest {
             var acts = bot.kinds();
             var told = bot.told();
             bot.runs(ASK);
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 2 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("2 of 3 members");
             assertThat(bot.kinds().substring(acts.length() + 1)).isEqualTo("Start Start");
         }
     }
@@ -321,7 +321,7 @@ class RecoverTroubleTest {
             bot.cluster.wipeMemberData(2);
             bot.cluster.wipeMemberData(3);
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 of 3 members");
         }
     }
 
@@ -337,7 +337,7 @@ class RecoverTroubleTest {
             bot.cluster.reboot(1);
             bot.cluster.reboot(2);
             bot.cluster.reboot(3);
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
+            assertThat(bot.answer("bob", "health")).contains("3 of 3 members");
         }
     }
 

@@ -239,7 +239,7 @@ class RestoreTest {
             bot.cluster.wipeMemberData(3);
             var told = bot.told();
             bot.runs(LATEST);
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 of 3 members");
             assertThat(bot.kinds().substring(acts.length() + 1))
                     .startsWith("Disable Disable Disable Fence Fence Fence");
         }

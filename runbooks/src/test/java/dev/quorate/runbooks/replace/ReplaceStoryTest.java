@@ -17,7 +17,7 @@ class ReplaceStoryTest {
             var plan = bot.plan("replace member 10.0.1.2 because its disk died");
             assertThat(bot.refusal("alice", "approve " + plan)).contains("approve their own plan");
             bot.says("bob", "approve " + plan);
-            assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON).text()).contains("3 voters, 3 healthy");
+            assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON).text()).contains("3 of 3 members");
             assertThat(bot.cluster.leastTolerance()).isZero();
             assertThat(bot.cluster.memberOn(2)).isNotEqualTo(old);
             assertThat(bot.kinds())

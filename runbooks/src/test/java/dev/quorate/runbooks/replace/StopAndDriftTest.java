@@ -58,7 +58,7 @@ class StopAndDriftTest {
             assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload UnmaskAndStart");
             bot.cluster.repairEtcd(2);
             assertThat(bot.cluster.memberOn(2)).isEqualTo(old);
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
+            assertThat(bot.answer("bob", "health")).contains("3 of 3 members");
         }
     }
 
@@ -92,7 +92,7 @@ class StopAndDriftTest {
             isGivenUp(bot);
             assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload");
             bot.cluster.revive(2);
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
+            assertThat(bot.answer("bob", "health")).contains("3 of 3 members");
         }
     }
 
@@ -185,7 +185,7 @@ class StopAndDriftTest {
             bot.says("bob", "retry");
             bot.awaits(RunState.DONE);
             assertThat(bot.cluster.acts()).doesNotHaveDuplicates();
-            assertThat(bot.answer("bob", "health")).contains("5 voters, 5 healthy");
+            assertThat(bot.answer("bob", "health")).contains("5 of 5 members");
         }
     }
 
@@ -201,7 +201,7 @@ class StopAndDriftTest {
             bot.cluster.revive(3);
             var told = bot.told();
             bot.says("bob", "retry");
-            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 of 3 members");
             assertThat(bot.cluster.acts()).doesNotHaveDuplicates();
         }
     }

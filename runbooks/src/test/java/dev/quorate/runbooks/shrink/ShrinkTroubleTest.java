@@ -98,7 +98,7 @@ class ShrinkTroubleTest {
             bot.cluster.kill(2);
             bot.cluster.kill(3);
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).startsWith("done: ").contains("4 voters, 3 healthy");
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 of 4 members");
             assertThat(bot.cluster.leastTolerance()).isZero();
         }
     }

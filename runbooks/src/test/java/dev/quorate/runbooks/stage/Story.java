@@ -15,7 +15,7 @@ public enum Story {
             "promote proxy 10.0.1.4",
             "Fence SetAside AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload",
             1,
-            "4 voters, 4 healthy"),
+            "4 of 4 members"),
     ADD_MEMBER(
             3,
             0,
@@ -24,7 +24,7 @@ public enum Story {
             "add member node4 at 10.0.1.4",
             "Fence AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload Enable",
             1,
-            "4 voters, 4 healthy"),
+            "4 of 4 members"),
     ADD_SECOND_MEMBER(
             1,
             0,
@@ -33,7 +33,7 @@ public enum Story {
             "add member node2 at 10.0.1.2",
             "Fence AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload Enable",
             0,
-            "2 voters, 2 healthy"),
+            "2 of 2 members"),
     REMOVE_FOLLOWER(
             4,
             0,
@@ -42,7 +42,7 @@ public enum Story {
             "remove member 10.0.1.2",
             "RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     REMOVE_DEAD(
             5,
             0,
@@ -51,8 +51,8 @@ public enum Story {
             "remove member 10.0.1.2",
             "RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
-            "4 voters, 4 healthy"),
-    REMOVE_LOST_HOST(5, 0, 0, "lose 2", "remove member 10.0.1.2", "RemoveMember", 1, "4 voters, 4 healthy"),
+            "4 of 4 members"),
+    REMOVE_LOST_HOST(5, 0, 0, "lose 2", "remove member 10.0.1.2", "RemoveMember", 1, "4 of 4 members"),
     REMOVE_LEADER(
             5,
             0,
@@ -61,7 +61,7 @@ public enum Story {
             "remove member LEADER",
             "MoveLeader RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
-            "4 voters, 4 healthy"),
+            "4 of 4 members"),
     MOVE_FOLLOWER(
             3,
             0,
@@ -71,7 +71,7 @@ public enum Story {
             "Fence AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload Enable"
                     + " RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     MOVE_LEADER(
             3,
             0,
@@ -81,7 +81,7 @@ public enum Story {
             "Fence AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload Enable"
                     + " MoveLeader RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     RECOVER_LONE_SURVIVOR(
             3,
             0,
@@ -92,7 +92,7 @@ public enum Story {
                 + " UnmaskAndReload UnmaskAndStart AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn"
                 + " Reload AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload",
             -2,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     RECOVER_WITH_A_LOST_HOST(
             3,
             0,
@@ -102,7 +102,7 @@ public enum Story {
             "Fence Fence CopyData WriteDropIn UnmaskAndReload StartAlone RemoveDropIn Reload Fence UnmaskAndReload"
                     + " UnmaskAndStart AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload",
             -2,
-            "2 voters, 2 healthy"),
+            "2 of 2 members"),
     RECOVER_TWO_OF_FIVE(
             5,
             0,
@@ -115,7 +115,7 @@ public enum Story {
                     + " AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload AddLearner WriteDropIn"
                     + " UnmaskAndReload Start Promote RemoveDropIn Reload",
             -3,
-            "5 voters, 5 healthy"),
+            "5 of 5 members"),
     RECOVER_BY_JOINT_START(
             3,
             0,
@@ -124,7 +124,7 @@ public enum Story {
             "recover cluster from 10.0.1.1",
             "Start Start Start",
             -2,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     V2_REPLACE(
             "2.3.8",
             3,
@@ -134,7 +134,7 @@ public enum Story {
             "replace member 10.0.1.2",
             "BackUpData Fence RemoveMember WriteDropIn UnmaskAndReload AddVoter Start RemoveDropIn Reload",
             0,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     V2_PROMOTE_PROXY(
             "2.3.8",
             3,
@@ -144,7 +144,7 @@ public enum Story {
             "promote proxy 10.0.1.4",
             "BackUpData Fence SetAside WriteDropIn UnmaskAndReload AddVoter Start RemoveDropIn Reload",
             0,
-            "4 voters, 4 healthy"),
+            "4 of 4 members"),
     V2_ADD_MEMBER(
             "2.3.8",
             3,
@@ -154,7 +154,7 @@ public enum Story {
             "add member node4 at 10.0.1.4",
             "BackUpData Fence WriteDropIn UnmaskAndReload AddVoter Start RemoveDropIn Reload Enable",
             0,
-            "4 voters, 4 healthy"),
+            "4 of 4 members"),
     V2_REMOVE_FOLLOWER(
             "2.3.8",
             4,
@@ -164,7 +164,7 @@ public enum Story {
             "remove member FOLLOWER",
             "BackUpData RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     V2_REMOVE_DEAD(
             "2.3.8",
             5,
@@ -174,7 +174,7 @@ public enum Story {
             "remove member 10.0.1.2",
             "BackUpData RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
-            "4 voters, 4 healthy"),
+            "4 of 4 members"),
     V2_REMOVE_LEADER(
             "2.3.8",
             5,
@@ -184,7 +184,7 @@ public enum Story {
             "remove member LEADER",
             "BackUpData Disable StopMember RemoveMember SetAside UnmaskAndReload",
             1,
-            "4 voters, 4 healthy"),
+            "4 of 4 members"),
     V2_MOVE_LEADER(
             "2.3.8",
             3,
@@ -195,7 +195,7 @@ public enum Story {
             "BackUpData Fence WriteDropIn UnmaskAndReload AddVoter Start RemoveDropIn Reload Enable"
                     + " Disable StopMember RemoveMember SetAside UnmaskAndReload",
             0,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     V2_RECOVER_LONE_SURVIVOR(
             "2.3.8",
             3,
@@ -207,7 +207,7 @@ public enum Story {
                     + " WriteDropIn UnmaskAndReload AddVoter Start RemoveDropIn Reload"
                     + " WriteDropIn UnmaskAndReload AddVoter Start RemoveDropIn Reload",
             -2,
-            "3 voters, 3 healthy"),
+            "3 of 3 members"),
     V2_RECOVER_BY_JOINT_START(
             "2.3.8",
             3,
@@ -217,7 +217,7 @@ public enum Story {
             "recover cluster from 10.0.1.1",
             "Start Start Start",
             -2,
-            "3 voters, 3 healthy");
+            "3 of 3 members");
 
     private final String version;
     private final int members;

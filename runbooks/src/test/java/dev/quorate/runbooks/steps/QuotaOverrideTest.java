@@ -105,7 +105,7 @@ class QuotaOverrideTest {
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
-            assertThat(run(bot, ADD)).contains("4 voters, 4 healthy");
+            assertThat(run(bot, ADD)).contains("4 of 4 members");
         }
     }
 

@@ -179,10 +179,7 @@ record OverviewPage(
                 SiteLink.to(view.inventory().name()),
                 Badge.of(cluster.state()),
                 view.seen().map(MemberRow::of).orElse(List.of()),
-                quorumOf(view)
-                        .map(quorum -> quorum.healthy() + " of " + quorum.voters() + " up, can lose "
-                                + Math.max(0, quorum.failureTolerance()))
-                        .orElse(""),
+                quorumOf(view).map(Quorum::words).orElse(""),
                 view.headline(),
                 cause,
                 String.join(" · ", more),

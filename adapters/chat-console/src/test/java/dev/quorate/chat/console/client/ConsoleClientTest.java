@@ -81,7 +81,7 @@ final class ConsoleClientTest {
                     .startsWith(
                             "02:11:40 UTC Replace member 10.0.1.2 in prod-eu   Needs 2 approvals, until 02:26:40 UTC\n")
                     .containsOnlyOnce("1 Stop etcd")
-                    .contains("\nNow    2 of 3 up, can lose 0\n", "\nSay: approve " + Samples.PLAN)
+                    .contains("\nNow    2 of 3 members up, can lose 0\n", "\nSay: approve " + Samples.PLAN)
                     .endsWith("""
                         02:11:40 UTC bob said yes to PLAN.
                         02:11:40 UTC running: plan PLAN

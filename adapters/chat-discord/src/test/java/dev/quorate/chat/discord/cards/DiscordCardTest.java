@@ -70,7 +70,7 @@ final class DiscordCardTest {
         assertThat(read(message("waiting")))
                 .contains(
                         "Step 3 (remove member 10.0.1.2) cannot be undone.",
-                        "2 of 3 up, can lose 0",
+                        "2 of 3 members up, can lose 0",
                         "14 Verify that 10.0.1.2 will rejoin after a restart",
                         Scenes.replace().digest().hex());
     }

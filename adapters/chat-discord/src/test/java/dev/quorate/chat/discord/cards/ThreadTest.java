@@ -244,7 +244,7 @@ final class ThreadTest {
                 new Notice.HealthSeen(
                         Scenes.RUN.value(),
                         false,
-                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: 10.0.1.2, leader 10.0.1.1"),
+                        "health: 2 of 3 members up, can lose 0, down: 10.0.1.2, leader 10.0.1.1"),
                 new Notice.HealthSeen("", true, "prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Reported(Reports.quoting("no space left on device")),
