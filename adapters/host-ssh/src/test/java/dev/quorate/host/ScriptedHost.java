@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.server.Environment;
@@ -197,6 +198,18 @@ public final class ScriptedHost implements AutoCloseable {
         restart();
     }
 
+    /// Offers only this key exchange until the next restart.
+    public void exchangesKeysWith(String name) {
+        server.setKeyExchangeFactories(server.getKeyExchangeFactories().stream()
+                .filter(factory -> factory.getName().equals(name))
+                .toList());
+    }
+
+    /// Also presents this certificate of one of its keys, until the next restart.
+    public void presents(OpenSshCertificate certificate) {
+        server.setHostKeyCertificateProvider(_ -> List.of(certificate));
+    }
+
     public void restart() throws IOException {
         server.close(true).await();
         start(port);
@@ -214,7 +227,7 @@ public final class ScriptedHost implements AutoCloseable {
         server.setKeyPairProvider(KeyPairProvider.wrap(hostKeys));
         // As OpenSSH since 8.8: no signature with SHA-1.
         server.setSignatureFactories(server.getSignatureFactories().stream()
-                .filter(signature -> !signature.getName().equals("ssh-rsa"))
+                .filter(signature -> !signature.getName().startsWith("ssh-rsa"))
                 .toList());
         server.setPublickeyAuthenticator(
                 (_, key, session) -> key.equals(userKey.getPublic()) && porter.letsIn(session));

@@ -84,6 +84,40 @@ final class SshdLabTest {
         assertThat(look(rightKey(), HOST + " " + key("ed25519"))).isInstanceOf(HostView.Reached.class);
     }
 
+    @Test
+    void an_rsa_host_certificate_passes_unless_its_authority_name_or_time_is_wrong()
+            throws IOException, InterruptedException {
+        var authority = folder.resolve("authority");
+        var stranger = folder.resolve("stranger");
+        keygen("-q", "-t", "rsa", "-N", "", "-f", authority.toString());
+        keygen("-q", "-t", "ed25519", "-N", "", "-f", stranger.toString());
+        var known = "@cert-authority * " + key(folder.resolve("authority.pub"));
+        try {
+            certifyRsaKey(authority, HOST.value(), "always:forever");
+            assertThat(look(rightKey(), known)).isInstanceOf(HostView.Reached.class);
+            certifyRsaKey(stranger, HOST.value(), "always:forever");
+            assertThat(((Unreached) look(rightKey(), known)).why()).contains("an unknown authority");
+            certifyRsaKey(authority, "10.0.1.9", "always:forever");
+            assertThat(((Unreached) look(rightKey(), known)).why()).contains("does not list " + HOST);
+            certifyRsaKey(authority, HOST.value(), "-2d:-1d");
+            assertThat(((Unreached) look(rightKey(), known)).why()).contains("expired at");
+        } finally {
+            Lab.on(1, "sudo rm -f /etc/ssh/sshd_config.d/certificate.conf && sudo systemctl restart ssh");
+        }
+    }
+
+    /// Makes it the host's only certificate. Resets the unit's count of starts, which systemd limits.
+    private void certifyRsaKey(Path authority, String name, String validity) throws IOException, InterruptedException {
+        var cert = "etc/ssh/ssh_host_rsa_key-cert.pub";
+        var hostKey = Files.writeString(folder.resolve("host.pub"), key("rsa"));
+        keygen("-q", "-s", authority.toString(), "-h", "-I", "node1", "-n", name, "-V", validity, hostKey.toString());
+        Files.writeString(Lab.file(1, cert), Files.readString(folder.resolve("host-cert.pub")));
+        Lab.on(
+                1,
+                "echo HostCertificate /" + cert + " | sudo tee /etc/ssh/sshd_config.d/certificate.conf"
+                        + " && sudo systemctl reset-failed ssh && sudo systemctl restart ssh");
+    }
+
     /// One bot may retry as often as it likes. A bot that is restarted each time remembers nothing, like a person.
     @Test
     void refused_keys_lock_the_bot_out_only_where_nothing_holds_it_back() throws IOException, InterruptedException {

@@ -2,9 +2,11 @@ package dev.quorate.host.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import dev.quorate.core.cluster.Sha256;
+import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.PublicKey;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.schmizz.sshj.common.Buffer;
+import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.common.LoggerFactory;
 import net.schmizz.sshj.transport.verification.OpenSSHKnownHosts;
@@ -28,12 +31,14 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
     private static final Pattern ENTRY =
             Pattern.compile("|#.*|(?:@\\S++\\s++)?\\S++\\s++(?:ssh|ecdsa|sk)-\\S++\\s++[A-Za-z0-9+/=]++(?:\\s.*)?");
 
+    private final Clock clock;
     private final List<String> lines;
     private final List<RevokedKey> revoked;
     private volatile Optional<Rejection> rejection = Optional.empty();
 
-    PinnedHostKeys(String knownHosts, LoggerFactory logs) throws IOException {
+    PinnedHostKeys(String knownHosts, LoggerFactory logs, Clock clock) throws IOException {
         super(new StringReader(knownHosts), logs);
+        this.clock = clock;
         lines = knownHosts.lines().map(String::strip).toList();
         revoked = entries().stream().flatMap(RevokedKey::of).toList();
         // A revoked key says nothing about which key the host should show.
@@ -50,10 +55,14 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
     /// Requests the pinned key types first, because a host presents only the key of the type requested first.
     @Override
     public List<String> findExistingAlgorithms(String host, int port) {
-        var types = super.findExistingAlgorithms(host, port);
-        return types.contains(KeyType.RSA.toString())
-                ? Stream.concat(types.stream(), RSA_SIGNATURES.stream()).toList()
-                : types;
+        var types = new ArrayList<>(super.findExistingAlgorithms(host, port));
+        if (types.contains(KeyType.RSA.toString())) {
+            types.addAll(RSA_SIGNATURES);
+        }
+        if (types.contains(KeyType.RSA_CERT.toString())) {
+            types.addAll(Factory.Named.Util.getNames(HostCertificates.RSA_WITH_SHA_2));
+        }
+        return types;
     }
 
     /// Rejects a revoked key regardless of other lines and of their order.
@@ -66,7 +75,19 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
                             + " and pin it."));
             return false;
         }
-        return super.verify(host, port, key);
+        if (!super.verify(host, port, key)) {
+            return false;
+        }
+        if (key instanceof Certificate<?> certificate) {
+            rejection = HostCertificates.findProblem(certificate, host, clock.now())
+                    .map(why -> new Rejection(
+                            why,
+                            "Check the certificate on the host with `ssh-keygen -L -f FILE`. If the host has a"
+                                    + " valid one, check my clock, and whether another machine answers at this"
+                                    + " address. Otherwise sign a new one."));
+            return rejection.isEmpty();
+        }
+        return true;
     }
 
     /// sshj also calls this if the host is pinned with another key type. That is a changed key, not an unknown one.
@@ -84,6 +105,14 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
 
     @Override
     protected boolean hostKeyChangedAction(String host, PublicKey key) {
+        if (key instanceof Certificate<?> certificate) {
+            rejection = Optional.of(new Rejection(
+                    "its host certificate is signed by an unknown authority, "
+                            + fingerprint(certificate.getSignatureKey()),
+                    "Find out why before you continue, because another machine may answer at this address. If the"
+                            + " authority is yours, add it to the known-hosts file with `@cert-authority`."));
+            return false;
+        }
         rejection = Optional.of(new Rejection(
                 "its host key is not the pinned one: it shows " + describeKey(key),
                 "Find out why before you continue: the host was reinstalled, or another machine answers in its place."
@@ -114,11 +143,15 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
 
     /// Returns the fingerprint as `ssh-keygen -l` prints it.
     static String fingerprint(PublicKey key) {
-        var digest = Sha256.newDigest().digest(encodeKey(key));
+        return fingerprint(encodeKey(key));
+    }
+
+    private static String fingerprint(byte[] encodedKey) {
+        var digest = Sha256.newDigest().digest(encodedKey);
         return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
     }
 
-    private static byte[] encodeKey(PublicKey key) {
+    static byte[] encodeKey(PublicKey key) {
         return new Buffer.PlainBuffer().putPublicKey(key).getCompactData();
     }
 

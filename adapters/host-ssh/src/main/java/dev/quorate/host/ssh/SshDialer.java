@@ -66,6 +66,7 @@ final class SshDialer {
         this.clock = clock;
         this.backoff = new LoginBackoff(clock);
         EcdsaAliasProvider.register();
+        HostCertificates.configure(config);
         config.setLoggerFactory(new NoOpLoggerFactory());
         config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
         // An sshd that rejects us with our data unread resets the connection, and its own message is lost.
@@ -85,7 +86,7 @@ final class SshDialer {
         PinnedHostKeys pinned;
         try {
             pinned = new PinnedHostKeys(
-                    Files.readString(login.knownHosts()).replace("\ufeff", ""), config.getLoggerFactory());
+                    Files.readString(login.knownHosts()).replace("\ufeff", ""), config.getLoggerFactory(), clock);
         } catch (IOException | RuntimeException e) {
             return failure(
                     Obstacle.HOST_KEY,

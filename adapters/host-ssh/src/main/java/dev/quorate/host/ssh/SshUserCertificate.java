@@ -56,16 +56,19 @@ public final class SshUserCertificate {
         return key.resolveSibling(key.getFileName() + "-cert.pub");
     }
 
-    @SuppressWarnings("JavaUtilDate") // sshj's type
     Optional<String> findProblem(Instant now) {
-        var from = content.getValidAfter().toInstant();
-        var until = content.getValidBefore().toInstant();
+        return findTimeProblem("the certificate " + name, content, now);
+    }
+
+    /// Says in one clause that a certificate has expired, or is not valid yet. `subject` names the certificate.
+    @SuppressWarnings("JavaUtilDate") // sshj's type
+    static Optional<String> findTimeProblem(String subject, Certificate<?> certificate, Instant now) {
+        var from = certificate.getValidAfter().toInstant();
+        var until = certificate.getValidBefore().toInstant();
         if (!now.isBefore(until)) {
-            return Optional.of("the certificate " + name + " expired at " + until);
+            return Optional.of(subject + " expired at " + until);
         }
-        return now.isBefore(from)
-                ? Optional.of("the certificate " + name + " is not valid before " + from)
-                : Optional.empty();
+        return now.isBefore(from) ? Optional.of(subject + " is not valid before " + from) : Optional.empty();
     }
 
     boolean matchesKey(PublicKey key) {

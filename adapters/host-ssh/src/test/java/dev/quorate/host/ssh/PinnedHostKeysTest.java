@@ -24,6 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.sshd.certificate.OpenSshCertificateBuilder;
+import org.apache.sshd.common.config.keys.OpenSshCertificate;
+import org.apache.sshd.common.config.keys.OpenSshCertificateImpl;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +40,7 @@ final class PinnedHostKeysTest {
     private static final KeyPair RSA = rsa();
     private static final KeyPair P256 = elliptic("secp256r1");
     private static final KeyPair P384 = elliptic("secp384r1");
+    private static final KeyPair AUTHORITY = elliptic("secp256r1");
     private static final List<KeyPair> ALL = List.of(RSA, P256, P384);
 
     @TempDir
@@ -121,6 +125,69 @@ final class PinnedHostKeysTest {
     void a_revoked_key_does_not_bar_the_host_that_has_a_new_one() throws IOException {
         pin("@revoked " + line(P256), line(RSA));
         assertThat(look()).isInstanceOf(HostView.Reached.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_host_certificate_needs_only_its_authority(int certified) throws Exception {
+        host.presents(certificateOf(ALL.get(certified)).sign(AUTHORITY));
+        pin("@cert-authority * " + key(AUTHORITY));
+        assertThat(look()).isInstanceOf(HostView.Reached.class);
+    }
+
+    /// sshj itself checks no certificate after a group exchange.
+    @ParameterizedTest
+    @ValueSource(strings = {"ecdh-sha2-nistp256", "diffie-hellman-group-exchange-sha256"})
+    void a_wrong_host_certificate_is_refused_under_every_key_exchange(String exchange) throws Exception {
+        var now = clock.now();
+        var forged = (OpenSshCertificateImpl) certificateOf(RSA).sign(P256);
+        forged.setCaPubKey(AUTHORITY.getPublic());
+        var altered = (OpenSshCertificateImpl)
+                certificateOf(RSA).principals(List.of("10.0.1.9")).sign(AUTHORITY);
+        altered.setPrincipals(List.of("127.0.0.1"));
+        var ofUser = OpenSshCertificateBuilder.userCertificate()
+                .publicKey(RSA.getPublic())
+                .id("alice")
+                .principals(List.of("127.0.0.1"));
+
+        assertThat(refusalOf(certificateOf(RSA).sign(P256), exchange))
+                .endsWith("an unknown authority, " + PinnedHostKeys.fingerprint(P256.getPublic()));
+        assertThat(refusalOf(certificateOf(RSA).principals(List.of("10.0.1.9")).sign(AUTHORITY), exchange))
+                .contains("does not list 127.0.0.1");
+        assertThat(refusalOf(certificateOf(RSA).validBefore(now).sign(AUTHORITY), exchange))
+                .contains("expired at");
+        assertThat(refusalOf(
+                        certificateOf(RSA)
+                                .validAfter(now.plus(Duration.ofDays(1)))
+                                .sign(AUTHORITY),
+                        exchange))
+                .contains("not valid before");
+        assertThat(refusalOf(forged, exchange)).contains("signature");
+        assertThat(refusalOf(altered, exchange)).contains("signature");
+        assertThat(refusalOf(ofUser.sign(AUTHORITY), exchange)).contains("a user certificate");
+        assertThat(host.logins()).isZero();
+    }
+
+    private String refusalOf(OpenSshCertificate certificate, String exchange) throws IOException {
+        clock.pass(Duration.ofMinutes(1));
+        host.has(List.of(new KeyPair(certificate, RSA.getPrivate())));
+        host.exchangesKeysWith(exchange);
+        pin("@cert-authority * " + key(AUTHORITY));
+        var view = look();
+        assertThat(view)
+                .isInstanceOfSatisfying(
+                        Unreached.class,
+                        unreached -> assertThat(unreached.obstacle())
+                                .as(unreached.why())
+                                .isEqualTo(Obstacle.HOST_KEY));
+        return ((Unreached) view).why();
+    }
+
+    private static OpenSshCertificateBuilder certificateOf(KeyPair pair) {
+        return OpenSshCertificateBuilder.hostCertificate()
+                .publicKey(pair.getPublic())
+                .id("node1")
+                .principals(List.of("127.0.0.1"));
     }
 
     private HostView look() {
