@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.java_websocket.WebSocket;
 import org.java_websocket.handshake.ClientHandshake;
 
@@ -28,6 +29,8 @@ import org.java_websocket.handshake.ClientHandshake;
 public final class FakeMattermost extends FlushingServer implements AutoCloseable {
     public static final String TOKEN = "k7w3u5oxa3f1xnbmzg4hs8qe9c";
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern LINK = Pattern.compile(
+            "\\[[^]]*]\\(([^)]+)\\)|((?:(?:https?|ftp|tel|mailto):|www\\d{0,3}\\.|[\\w.-]+\\.\\p{L}{2,4}/)\\S+)");
     private static final String BOT = id("quorate");
 
     final Map<String, ObjectNode> users = new ConcurrentHashMap<>();
@@ -106,6 +109,19 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
         return posts.stream()
                 .filter(post -> post.path("user_id").asText().equals(BOT))
                 .map(post -> post.path("message").asText())
+                .toList();
+    }
+
+    /// The targets of the links in the bot's posts that the web client lets people click. It shows none under
+    /// `unsafe_links`, and none in code.
+    synchronized List<String> clickableLinks() {
+        return posts.stream()
+                .filter(post -> post.path("user_id").asText().equals(BOT))
+                .filter(post -> !post.at("/props/unsafe_links").asText().equals("true"))
+                .flatMap(post -> LINK.matcher(
+                                post.path("message").asText().replaceAll("(?s)```.*?```|\\\\\\p{Punct}|`[^`]+`", " "))
+                        .results())
+                .map(link -> link.group(link.group(1) == null ? 2 : 1))
                 .toList();
     }
 

@@ -113,7 +113,30 @@ class MattermostTest {
 
         assertThat(server.channelsWith(LinkCounter.SECRET)).containsExactly(FakeMattermost.id("tobob"));
         assertThat(forgeryStage.told().toString()).doesNotContain(LinkCounter.SECRET);
-        awaitTold("(https://quorate.example.com/runs/" + forgeryStage.runs().getFirst() + ")");
+        assertThat(server.clickableLinks())
+                .anyMatch(link -> link.contains(LinkCounter.SECRET))
+                .contains(runPage());
+    }
+
+    @Test
+    void only_the_bots_own_link_can_be_clicked_on_a_card_also_after_an_edit() {
+        server.says(
+                "alice",
+                "ops",
+                "",
+                "@quorate replace member 10.0.1.2 because [see](https://evil.example/a) http://evil.example"
+                        + " www1.evil.example evil.com/a tel:110");
+        awaitTold("@bob");
+        assertThat(server.told().getFirst()).contains("evil");
+        assertThat(server.clickableLinks()).containsExactly(runPage());
+
+        server.says("bob", "ops", card(), approval());
+        Await.until("an edit", () -> !server.told().getFirst().contains("Reply with"));
+        assertThat(server.clickableLinks()).containsExactly(runPage());
+    }
+
+    private String runPage() {
+        return "https://quorate.example.com/runs/" + forgeryStage.runs().getFirst();
     }
 
     @Test
@@ -121,7 +144,9 @@ class MattermostTest {
         ask();
         var card = card();
         ask();
-        awaitTold("/_redirect/pl/" + card + ")");
+        Await.until(
+                "a link to the card",
+                () -> server.clickableLinks().stream().anyMatch(link -> link.endsWith("/_redirect/pl/" + card)));
     }
 
     @Test

@@ -23,7 +23,8 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
             text = text.flatMap(soFar -> lookUpMention(user).map(name -> soFar + name));
         }
         return text.flatMap(markdown -> {
-            var body = newPost(post.channel(), post.thread(), markdown);
+            var body = newPost(
+                    post.channel(), post.thread(), markdown, post.message().hasLink());
             body.withObjectProperty("props").putPOJO("quorate_key", post.key());
             var ack = post.message().ack();
             ack.ifPresent(command -> body.withObjectProperty("props").put(ReactionHandler.COMMAND_PROP, command));
@@ -56,26 +57,25 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
     @Override
     public Result<Boolean> postEphemeral(
             String channel, String user, Optional<String> thread, MattermostMessage message) {
-        return rest.send("POST", "posts", newPost(channel, thread, message.markdown()))
+        return rest.send("POST", "posts", newPost(channel, thread, message.markdown(), message.hasLink()))
                 .map(_ -> true);
     }
 
-    /// All of the message is our own text. So it needs no `unsafe_links`, under which its link could not be clicked.
     @Override
     public Result<SecretDelivery> sendSecret(
             String channel, String user, Optional<String> thread, MattermostMessage message) {
         return idOf(rest.get("users/me"))
                 .map(me -> MattermostRest.JSON.createArrayNode().add(me).add(user))
                 .flatMap(members -> idOf(rest.send("POST", "channels/direct", members)))
-                .map(direct -> newPost(direct, Optional.empty(), message.markdown()))
-                .flatMap(post -> rest.send("POST", "posts", post.without("props")))
+                .map(direct -> newPost(direct, Optional.empty(), message.markdown(), message.hasLink()))
+                .flatMap(post -> rest.send("POST", "posts", post))
                 .map(_ -> SecretDelivery.IN_A_DIRECT_MESSAGE);
     }
 
     @Override
     public Result<String> upload(Upload file, FileBody content) {
         return rest.upload(file.channel(), file.fileName(), content).flatMap(stored -> {
-            var body = newPost(file.channel(), file.thread(), file.comment());
+            var body = newPost(file.channel(), file.thread(), file.comment(), false);
             body.putArray("file_ids").add(stored.at("/file_infos/0/id").asText());
             body.withObjectProperty("props").put("quorate_file", file.title());
             return idOf(rest.send("POST", "posts", body));
@@ -139,14 +139,17 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
         return new OwnMessage(post.path("id").asText(), key, props.findValuesAsText("quorate_file"));
     }
 
-    private static ObjectNode newPost(String channel, Optional<String> thread, String markdown) {
+    /// Under `unsafe_links` clients show every link as text, also ours, and the server fetches no preview. It is a
+    /// second guard for posts without a link of ours: the renderer has already broken all other links.
+    private static ObjectNode newPost(String channel, Optional<String> thread, String markdown, boolean hasLink) {
         var body = MattermostRest.JSON
                 .createObjectNode()
                 .put("channel_id", channel)
                 .put("root_id", thread.orElse(""))
                 .put("message", markdown);
-        // The server fetches no preview of a link in such a post.
-        body.putObject("props").put("unsafe_links", "true");
+        if (!hasLink) {
+            body.putObject("props").put("unsafe_links", "true");
+        }
         return body;
     }
 

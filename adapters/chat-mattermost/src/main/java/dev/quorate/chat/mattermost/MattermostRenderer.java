@@ -35,7 +35,11 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
     /// formula and of an emoji's name, and a line that would make a heading of the one above. They become entities.
     private static final Pattern UNESCAPABLE = Pattern.compile("[\\\\<$]|&(?=#?\\w+;)|:(?=[\\p{Alpha}\\p{Punct}])|^=");
 
-    private static final Pattern MARKUP = Pattern.compile("(" + ESCAPABLE + ")|" + UNESCAPABLE);
+    /// The signs by which clients make links of `www1.example`, `example.com/a` and `tel:1`. They become entities too.
+    private static final Pattern AUTOLINK =
+            Pattern.compile("(?<=(?i:www)\\d{1,3})\\.|(?<=\\.\\p{L}{2,4})/|(?<=\\p{Alpha}):(?=\\d)|:(?=\\p{L})");
+
+    private static final Pattern MARKUP = Pattern.compile("(" + ESCAPABLE + ")|" + UNESCAPABLE + "|" + AUTOLINK);
 
     MattermostRenderer(Optional<WebPageAddress> page) {
         super(page);
@@ -45,24 +49,26 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
     public MattermostMessage renderCard(Card card) {
         var link = linkOf(card).map(to -> "\n" + toMarkdown(to)).orElse("");
         return new MattermostMessage(
-                buildCard(card, layOut(card), CardButtons.asTypedCommands(card)).markdown() + link, List.of());
+                buildCard(card, layOut(card), CardButtons.asTypedCommands(card)) + link,
+                List.of(),
+                Optional.empty(),
+                !link.isEmpty());
     }
 
-    private static MattermostMessage buildCard(Card card, CardView view, Line next) {
+    private static String buildCard(Card card, CardView view, Line next) {
         var top = new ArrayList<>(List.of(Line.bold(view.title()).truncate(200)));
         top.addAll(view.summaryLines());
         var end = List.of(next, Line.of(CardFooter.of(card, false)));
-        return new MattermostMessage(
-                Stream.of(top, view.detailLines(), end)
-                        .map(lines -> joinLines(lines).strip())
-                        .filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining("\n\n")),
-                List.of());
+        return Stream.of(top, view.detailLines(), end)
+                .map(lines -> joinLines(lines).strip())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n\n"));
     }
 
     @Override
     protected MattermostMessage renderPreview(Card card) {
-        return buildCard(card, layOut(card).asPreview(), Line.of(""));
+        return new MattermostMessage(
+                buildCard(card, layOut(card).asPreview(), Line.of("")), List.of(), Optional.empty(), false);
     }
 
     @Override
@@ -96,9 +102,10 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
         var link = layout.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + toMarkdown(to));
         var acks = layout.buttons().stream().filter(CommandButton::isAck).toList();
         var ack = acks.stream().map(CommandButton::command).findFirst().filter(_ -> acks.size() == 1);
-        var hint = ack.map(_ -> "\nA click on :" + ReactionHandler.ACK_EMOJI + ": below says `ack`.");
+        var hint = ack.map(_ -> "\nTo say `ack`, click :" + ReactionHandler.ACK_EMOJI + ": below.");
         return new RenderedNotice<>(
-                new MattermostMessage(markdown + hint.orElse("") + link.orElse(""), layout.calls(), ack),
+                new MattermostMessage(
+                        markdown + hint.orElse("") + link.orElse(""), layout.calls(), ack, link.isPresent()),
                 layout.file());
     }
 
@@ -108,7 +115,8 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
                 .filter(both ->
                         both.length() < MAX_POST_CHARS / 4 && first.calls().isEmpty())
                 .filter(_ -> first.ack().isEmpty() && next.ack().isEmpty())
-                .map(both -> new MattermostMessage(both, next.calls()));
+                .map(both ->
+                        new MattermostMessage(both, next.calls(), Optional.empty(), first.hasLink() || next.hasLink()));
     }
 
     private static String joinLines(List<Line> lines) {

@@ -42,7 +42,8 @@ class MattermostRendererTest extends RenderingContract<MattermostMessage> {
     protected void isSafe(MattermostMessage message) {
         assertThat(message.markdown()).hasSizeLessThan(14_400);
         var live = LITERAL.matcher(message.markdown()).replaceAll(" ");
-        assertThat(live.replace("**", "")).doesNotContainPattern("[@`*_\\[<>#|~$\\\\]|&\\w+;|://|www\\.");
+        assertThat(live.replace("**", ""))
+                .doesNotContainPattern("[@`*_\\[<>#|~$\\\\]|&\\w+;|://|www\\d{0,3}\\.|\\.\\p{L}{2,4}/");
     }
 
     @Test
