@@ -2,10 +2,12 @@ package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.delivery.chat.LayoutChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
+import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.MessageSizeLimits;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
+import java.net.URI;
 import java.util.Optional;
 import java.util.function.Function;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
@@ -13,7 +15,20 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 /// Renders notices as Discord markdown and components.
 public final class DiscordRenderer extends LayoutChatRenderer<MessageCreateData> {
     public DiscordRenderer(Optional<WebPageAddress> page) {
-        super(page);
+        super(page.filter(address -> isLinkable(address.base())));
+    }
+
+    /// Discord may refuse a whole message for a link button to a host without a dot, such as `localhost`.
+    private static boolean isLinkable(String url) {
+        return String.valueOf(URI.create(url).getHost()).contains(".");
+    }
+
+    /// A link that somebody has asked for is shown as text, if no button can have it.
+    @Override
+    public MessageCreateData renderText(String text, MessageLayout.Link link) {
+        return isLinkable(link.url())
+                ? super.renderText(text, link)
+                : renderText(Line.of(text + " ").andCode(link.url()));
     }
 
     @Override

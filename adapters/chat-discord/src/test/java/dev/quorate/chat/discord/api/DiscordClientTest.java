@@ -12,6 +12,8 @@ import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -102,7 +104,7 @@ final class DiscordClientTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 7})
+    @ValueSource(ints = {0, 1, 7, 20})
     void an_edit_of_the_watchs_message_has_the_buttons_of_its_report(int buttons) {
         var id = posted(Optional.empty(), incident(2));
         assertThat(chatClient.update(ROOM, id, incident(buttons))).isEqualTo(new Result.Done<>(id));
@@ -113,12 +115,42 @@ final class DiscordClientTest {
         assertThat(discord.violations()).isEmpty();
     }
 
+    @Test
+    void any_number_of_commands_and_the_link_fit_into_five_rows_of_five() {
+        var message = incident(40, Optional.of(new WebPageAddress("https://q.example")));
+        var id = posted(Optional.empty(), message);
+        assertThat(chatClient.update(ROOM, id, message)).isEqualTo(new Result.Done<>(id));
+
+        var shown = discord.messages(ROOM).getLast();
+        assertThat(message.getComponents()).hasSize(5);
+        assertThat(shown.findValues("custom_id")).hasSize(20);
+        assertThat(shown.findValuesAsText("url")).containsExactly("https://q.example/clusters/prod");
+        assertThat(discord.violations()).isEmpty();
+    }
+
+    @Test
+    void no_button_links_to_localhost_and_the_link_to_sign_in_comes_as_text() {
+        var page = Optional.of(new WebPageAddress("http://localhost:9390"));
+        var url = "http://localhost:9390/login/" + "a_b-".repeat(11);
+        posted(Optional.empty(), incident(1, page));
+        posted(Optional.empty(), new DiscordRenderer(page).renderText("Sign in.", new MessageLayout.Link("Open", url)));
+
+        assertThat(discord.messages(ROOM))
+                .hasSize(2)
+                .allMatch(message -> message.findValues("url").isEmpty());
+        assertThat(DiscordPayloads.readText(discord.messages(ROOM).getLast())).contains("`" + url + "`");
+    }
+
     private static MessageCreateData incident(int buttons) {
+        return incident(buttons, Optional.empty());
+    }
+
+    private static MessageCreateData incident(int buttons, Optional<WebPageAddress> page) {
         var report = Report.of(List.of(Report.Row.headline("prod is degraded.")))
                 .offering(IntStream.range(0, buttons)
                         .mapToObj(n -> "restart member m" + n)
                         .toList());
-        return new DiscordRenderer(Optional.empty())
+        return new DiscordRenderer(page)
                 .renderNotice(new Notice.Incident("1", "prod", Notice.Incident.Stage.CHANGED, report, List.of()))
                 .message();
     }
