@@ -5,8 +5,23 @@
 #
 # Set the image and the configuration below. Then:
 #   kubectl apply --filename kubernetes.yaml
+#   openssl rand -hex 32 >FOLDER/metrics-token
 #   kubectl --namespace quorate create secret generic quorate --from-file=FOLDER
 # FOLDER has the files that the configuration names. The pod waits for them.
+#
+# A scrape of /metrics must send that token. With the Prometheus Operator, also apply:
+#
+#   apiVersion: monitoring.coreos.com/v1
+#   kind: ServiceMonitor
+#   metadata: {name: quorate, namespace: quorate}
+#   spec:
+#     selector:
+#       matchLabels: {app.kubernetes.io/name: quorate}
+#     endpoints:
+#       - port: http
+#         honorLabels: true
+#         authorization:
+#           credentials: {name: quorate, key: metrics-token}
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -22,7 +37,7 @@ metadata:
 data:
   quorate.yaml: |
     store: sqlite:/var/lib/quorate/quorate.db
-    http: {listen: "0.0.0.0:9390"}
+    http: {listen: "0.0.0.0:9390", metrics-token-file: metrics-token}
     clusters:
       prod:
         endpoints: ["https://10.0.1.1:2379", "https://10.0.1.2:2379", "https://10.0.1.3:2379"]
@@ -42,6 +57,7 @@ kind: Service
 metadata:
   name: quorate
   namespace: quorate
+  labels: {app.kubernetes.io/name: quorate}
 spec:
   clusterIP: None
   # The metrics matter most while the bot is not ready.

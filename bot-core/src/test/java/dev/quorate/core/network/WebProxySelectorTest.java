@@ -62,6 +62,14 @@ final class WebProxySelectorTest {
         assertThat(to("https://chat.test", Map.of("HTTP_PROXY", "c:3"))).isEmpty();
     }
 
+    /// `ALL_PROXY` often names a SOCKS proxy, which must not keep the bot from starting.
+    @Test
+    void as_in_go_the_default_port_is_80_and_all_proxy_is_ignored() throws ConnectionBlocked {
+        assertThat(to("https://chat.test", Map.of("HTTPS_PROXY", "p")).orElseThrow())
+                .hasToString("the proxy p:80 (HTTPS_PROXY)");
+        assertThat(to("https://chat.test", Map.of("ALL_PROXY", "socks5://p"))).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"http://localhost:8065", "http://127.0.0.2", "http://[::1]"})
     void loopback_goes_only_through_a_proxy_on_this_machine(String url) throws ConnectionBlocked {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// `deploy/testbed/places` has a real kubelet.
 final class KubernetesVolumeTest {
     private static final String CURRENT = "..2026_11_22_03_00_00.123";
-    private static final List<String> SECRETS =
-            List.of("ca.pem", "bot.pem", "bot.key", "id_ed25519", "known_hosts", "slack-bot", "slack-app");
+    private static final List<String> SECRETS = List.of(
+            "ca.pem", "bot.pem", "bot.key", "id_ed25519", "known_hosts", "slack-bot", "slack-app", "metrics-token");
 
     @TempDir
     Path volume;
@@ -55,7 +55,7 @@ final class KubernetesVolumeTest {
         Files.createSymbolicLink(volume.resolve("..data"), Path.of(CURRENT));
         link(current.put("quorate.yaml", configurationOfTheManifest(), mode));
         for (var name : SECRETS) {
-            link(current.put(name, "secret of " + name, mode));
+            link(current.put(name, "secret-of-" + name, mode));
         }
     }
 
