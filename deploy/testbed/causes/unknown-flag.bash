@@ -2,5 +2,5 @@
 about='the unit gives etcd a misspelled flag'
 fault='stop; set_unit [Service] ExecStart= "ExecStart=/usr/bin/etcd --snapshot-cuont=5"; start'
 finding=unknown-flag
-by_hand='take out --snapshot-cuont in .*50-lab-fault.conf'
+by_hand='remove --snapshot-cuont in .*50-lab-fault.conf'
 short=yes

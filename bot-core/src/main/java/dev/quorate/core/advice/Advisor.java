@@ -153,7 +153,7 @@ public final class Advisor {
             if (cure instanceof Cure.Command command && command.turn() == Cure.Turn.INSTEAD) {
                 var way = keepWorkingCures(List.of(command), visited);
                 if (!way.isEmpty()) {
-                    return prependText(command.words() + " That does not work yet. ", way);
+                    return prependText(command.words() + " That is not possible yet. ", way);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -10,7 +11,6 @@ import dev.quorate.core.detect.bot.SnapshotFaultDetector;
 import dev.quorate.core.detect.data.DataLossDetector;
 import dev.quorate.core.detect.data.InconsistencyDetector;
 import dev.quorate.core.detect.data.SnapshotHashDetector;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.load.BacklogDetector;
 import dev.quorate.core.detect.members.MissingMembersDetector;
@@ -180,7 +180,8 @@ public final class Findings {
             return found;
         }
         var cure = new Cure.Command(
-                "Replace " + Formats.joinWithAnd(hosts) + " in one plan. They get their data from the others.",
+                "Replace " + Amounts.list(hosts)
+                        + " in one plan. The new members get their data from the healthy ones.",
                 BotCommand.replace(hosts, List.of()));
         return found.stream()
                 .map(finding -> findHostToReplace(finding).isPresent() ? finding.withCures(List.of(cure)) : finding)

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
     List<Cure> advise() {
         if (run.state() == OpenRun.State.STUCK) {
-            return List.of(abortCommand("The plan cannot go on. End it."));
+            return List.of(abortCommand("The plan cannot continue. Abort it."));
         }
         var causes = found.stream().filter(Finding::matters).toList();
         return causes.stream()
@@ -60,15 +60,18 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
 
     private List<Cure> adviseStartAgain(Finding cause) {
         return List.of(
-                continueCommand("Let the plan go on. It starts etcd on "
+                continueCommand("Continue the plan. It starts etcd on "
                         + cause.subject().word() + " again."),
                 abortCommand("Or abort the plan."));
     }
 
     private List<Cure> adviseAbortFirst(Finding cause) {
         return List.of(
-                abortCommand(cause.subject().word() + " needs a plan of its own. End this one first."),
-                continueCommand("If you have put that right yourself, go on instead."));
+                abortCommand("Repairing " + cause.subject().word()
+                        + " takes a new plan. Abort this plan first, and then ask " + BotCommand.DIAGNOSE
+                        + " for the next step."),
+                continueCommand("Or, if you have already repaired "
+                        + cause.subject().word() + " yourself, continue this plan instead."));
     }
 
     private Optional<List<Cure>> adviseOnAbsentHosts(List<Finding> causes) {
@@ -82,7 +85,7 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
             return Optional.empty();
         }
         var yes = appendContinue(AbsentHostCures.adviseBringBack(away, seen));
-        var no = List.of(abortCommand("End the plan."));
+        var no = List.of(abortCommand("Abort the plan."));
         return Optional.of(List.of(new Cure.Choice(AbsentHostCures.askIfReturning(away), yes, no)));
     }
 
@@ -106,7 +109,7 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
     }
 
     private List<Cure> appendContinue(List<Cure> byHand) {
-        return Stream.concat(byHand.stream(), Stream.of(continueCommand("Then let the plan go on.")))
+        return Stream.concat(byHand.stream(), Stream.of(continueCommand("Then continue the plan.")))
                 .toList();
     }
 
@@ -114,11 +117,11 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
         return switch (run.state()) {
             case HALTED_AGAIN ->
                 List.of(
-                        abortCommand("A retry has not helped. Abort the plan."),
-                        continueCommand("If you have cured the cause since, try that step again instead."));
-            case STOPPED -> List.of(continueCommand("Let the plan finish."), abortCommand("Or abort the plan."));
+                        abortCommand("The step failed again after a retry. Abort the plan."),
+                        continueCommand("Or, if you have fixed the cause in the meantime, try the step again."));
+            case STOPPED -> List.of(continueCommand("Continue the plan."), abortCommand("Or abort the plan."));
             case HALTED, STUCK, RUNNING, WAITING ->
-                List.of(continueCommand("Try that step again."), abortCommand("Or abort the plan."));
+                List.of(continueCommand("Try the step again."), abortCommand("Or abort the plan."));
         };
     }
 

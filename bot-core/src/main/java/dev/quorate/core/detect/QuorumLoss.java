@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -14,7 +15,6 @@ import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.detect.data.SetAsideData;
 import dev.quorate.core.detect.facts.AbsentHostCures;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
 import dev.quorate.core.finding.Clue;
@@ -39,14 +39,14 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             Severity.CRITICAL,
             "`etcdserver: no leader`, and requests time out.",
             "Most members are down or cut off, but may still have their data.",
-            "Cure those members. No recovery by force is needed.");
+            "Repair those members. No forced recovery is needed.");
     static final Code MAJORITY_UNREACHABLE = new Code(
             "majority-unreachable",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "There is no quorum, and most hosts do not answer.",
-            "The hosts are off or cut off, or gone for good.",
-            "Bring them back. Only if they are gone for good, `recover cluster from X`.");
+            "The hosts are powered off, cut off from the network, or permanently lost.",
+            "Bring them back online. Only if they are permanently lost, use `recover cluster from X`.");
     static final Code MAJORITY_LOST = new Code(
             "majority-lost",
             Layer.CLUSTER,
@@ -58,21 +58,21 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             "all-peer-urls-wrong",
             Layer.CLUSTER,
             Severity.CRITICAL,
-            "There is no leader since all members got other addresses.",
+            "There is no leader after all members got new addresses.",
             "The member list in the data still has the old peer URLs.",
-            "Let the members listen at the old URLs too, or `recover cluster from X`.");
+            "Make the members listen on the old URLs too, or use `recover cluster from X`.");
     static final Code QUORUM_HIDDEN = new Code(
             "quorum-hidden",
             Layer.BOT,
             Severity.CRITICAL,
             "Quorate sees no quorum, but clients work.",
             "Quorate cannot reach the client ports.",
-            "Stop nothing. Repair the way to the client ports.");
+            "Do not stop any member. Repair the network path to the client ports.");
 
     private static final String MOVED_DATA_HINT =
-            "If somebody has changed the data-dir, the data may lie at the old place: search each host with `find /"
-                    + " -path '*/member/snap/db' -not -path '/proc/*'`.";
-    private static final String IMPACT = "Reads and writes fail.";
+            "First check whether the data is only in another directory, for example because data-dir"
+                    + " was changed. Search each host with `find / -path '*/member/snap/db' -not -path"
+                    + " '/proc/*'`.";
 
     Optional<Finding> diagnose() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)
@@ -82,9 +82,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var growing = Copies.growing(seen);
         if (!growing.isEmpty()) {
             return Optional.of(QUORUM_HIDDEN
-                    .at(new Subject.Bot(), "The cluster has a quorum, and only I cannot reach it.")
-                    .shownBy(Clue.read(seen.at(), "the data on " + growing.getFirst() + " grows"))
-                    .curedBy(new Cure.ByHand("Stop nothing. Check the network from my host to etcd's client ports.")));
+                    .at(new Subject.Bot(), "The cluster has a quorum, but I cannot reach it.")
+                    .shownBy(Clue.read(seen.at(), growing.getFirst() + " is still committing new writes."))
+                    .curedBy(new Cure.ByHand(
+                            "Do not stop any member. Check the network from my host to etcd's client ports.")));
         }
         var members = seen.voterHosts().stream().distinct().sorted().toList();
         var majority = members.size() / 2 + 1;
@@ -138,9 +139,13 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var finding = NO_QUORUM.inCluster("The cluster has no quorum.").shownBy(describeCopies());
         if (found.stream().anyMatch(Finding::matters)) {
             if (isStartBlocked()) {
-                return addRebuildCures(finding.meaning(IMPACT + " A start of single members could lose writes."), away);
+                return addRebuildCures(
+                        finding.meaning("Do not start the stopped members by hand, because that could lose writes."),
+                        away);
             }
-            var returns = finding.meaning(IMPACT + " The quorum returns when a majority of the members is back.");
+            var returns = finding.meaning(
+                    "It works again as soon as a majority of the members is up. No recovery is needed if"
+                            + " they still have their data.");
             var reachesNoHost =
                     seen.hosts().stream().allMatch(host -> host.seen().isEmpty());
             return away.isEmpty() || reachesNoHost ? returns : addRebuildCures(returns, away);
@@ -148,10 +153,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var readLog = seen.answered().stream()
                 .limit(1)
                 .map(view -> view.endpoint().address())
-                .map(host -> new Cure.Command("Read what a member says:", BotCommand.logs(host)));
-        return finding.meaning(
-                        IMPACT + " The members run, and I do not know why they elect no leader. The usual causes are"
-                                + " a blocked peer port and a slow disk.")
+                .map(host -> new Cure.Command("Read the log of a member:", BotCommand.logs(host)));
+        return finding.meaning("The members are running, and I do not know why they elect no leader. The usual causes"
+                        + " are a blocked peer port and a slow disk.")
                 .curedBy(readLog.toList());
     }
 
@@ -166,14 +170,14 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
 
     private Finding unreachableFinding(List<Address> away) {
         var isSilent = away.stream().allMatch(host -> AbsentHostCures.isUnreachable(host, seen));
-        var hosts = Formats.joinWithAnd(away);
+        var hosts = Amounts.list(away);
         var summary = isSilent
-                ? "There is no quorum, because I reach neither etcd nor SSH on " + hosts + "."
-                : "There is no quorum without " + hosts + ", where etcd does not run.";
+                ? "There is no quorum, and neither etcd nor SSH answers on " + hosts + "."
+                : "There is no quorum, because etcd is not running on " + hosts + ".";
         var meaning = isSilent
-                ? IMPACT + " Either the hosts are down, or the network is split and they still serve clients."
-                        + " Their console tells which."
-                : IMPACT;
+                ? "Each host that does not answer is either down, or cut off by a network partition and"
+                        + " possibly still serving clients. Check its console to find out which."
+                : "";
         return addRebuildCures(
                 MAJORITY_UNREACHABLE.inCluster(summary).meaning(meaning).shownBy(describeCopies()), away);
     }
@@ -182,9 +186,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var finding = ALL_PEER_URLS_WRONG
                 .inCluster("There is no quorum, because the member list has the old peer URL of every member.")
                 .shownBy(describeCopies())
-                .meaning(IMPACT + " The data is intact, but the list cannot be changed without a quorum.");
+                .meaning("The data is intact, but the member list cannot be changed without a quorum.");
         var fix = new Cure.Command(
-                "Restart etcd on each. When the quorum is back, correct one entry after the other:",
+                "Restart etcd on each host. When the quorum is back, correct the peer URL of one member"
+                        + " at a time:",
                 BotCommand.fixPeerUrl(moved.getFirst().host()));
         return finding.curedBy(new Cure.Choice(
                 "Can the hosts use their old addresses for a few minutes?",
@@ -194,10 +199,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     private Finding majorityLostFinding(List<Address> withoutData, List<Address> away) {
-        var summary = "The quorum cannot return by itself: the data on " + Formats.joinWithAnd(withoutData)
-                + " is gone or damaged.";
-        return addRebuildCures(
-                MAJORITY_LOST.inCluster(summary).shownBy(describeCopies()).meaning(IMPACT), away);
+        var summary =
+                "The quorum cannot return by itself: the data on " + Amounts.list(withoutData) + " is gone or damaged.";
+        return addRebuildCures(MAJORITY_LOST.inCluster(summary).shownBy(describeCopies()), away);
     }
 
     /// Adds the recovery or the restore. A host that is away may have more than either, so it is asked for first.
@@ -222,7 +226,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .filter(cures -> !cures.isEmpty())
                 .findFirst()
                 .orElse(List.of(new Cure.ByHand(
-                        "Put etcd's unit or manifest back on " + Formats.joinWithAnd(away) + ". That loses nothing.")));
+                        "Put etcd's unit or manifest back on " + Amounts.list(away) + ". This loses no data.")));
     }
 
     private List<Cure> adviseRebuild() {
@@ -241,8 +245,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     .takeWhile(isUnfit)
                     .flatMap(host -> adviseSetAside(host, second.contains(host)).stream());
             var words = "Rebuild the cluster from " + survivor.get()
-                    + ", which has the newest intact data that I could read. Writes that never reached it will be"
-                    + " lost.";
+                    + ", which has the newest intact data that I could read. Writes that never reached this"
+                    + " host will be lost.";
             var recovery = new Cure.Command(words, source.recoverCommand(survivor.get()));
             var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
             var best = Copy.on(survivor.get(), seen);
@@ -253,13 +257,16 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
         var restore = snapshot.<Cure>map(one -> new Cure.Command(
-                        (survivor.isEmpty() ? MOVED_DATA_HINT + " Otherwise restore" : "Restore") + " the snapshot of "
+                        (survivor.isEmpty() ? MOVED_DATA_HINT + "\nIf you find no data, restore" : "Restore")
+                                + " the snapshot taken at "
                                 + Utc.day(one.at())
-                                + ". Writes since then will be lost, and what is on the hosts is set aside.",
+                                + ". All writes since then will be lost. Any data that is on the hosts now is kept"
+                                + " there as a backup.",
                         source.restoreCommand(one)))
-                .orElseGet(
-                        () -> new Cure.ByHand("I have no snapshot of this cluster. Delete nothing. " + MOVED_DATA_HINT
-                                + " Otherwise restore a backup of your own with `etcdutl snapshot restore`."));
+                .orElseGet(() ->
+                        new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. " + MOVED_DATA_HINT
+                                + " If you find no data, restore one of your own backups with `etcdutl"
+                                + " snapshot restore`."));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
@@ -276,13 +283,13 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 new SetAsideData(seen).recoverableCopies().map(aside -> Copy.of(aside, seen.lineage())),
                 seen.catalog().bestToRestore().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
         var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
-        var words = "A snapshot or a backup may have more data than " + survivor
+        var words = "A snapshot or a backup may have newer data than " + survivor
                 + ". I can compare them only after you stop etcd on " + survivor + ".";
         return seen.unit(survivor)
                 .filter(unit -> isUndecided && !unit.stopped())
                 .map(unit -> List.of(
                         new Cure.ByHand(words, unit.stopCommand()),
-                        new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)));
+                        new Cure.Command("Then I can tell you which copy is the newest.", BotCommand.DIAGNOSE)));
     }
 
     private boolean hasDamagedData(Address host) {
@@ -292,9 +299,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     /// A recovery is refused while another host has more, even in files from which etcd cannot start.
     private Optional<Cure> adviseSetAside(Address host, boolean hasBegunAgain) {
         var why = hasBegunAgain
-                ? "etcd on " + host + " began again with an empty disk, so its higher revision is of another history."
-                : "The damaged data on " + host + " may go further, but etcd cannot start from it.";
-        var words = why + " On " + host + ", set it aside. This deletes nothing.";
+                ? "etcd on " + host
+                        + " started a new cluster from an empty data directory. Its revision is higher, but it"
+                        + " lacks the original data."
+                : "The damaged data on " + host + " may be newer, but etcd cannot start from it.";
+        var words = why + " On " + host + ", stop etcd and move that data aside. This deletes nothing.";
         var label = hasBegunAgain ? "second" : "damaged";
         return seen.unit(host)
                 .flatMap(unit -> seen.data(host).map(data -> SetAsideData.adviseMove(words, host, unit, data, label)));
@@ -303,6 +312,6 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private List<Clue> describeCopies() {
         var held = Copies.held(seen);
         var words = held.stream().map(Copies.Held::words).collect(Collectors.joining(", "));
-        return held.isEmpty() ? List.of() : List.of(Clue.read(seen.at(), words));
+        return held.isEmpty() ? List.of() : List.of(Clue.read(seen.at(), "Data on the hosts, newest first: " + words));
     }
 }

@@ -63,7 +63,7 @@ record SetupChanges(ObservedMember member) {
             return Optional.empty();
         }
         return Optional.of(addDifferences(finding.curedBy(new Cure.ByHand("On " + member.host()
-                + ", remove the cause of the error that etcd has logged. Skip this if it is done already."))));
+                + ", fix the error that etcd has logged. Skip this if you have already done so."))));
     }
 
     /// Adds what was found as evidence, and what to check as a cure.
@@ -79,11 +79,11 @@ record SetupChanges(ObservedMember member) {
         var found = finding.shownBy(describeChanges(files).stream().toList()).shownBy(differing);
         if (!files.isEmpty()) {
             return found.curedBy(new Cure.ByHand("On " + member.host() + ", check the last change to "
-                    + Formats.sanitizeName(files.getFirst().getKey()) + ", and take it back if it was a mistake."));
+                    + Formats.sanitizeName(files.getFirst().getKey()) + ", and revert it if it was a mistake."));
         }
         if (!differing.isEmpty()) {
             return found.curedBy(new Cure.ByHand("On " + member.host() + ", correct what differs from "
-                    + differences.listReferenceHosts() + ", unless it is meant to."));
+                    + differences.listReferenceHosts() + ", unless the difference is intended."));
         }
         return differences.models().isEmpty()
                 ? found
@@ -101,7 +101,7 @@ record SetupChanges(ObservedMember member) {
         var period = lastReadyAt()
                 .map(at -> "Since etcd was last ready, at " + Utc.day(at))
                 .orElse("In the last " + DEFAULT_LOOKBACK.toDays() + " days");
-        var changes = clauses.isEmpty() ? "no file of its setup changed" : String.join("; ", clauses);
+        var changes = clauses.isEmpty() ? "none of its configuration files changed" : String.join("; ", clauses);
         return hostTimes().files().isEmpty()
                 ? Optional.empty()
                 : Optional.of(Clue.read(member.seen().at(), period + ": " + changes + "."));

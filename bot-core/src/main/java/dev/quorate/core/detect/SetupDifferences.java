@@ -42,7 +42,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
     List<String> compareHosts() {
         var program = describeDifference("etcd's version", SetupDifferences::findVersion)
                 .or(() -> describeDifference("the image", SetupDifferences::findImage))
-                .or(() -> describeDifference("the size of etcd's program", SetupDifferences::findProgramSize));
+                .or(() -> describeDifference("the size of the etcd binary", SetupDifferences::findProgramSize));
         return Stream.of(
                         program,
                         describeDifference("the unit's user", SetupDifferences::findUser),
@@ -59,7 +59,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
 
     private Optional<String> compareCaFile(Role role, String users) {
         return findDifferingValue(one -> MemberCertificate.findChain(one, role).map(ca -> Set.copyOf(ca.all())))
-                .map(_ -> "the CA file for " + users + " has other certificates");
+                .map(_ -> "the CA file for " + users + " has different certificates");
     }
 
     /// Returns a clause for each setting that differs.
@@ -81,7 +81,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
         if (all.size() <= MAX_SETTINGS) {
             return all;
         }
-        var rest = all.size() - MAX_SETTINGS + " more differ";
+        var rest = all.size() - MAX_SETTINGS + " more settings differ";
         return Stream.concat(all.stream().limit(MAX_SETTINGS), Stream.of(rest)).toList();
     }
 
@@ -94,7 +94,7 @@ record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
         if (own.filter("unset"::equals).isPresent()) {
             return " is unset";
         }
-        return model.values().containsKey(name) ? " has another value" : " is set only here";
+        return model.values().containsKey(name) ? " has a different value" : " is set only here";
     }
 
     private Optional<String> describeDifference(String what, Function<ObservedMember, Optional<String>> fact) {

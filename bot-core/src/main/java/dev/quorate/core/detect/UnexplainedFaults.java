@@ -5,7 +5,9 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.FatalLine;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -33,14 +35,15 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
             Layer.UNKNOWN,
             Severity.WARNING,
             "A member is down.",
-            "Quorate does not know.",
-            "Read the line that it quotes, and check what it names as changed or different.");
+            "Quorate did not find the cause.",
+            "Read the log line in the finding. Check the files and settings that it lists as"
+                    + " changed, or as different from the other members.");
     static final Code ENDPOINTS_DISAGREE = new Code(
             "endpoints-disagree",
             Layer.UNKNOWN,
             Severity.CRITICAL,
-            "The endpoints report different members, or let nobody look.",
-            "Quorate does not know.",
+            "The endpoints report different members, or deny access.",
+            "Quorate did not find the cause.",
             "Check the endpoints in the configuration.");
 
     private static final int MAX_QUOTED_ERRORS = 2;
@@ -78,6 +81,13 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                 .toList();
     }
 
+    private boolean isRunningButSlow(Address host) {
+        return ObservedMember.at(host, seen)
+                .filter(member ->
+                        member.isSilent(EndpointView.Silence.TIMEOUT) && member.hasUnit(HostView.UnitFacts::running))
+                .isPresent();
+    }
+
     private boolean isExplained(Predicate<Finding> about) {
         return found.stream().filter(Finding::matters).anyMatch(about);
     }
@@ -87,8 +97,12 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                 && seen.answered().stream()
                         .anyMatch(view -> view.endpoint().brief().equals(name) && !clear.isFollowedBy(view.status()));
         var state = isApart
-                ? " answers, but does not follow the leader. Either an election is going on, or it is cut off."
-                : " is down, and I do not know why.";
+                ? " answers, but does not follow the leader. Either an election is in progress, or it is"
+                        + " cut off from the other members."
+                : isRunningButSlow(host)
+                        ? " is running, but did not answer in time, and I do not know why. Either etcd or my own"
+                                + " machine may be overloaded."
+                        : " is down, and I do not know why.";
         var finding = DOWN_CAUSE_UNKNOWN.on(host, name + state).shownBy(Clue.read(seen.at(), why));
         if (seen.unit(host).isEmpty()) {
             return finding.meaning(explainWithoutSsh(host))
@@ -101,11 +115,11 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         var stuck = member.flatMap(UnexplainedFaults::detectStuckFollower);
         if (stuck.isPresent()) {
             return DOWN_CAUSE_UNKNOWN
-                    .on(host, name + " hears the leader, but takes no writes from it.")
+                    .on(host, name + " is connected to the leader, but does not accept writes from it.")
                     .shownBy(stuck.get())
-                    .meaning("If the others came back with older disks, only " + host
-                            + " has the later writes. Do not replace it. I can compare its data only while"
-                            + " etcd is stopped.")
+                    .meaning("If the other members were started from older copies of their data, only " + host
+                            + " has the newest writes. Do not replace it. I can compare its data only while etcd is"
+                            + " stopped.")
                     .curedBy(
                             new Cure.ByHand(
                                     "On " + host + ", stop etcd. The others keep their quorum.", unit.stopCommand()),
@@ -114,7 +128,8 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         var compared = member.map(one -> new SetupChanges(one).addDifferences(finding.shownBy(quoteLastErrors(one))))
                 .orElse(finding);
         return compared.meaning("On " + host + ", " + unit.name() + " is " + unit.activeState() + " (" + unit.subState()
-                        + "). Do not replace the member without a cause: a new member may fail in the same way.")
+                        + "). Do not replace the member before you know the cause: a new member may fail in the"
+                        + " same way.")
                 .curedBy(new Cure.Command("Read the log of " + host + ".", BotCommand.logs(host)));
     }
 
@@ -132,7 +147,8 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                         || Copy.of(own, member.seen().lineage()).isAheadOf(Copy.of(clear, member.seen())))
                 .map(own -> Clue.read(
                         member.seen().at(),
-                        "It stands at " + Copy.of(own, member.seen().lineage()).words() + ", term " + own.term()
+                        "Its data is at "
+                                + Copy.of(own, member.seen().lineage()).words() + ", term " + own.term()
                                 + ". The others have revision " + clear.revision() + ", term " + clear.term() + "."));
     }
 
@@ -173,19 +189,20 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                 .flatMap(member -> member.silence().stream())
                 .findFirst();
         var hint = silence.map(silent -> switch (silent.kind()) {
-            case REFUSED -> " The host is up, and nothing listens on etcd's port.";
+            case REFUSED -> " The host is up, but nothing listens on etcd's port.";
             case TIMEOUT ->
-                " Either the host is down, or a firewall drops my packets. A login on " + host + " tells which.";
+                " Either the host is down, or a firewall drops my packets. Try to log in to " + host
+                        + " to find out which.";
             case TLS, DENIED, OTHER, TUNNEL, BOT_LATE -> "";
         });
-        return "I cannot look at etcd on its host." + hint.orElse("");
+        return "I cannot inspect etcd on its host." + hint.orElse("");
     }
 
     private Finding disagreementFinding(List<String> reasons) {
         return ENDPOINTS_DISAGREE
-                .inCluster("I cannot judge the cluster. " + String.join(" ", reasons))
+                .inCluster("I cannot determine the state of the cluster. " + String.join(" ", reasons))
                 .curedBy(new Cure.ByHand(
-                        "Check that all endpoints in my configuration belong to this cluster, and that my"
-                                + " login works at each."));
+                        "Check that all endpoints in my configuration belong to this cluster, and that my login"
+                                + " works on each of them."));
     }
 }

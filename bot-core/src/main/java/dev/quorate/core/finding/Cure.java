@@ -80,7 +80,7 @@ public sealed interface Cure {
 
         /// Returns the same command, for when work by hand has been done first.
         public Command afterwards() {
-            return new Command("When that is done, ask again.", request);
+            return new Command("When that is done, continue with the repair.", request);
         }
 
         @Override

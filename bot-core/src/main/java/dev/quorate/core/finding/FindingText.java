@@ -1,11 +1,13 @@
 package dev.quorate.core.finding;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Puts findings into words, in the same way wherever they are shown.
 public final class FindingText {
@@ -22,7 +24,8 @@ public final class FindingText {
 
     public static Report report(List<Finding> findings) {
         return Report.of(findings.stream()
-                        .flatMap(finding -> whole(finding).stream())
+                        .flatMap(finding -> Stream.concat(Stream.of(Report.Row.GAP), whole(finding).stream()))
+                        .skip(1)
                         .toList())
                 .about(findings);
     }
@@ -38,6 +41,22 @@ public final class FindingText {
             rows.add(Report.Row.text(finding.meaning()));
         }
         return rows;
+    }
+
+    /// A paragraph with the summaries of those findings that are only notes; none if there are none.
+    public static List<Report.Row> listNotes(List<Finding> findings) {
+        return listSummaries(
+                "For information:",
+                findings.stream().filter(finding -> !finding.matters()).toList());
+    }
+
+    /// A paragraph with a heading and one line for each finding; none if there are no findings.
+    public static List<Report.Row> listSummaries(String heading, List<Finding> findings) {
+        var summaries = findings.stream().map(finding -> Report.Row.text("- " + finding.summary()));
+        return findings.isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of(Report.Row.GAP, Report.Row.text(heading)), summaries)
+                        .toList();
     }
 
     public static List<Report.Row> cures(Finding finding) {
@@ -65,8 +84,7 @@ public final class FindingText {
                 .toList();
         return others.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "Begin with " + first + ". Afterwards, do the same for " + String.join(" and ", others) + ".");
+                : Optional.of("Begin with " + first + ". Afterwards, do the same for " + Amounts.list(others) + ".");
     }
 
     /// The cures as one text, with each command in backticks on a line of its own.

@@ -85,7 +85,7 @@ record CertificatesQuestion() implements Question {
             return Amounts.plural(expired, "A certificate of ", expired + " certificates of ") + seen.name()
                     + Amounts.plural(expired, " has", " have") + " expired.";
         }
-        return "The first certificate of " + seen.name() + (unread.isEmpty() ? "" : " that I can read") + " expires in "
+        return "The next certificate of " + seen.name() + (unread.isEmpty() ? "" : " that I can read") + " expires in "
                 + formatTimeLeft(all.getFirst(), seen.at()) + ".";
     }
 
@@ -127,7 +127,7 @@ record CertificatesQuestion() implements Question {
             if (peersUseTls && isMissing(all, host, Kind.PEER_PORT)) {
                 words.add(
                         seen.exam().of(view.endpoint()).orElse(Vitals.NONE).peerPort() instanceof Contact.Tls
-                                ? host + " signs the certificate of its peer port itself, as with --peer-auto-tls."
+                                ? host + " uses a self-signed certificate on its peer port, as with --peer-auto-tls."
                                 : "I could not read the certificate of the peer port on " + host + ".");
             }
         }

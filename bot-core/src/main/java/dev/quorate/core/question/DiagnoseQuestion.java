@@ -14,6 +14,7 @@ import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
@@ -22,9 +23,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// `diagnose [MEMBER]`: what is wrong, the evidence, what it means, and last the one thing to do.
@@ -81,7 +84,8 @@ public record DiagnoseQuestion() implements Question {
         rows.addAll(explainFindings(shown, seen));
         var measures = needsSecondSample(seen, all);
         if (measures) {
-            rows.add(Report.Row.text("I measure disks, network and load for a few more seconds."));
+            rows.add(Report.Row.text(
+                    "I am measuring disks, network and load, and will report the result in a few seconds."));
         }
         var report = buildReport(rows, seen, all, shown);
         return measures ? report.toBeContinued() : report;
@@ -101,7 +105,8 @@ public record DiagnoseQuestion() implements Question {
                                 && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
-            var row = Report.Row.text("The measurement of " + second.name() + " shows nothing new.");
+            var row = Report.Row.text(
+                    "I measured the disks, network and load of " + second.name() + ", and found no new problem.");
             var report = Report.of(List.of(row)).judging(Findings.areHealthy(second, all));
             return Optional.of(report.about(all)).filter(_ -> needsSecondSample(first, before));
         }
@@ -116,32 +121,64 @@ public record DiagnoseQuestion() implements Question {
                         .noneMatch(finding -> Findings.affectsHealth(finding) && finding.layer() != Layer.UNKNOWN);
     }
 
-    /// The same cause on several hosts is explained once.
     private static List<Report.Row> explainFindings(Advice advice, ClusterState seen) {
         var findings = advice.findings().stream()
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
-        var rows = new ArrayList<Report.Row>();
-        var told = new HashSet<Code>();
-        for (var finding : findings) {
-            if (findings.stream().noneMatch(Findings::affectsHealth)
-                    && !advice.first().equals(Optional.of(finding))) {
-                rows.add(Report.Row.GAP);
-                rows.addAll(
-                        told.add(finding.code())
-                                ? FindingText.whole(finding)
-                                : List.of(Report.Row.text(finding.summary())));
-            } else if (finding.matters() && told.size() < MAX_CAUSES_EXPLAINED && told.add(finding.code())) {
-                rows.add(Report.Row.GAP);
-                rows.addAll(FindingText.cause(finding));
-            } else {
-                rows.add(Report.Row.text(finding.summary()));
-            }
-        }
+        var rows = new ArrayList<>(
+                findings.stream().anyMatch(Findings::affectsHealth)
+                        ? explainFaults(findings)
+                        : explainWithoutFault(findings, advice));
         rows.addAll(listRecentEvents(seen));
         if (advice.first().isPresent()) {
             rows.add(Report.Row.GAP);
             rows.addAll(advice.rows());
+        }
+        return rows;
+    }
+
+    /// Each cause has a paragraph, and the notes share the last one.
+    private static List<Report.Row> explainFaults(List<Finding> findings) {
+        var byCause = findings.stream()
+                .filter(Finding::matters)
+                .collect(Collectors.groupingBy(Finding::code, LinkedHashMap::new, Collectors.toList()));
+        var causes = List.copyOf(byCause.values());
+        var rows = new ArrayList<Report.Row>();
+        causes.stream().limit(MAX_CAUSES_EXPLAINED).forEach(alike -> rows.addAll(explainCause(alike)));
+        var unexplained = causes.stream().skip(MAX_CAUSES_EXPLAINED).flatMap(List::stream);
+        rows.addAll(FindingText.listSummaries("Other problems:", unexplained.toList()));
+        rows.addAll(FindingText.listNotes(findings));
+        return rows;
+    }
+
+    /// The same cause on several hosts is explained once. What it means is repeated only where that differs.
+    private static List<Report.Row> explainCause(List<Finding> alike) {
+        var first = alike.getFirst();
+        var rows = new ArrayList<>(List.of(Report.Row.GAP));
+        rows.addAll(FindingText.cause(first));
+        var seeFirst = first.subject() instanceof Subject.Host(var host)
+                        && !first.meaning().isEmpty()
+                ? " What I said about " + host + " applies here too."
+                : "";
+        for (var other : alike.subList(1, alike.size())) {
+            var meaning = other.meaning().equals(first.meaning()) ? seeFirst : " " + other.meaning();
+            rows.addAll(List.of(Report.Row.GAP, Report.Row.text((other.summary() + meaning).strip())));
+        }
+        return rows;
+    }
+
+    /// While etcd is healthy, there is room for the cure of each note.
+    private static List<Report.Row> explainWithoutFault(List<Finding> findings, Advice advice) {
+        var rows = new ArrayList<Report.Row>();
+        var told = new HashSet<Code>();
+        for (var finding : findings) {
+            var isNew = told.add(finding.code());
+            rows.add(Report.Row.GAP);
+            if (advice.first().equals(Optional.of(finding))) {
+                rows.addAll(FindingText.cause(finding));
+            } else {
+                rows.addAll(isNew ? FindingText.whole(finding) : List.of(Report.Row.text(finding.summary())));
+            }
         }
         return rows;
     }
@@ -152,7 +189,7 @@ public record DiagnoseQuestion() implements Question {
         if (events.isEmpty()) {
             return List.of();
         }
-        var rows = new ArrayList<>(List.of(Report.Row.GAP, Report.Row.text("In the last minutes:")));
+        var rows = new ArrayList<>(List.of(Report.Row.GAP, Report.Row.text("Recent events:")));
         events.stream()
                 .skip(Math.max(0, events.size() - MAX_EVENTS))
                 .forEach(event -> rows.add(Report.Row.columns(Utc.clock(event.at()) + "  " + event.text())));

@@ -1,5 +1,6 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
@@ -35,7 +36,7 @@ record DiagnosisFile(ClusterState seen, List<Finding> findings) {
         seen.endpoints().forEach(view -> lines.addAll(describeEndpoint(view)));
         seen.hosts().forEach(host -> lines.addAll(describeHost(host)));
         return new Report.Attachment(
-                "diagnosis-" + seen.name() + ".txt", "All that I saw", String.join("\n", lines) + "\n");
+                "diagnosis-" + seen.name() + ".txt", "Full diagnosis", String.join("\n", lines) + "\n");
     }
 
     private static List<String> describeEndpoint(EndpointView view) {
@@ -47,7 +48,8 @@ record DiagnosisFile(ClusterState seen, List<Finding> findings) {
                         + status.clusterId() + ", leader " + status.leader());
                 lines.add("term " + status.term() + ", index " + status.raftIndex() + ", applied "
                         + status.appliedIndex() + ", revision " + status.revision());
-                lines.add("database " + status.dbBytes() + " bytes, " + status.dbInUseBytes() + " in use");
+                lines.add("database " + Amounts.bytes(status.dbBytes()) + ", " + Amounts.bytes(status.dbInUseBytes())
+                        + " in use");
                 switch (reading) {
                     case EndpointView.Current current ->
                         current.members().forEach(member -> lines.add(describeMember(member)));

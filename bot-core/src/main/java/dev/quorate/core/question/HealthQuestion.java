@@ -1,6 +1,7 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
@@ -52,14 +53,24 @@ public record HealthQuestion() implements Question {
         var ofCluster = findings.stream()
                 .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
-        for (var finding : ofCluster.stream().limit(MAX_FINDINGS).toList()) {
+        var shown = ofCluster.stream().limit(MAX_FINDINGS).toList();
+        for (var finding : shown.stream().filter(Finding::matters).toList()) {
             var isNext = advice.first().equals(Optional.of(finding));
+            rows.add(Report.Row.GAP);
             rows.addAll(isNext ? FindingText.cause(finding) : summarize(finding));
         }
+        rows.addAll(FindingText.listNotes(shown));
         if (ofCluster.size() > MAX_FINDINGS) {
-            rows.add(Report.Row.text("`diagnose` has " + (ofCluster.size() - MAX_FINDINGS) + " more."));
+            rows.add(Report.Row.text(
+                    "`diagnose` shows " + Amounts.count(ofCluster.size() - MAX_FINDINGS, "more finding") + "."));
         }
-        rows.addAll(advice.rows());
+        if (advice.first().isPresent()) {
+            rows.add(Report.Row.GAP);
+            rows.addAll(advice.rows());
+        }
+        if (!shown.isEmpty()) {
+            rows.add(Report.Row.GAP);
+        }
         seen.exam().runs().stream()
                 .filter(run -> !run.isUnderWay())
                 .forEach(run -> rows.add(
@@ -102,7 +113,7 @@ public record HealthQuestion() implements Question {
         };
         return compared
                 + (clear.isAll(Generation.V2)
-                        ? ". Over the v2 API, a member is up if it has just read through the quorum"
+                        ? ". Over the v2 API, a member counts as up if a quorum read through it succeeds"
                         : "");
     }
 }

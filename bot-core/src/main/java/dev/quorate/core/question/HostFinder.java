@@ -49,7 +49,7 @@ public final class HostFinder {
 
     /// Says that the word means nobody, and who there is.
     static Report.Row describeUnknown(ClusterState seen, Target target) {
-        return Report.Row.text("No member is called `" + target.word() + "`. I know "
+        return Report.Row.text("No member is called `" + target.word() + "`. The hosts that I know are "
                 + knownHosts(seen).map(Address::value).distinct().sorted().collect(Collectors.joining(", ")) + ".");
     }
 

@@ -64,11 +64,13 @@ record LogsQuestion() implements Question {
     private static Report reportNoLogLines(Address host, ClusterState seen) {
         var why = seen.host(host).orElse(null) instanceof HostView.Unreached unreached
                 ? "I cannot reach the host: " + unreached.why() + "."
-                : seen.exam().of(host).isPresent() ? "I found no lines of etcd there." : "I could not read the host.";
+                : seen.exam().of(host).isPresent()
+                        ? "I found no log lines from etcd there."
+                        : "I could not inspect the host.";
         return Report.of(List.of(
                         Row.headline("I have no log of " + host + "."),
                         Row.text(why),
-                        Row.text("For what else I can see, say:"),
+                        Row.text("To see what else I know about it, ask me:"),
                         Row.command("diagnose " + host)))
                 .offering(List.of("diagnose " + host));
     }
@@ -83,7 +85,8 @@ record LogsQuestion() implements Question {
         var left = MAX_ERROR_CHARS;
         if (fatal.isPresent()) {
             var ending = List.of(
-                    Row.text("The last fatal line, of " + Utc.day(fatal.get().at()) + ":"),
+                    Row.text("The last fatal line, logged at "
+                            + Utc.day(fatal.get().at()) + ":"),
                     Row.quote(formatLine(fatal.get())),
                     Row.text("The last errors and warnings:"));
             var others = errors.stream()

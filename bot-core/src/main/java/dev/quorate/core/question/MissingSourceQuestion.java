@@ -26,11 +26,11 @@ public record MissingSourceQuestion(Kind kind) implements Question {
         RECOVER(
                 BotCommand.Verb.RECOVER_CLUSTER,
                 "recover cluster",
-                "the host with the newest data. It can lose writes."),
+                "the host with the newest data. A recovery can lose writes."),
         RESTORE(
                 BotCommand.Verb.RESTORE_CLUSTER,
                 "restore cluster",
-                "a snapshot. It loses every write since that snapshot.");
+                "a snapshot. A restore loses every write since that snapshot.");
 
         private final BotCommand.Verb verb;
         private final String commandWords;
@@ -97,7 +97,8 @@ public record MissingSourceQuestion(Kind kind) implements Question {
     private Remedy offerCommand(BotCommand command, ClusterState seen, Advisor advisor) {
         var refusal = advisor.findRefusal(command);
         if (refusal.isPresent()) {
-            return Remedy.byHand("It would not work now. " + refusal.get().why());
+            return Remedy.byHand(
+                    "That command would be refused now. " + refusal.get().why());
         }
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
@@ -105,7 +106,9 @@ public record MissingSourceQuestion(Kind kind) implements Question {
                 "My newest good snapshot is from "
                         + Utc.day(seen.catalog().bestToRestore().orElseThrow().at()) + ".";
         };
-        var condition = command.clause().isEmpty() ? "you need that" : command.clause() + " is gone for good";
+        var condition = command.clause().isEmpty()
+                ? "you are sure that no milder repair works"
+                : command.clause() + " is gone for good";
         return Remedy.ofCommand(source + " Use it only if " + condition + ".", command);
     }
 }

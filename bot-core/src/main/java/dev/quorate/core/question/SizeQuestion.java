@@ -40,14 +40,14 @@ record SizeQuestion() implements Question {
         if (sized.isEmpty()) {
             var why = seen.answered().isEmpty()
                     ? "No member answers."
-                    : "Its members report none. etcd 2 has no database file.";
+                    : "Its members report no size. etcd 2 has no database file.";
             return Report.of(List.of(Row.headline("I cannot read the size of " + seen.name() + "."), Row.text(why)))
                     .offering(List.of("diagnose"));
         }
         var largest =
                 sized.stream().mapToLong(view -> view.status().dbBytes()).max().orElseThrow();
-        var rows = new ArrayList<>(List.of(Row.headline(
-                "The database of " + seen.name() + " has " + Amounts.bytes(largest) + " on its largest member.")));
+        var rows = new ArrayList<>(List.of(
+                Row.headline("The largest database file in " + seen.name() + " is " + Amounts.bytes(largest) + ".")));
         for (var view : sized) {
             var status = view.status();
             var inUse = status.dbInUseBytes() > 0 ? ", " + Amounts.bytes(status.dbInUseBytes()) + " in use" : "";

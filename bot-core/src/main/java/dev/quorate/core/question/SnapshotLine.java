@@ -26,7 +26,9 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
                 .add(snapshot.proof().map(this::describeRestoreTest).orElse("No restore test yet."))
                 .add(describeLocations());
         snapshot.login().describe().ifPresent(sentences::add);
-        snapshot.provenance().held().ifPresent(why -> sentences.add("I keep it, because afterwards " + why + "."));
+        snapshot.provenance()
+                .held()
+                .ifPresent(why -> sentences.add("I keep this snapshot, because after it was taken " + why + "."));
         catalog.findFlaw(snapshot)
                 .filter(flaw -> flaw != SnapshotCatalog.Flaw.DAMAGED)
                 .ifPresent(flaw -> sentences.add("Note that " + flaw.clause() + "."));
@@ -49,11 +51,11 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
             var ending = found.differing().isEmpty()
                     ? "."
                     : ", and " + found.differing().size() + " differed.";
-            return found.agreeing() + " of " + found.voters() + " voters agreed" + ending;
+            return found.agreeing() + " of " + found.voters() + " members had the same data" + ending;
         }
         return found.isDisputed()
-                ? "The voters differed, and no majority had this data."
-                : "Not compared with a majority.";
+                ? "The members had different data, and no majority had the data in this snapshot."
+                : "Its data was not compared with a majority of the members.";
     }
 
     private String describeRestoreTest(Proof restoreTest) {
@@ -61,11 +63,11 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
                 ? "at an unknown time"
                 : Snapshot.since(restoreTest.at(), seen.at()) + " ago";
         if (!catalog.isOnDisk(snapshot) && restoreTest.kind() != Proof.Kind.DAMAGED) {
-            return "By its note, it was " + restoreTest.kind().word() + " " + when + ".";
+            return "According to its metadata, it was " + restoreTest.kind().word() + " " + when + ".";
         }
         var verdict = switch (restoreTest.kind()) {
-            case RESTORED -> "Restored ";
-            case READ -> "Only read ";
+            case RESTORED -> "Passed a restore test ";
+            case READ -> "Read, but not restored, ";
             case DAMAGED -> "Found damaged ";
         };
         return verdict + when + ": " + restoreTest.detail() + ".";

@@ -69,16 +69,18 @@ record SnapshotsQuestion() implements Question {
         shown.forEach(snapshot -> rows.add(Row.text(new SnapshotLine(snapshot, catalog, seen).text())));
         seen.schedule()
                 .offSite()
-                .ifPresent(listed -> rows.add(Row.text(
-                        "I listed " + listed.place() + " " + Snapshot.since(listed.at(), seen.at()) + " ago.")));
+                .ifPresent(listed -> rows.add(Row.text("I last checked the off-site copies in " + listed.place() + " "
+                        + Snapshot.since(listed.at(), seen.at()) + " ago.")));
         if (all.size() > shown.size()) {
             rows.add(Row.text("Older ones not shown: " + (all.size() - shown.size()) + "."));
         }
-        rows.add(Row.text("I see another tool's backup only after `restore cluster from` has named it."));
+        rows.add(Row.text(
+                "Backups from other tools appear here only after you have named them in `restore cluster" + " from`."));
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
             return endWithCommand(
                     rows,
-                    "A restore loses every write since its snapshot. First see whether a milder cure fits:",
+                    "A restore loses every write since its snapshot. First check whether a less drastic"
+                            + " repair is possible:",
                     "diagnose");
         }
         // `save snapshot` would say that a deletion was meant.
@@ -104,8 +106,8 @@ record SnapshotsQuestion() implements Question {
                 rows.add(Row.text("`latest` means `" + latest.fileName() + "`."));
             }
             catalog.findBeforeLoss(latest)
-                    .ifPresent(good ->
-                            rows.add(Row.text("`latest` is from after a loss of data. The snapshot from before is `"
+                    .ifPresent(good -> rows.add(
+                            Row.text("`latest` was taken after a loss of data. The last snapshot before that loss is `"
                                     + good.fileName() + "`.")));
         });
         return rows;

@@ -58,7 +58,8 @@ record SpaceQuestion() implements Question {
         }
         return switch (source.get().usage().orElseThrow()) {
             case Usage.Unread(var why) ->
-                reportUnknown(seen, "I got no snapshot of " + source.get().where() + ": " + why, "size");
+                reportUnknown(
+                        seen, "I could not get a snapshot from " + source.get().where() + ": " + why, "size");
             case Usage.Read usage -> reportUsage(source.get(), health, usage);
         };
     }
@@ -72,7 +73,7 @@ record SpaceQuestion() implements Question {
                     + " is being defragmented. Ask again when it answers";
         }
         return seen.exam().underWay().isPresent()
-                ? "A snapshot could hold up the plan that is running. Ask again when it is over"
+                ? "A snapshot could delay the plan that is running. Ask again when the plan has ended"
                 : "No member sent me a snapshot in time";
     }
 
@@ -85,7 +86,7 @@ record SpaceQuestion() implements Question {
         var rows = new ArrayList<Row>();
         var larger = findLargerMember(source, health);
         var fileBytes = larger.map(MemberDatabase::fileBytes).orElse(usage.fileBytes());
-        rows.add(Row.headline("The database of " + source.seen().name() + " has " + Amounts.bytes(fileBytes)
+        rows.add(Row.headline("The database of " + source.seen().name() + " is " + Amounts.bytes(fileBytes)
                 + larger.map(one -> " on " + one.where()).orElse("")
                 + larger.orElse(source)
                         .quota()
@@ -152,7 +153,7 @@ record SpaceQuestion() implements Question {
             return Optional.of("free space").filter(_ -> health.isFull());
         }
         if (health.isFull() && largest.hasRoom() && !largest.isWorthShrinkingTo(usage.leastBytes())) {
-            rows.add(Row.text("The database has room again, and only the alarm is left. This disarms it:"));
+            rows.add(Row.text("The database has room again, and only the alarm is left. To disarm the alarm:"));
             return Optional.of("free space");
         }
         if (hasHistory) {
@@ -164,11 +165,11 @@ record SpaceQuestion() implements Question {
             return Optional.of("free space");
         }
         if (largest.isWorthShrinkingTo(used)) {
-            rows.add(Row.text("etcd uses free pages again. Defragmenting would give " + Amounts.bytes(fileBytes - used)
-                    + " back to the disk:"));
+            rows.add(Row.text("etcd reuses the free space in the file by itself. Defragmenting would give "
+                    + Amounts.bytes(fileBytes - used) + " back to the disk:"));
             return Optional.of("defragment cluster");
         }
-        rows.add(Row.text("No plan would free enough to be worth a pause."));
+        rows.add(Row.text("There is nothing to do: compacting or defragmenting would free very little."));
         return Optional.empty();
     }
 }

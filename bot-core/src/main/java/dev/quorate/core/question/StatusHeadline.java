@@ -73,18 +73,19 @@ public final class StatusHeadline {
                     + clear.alarms().getFirst().kind() + "): " + count;
         }
         if (quorum.healthy() < quorum.voters() && SlowBotDetector.missedAnyAnswer(seen)) {
-            return " has a quorum, and at least " + count + " I am too slow to tell for the rest.";
+            return " has a quorum, and at least " + count + " My own machine is too slow to check the others.";
         }
         // A member has just read through a quorum, so some of the silent ones vote.
         if (!quorum.holds()) {
             return " has a quorum, but I reach only " + quorum.healthy() + " of its " + quorum.voters()
-                    + " members. It may have none to spare.";
+                    + " members. One more failure may stop it.";
         }
         var paused = Findings.defragmentingHosts(findings);
         if (paused.size() == 1
                 && quorum.healthy() + 1 == quorum.voters()
                 && findings.stream().noneMatch(Findings::affectsHealth)) {
-            return " is up, and " + paused.getFirst() + " is being defragmented. The other members serve.";
+            return " is up, and " + paused.getFirst()
+                    + " is being defragmented. The other members are serving clients.";
         }
         return " is " + describeState(seen, clear, findings) + ": " + count + reserve;
     }
@@ -92,10 +93,10 @@ public final class StatusHeadline {
     private static String describeState(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
         var copies = new Copies(seen, clear);
         if (clear.quorum().healthy() < clear.quorum().voters()) {
-            return copies.unique().isEmpty() ? "degraded" : "degraded, and it lacks data";
+            return copies.unique().isEmpty() ? "degraded" : "degraded, and some of its data is missing";
         }
         if (copies.lost().isPresent() || !copies.unique().isEmpty()) {
-            return "up, but it lacks data";
+            return "up, but some of its data is missing";
         }
         if (DataComparison.of(seen, clear) instanceof DataComparison.Different) {
             return "up, but its members hold different data";

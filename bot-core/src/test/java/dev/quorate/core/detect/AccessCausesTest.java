@@ -40,9 +40,9 @@ final class AccessCausesTest {
     @CsvSource(delimiter = '|', textBlock = """
         expired     | bot-certificate-expired       | expired on 2026-11-20
         early       | bot-certificate-not-yet-valid | not valid before 2026-11-23
-        foreign     | bot-certificate-refused       | another authority, also named CN=etcd-ca
-        new-ca      | bot-certificate-refused       | another authority, CN=new-ca
-        server-only | bot-certificate-refused       | lacks the usage clientAuth
+        foreign     | bot-certificate-refused       | another CA, also named CN=etcd-ca
+        new-ca      | bot-certificate-refused       | another CA, CN=new-ca
+        server-only | bot-certificate-refused       | lacks the extended key usage clientAuth
         """)
     void the_bots_own_certificate_is_named_and_no_recovery_is_advised(String certificate, String code, String words) {
         var ward = Ward.secured().allSilent(Silence.TLS).allShow("good", true).bot(certificate, "ca");
@@ -225,13 +225,13 @@ final class AccessCausesTest {
                         .allShow("good", false)
                         .only("bot-wrong-scheme bot")
                         .summary())
-                .contains("speaks https");
+                .contains("uses https");
         assertThat(Ward.secured()
                         .allSilent(Silence.TLS)
                         .allPorts(new Contact.Plain())
                         .only("bot-wrong-scheme bot")
                         .summary())
-                .contains("speaks http ");
+                .contains("uses http ");
     }
 
     @Test

@@ -129,7 +129,8 @@ final class DataCausesTest {
                 .host(3, host -> host.holds(80, 89, Shared.UNKNOWN));
 
         assertThat(FindingText.advice(Findings.detect(scene.state()).getFirst()))
-                .containsSubsequence("On 10.0.1.1, set it aside", "member.", "`recover cluster from 10.0.1.3`")
+                .containsSubsequence(
+                        "On 10.0.1.1, stop etcd and move that data aside", "member.", "`recover cluster from 10.0.1.3`")
                 .doesNotContain("restore");
     }
 
@@ -138,7 +139,7 @@ final class DataCausesTest {
         var scene = Scene.of(3).silent(1).silent(3).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
         var host = new BrokenHost(scene, 2).logs(STARTING, FREEPAGES, EXITED);
         assertThat(host.finding("database-damaged").meaning())
-                .contains("Keep etcd stopped there (`systemctl stop etcd2.service`)");
+                .contains("Keep etcd stopped on this host (`systemctl stop etcd2.service`)");
         assertThat(host.advice()).noneMatch(line -> line.matches("(restore|recover|replace) .*"));
     }
 

@@ -64,7 +64,7 @@ final class HostCausesTest {
         cannot-run-program ~ /usr/bin/etcd ~ etcd2.service: Failed at step EXEC spawning /usr/bin/etcd: Permission denied
         out-of-memory ~ out of memory ~ fatal error: runtime: out of memory
         out-of-memory ~ OOM-killed ~ etcd2.service: A process of this unit has been killed by the OOM killer.
-        disk-failing ~ disk fails ~ {"level":"fatal","msg":"failed to save Raft hard state and entries","error":"input/output error"}
+        disk-failing ~ disk is failing ~ {"level":"fatal","msg":"failed to save Raft hard state and entries","error":"input/output error"}
         disk-read-only ~ /var/lib/etcd2/.touch ~ cannot access data directory: open /var/lib/etcd2/.touch: read-only file system
         data-from-newer-etcd ~ newer version ~ cluster cannot be downgraded (current version: 3.4.23 is lower than determined cluster version: 3.5).
         upgraded-too-early ~ 3.5 left ~ {"level":"panic","msg":"detected disallowed v2 WAL for stage --v2-deprecation=write-only"}
@@ -139,8 +139,8 @@ final class HostCausesTest {
                 .containsExactly(
                         "failed to commit tx: write /var/lib/etcd2/member/snap/db: no space left on device",
                         "/var has 0 KiB of 20.0 GiB free.",
-                        "/var/log/app.log has 900 MiB");
-        assertThat(finding.cures().getFirst().words()).contains("Delete nothing in /var/lib/etcd2/member");
+                        "/var/log/app.log takes 900 MiB");
+        assertThat(finding.cures().getFirst().words()).contains("Do not delete anything in /var/lib/etcd2/member");
     }
 
     @Test

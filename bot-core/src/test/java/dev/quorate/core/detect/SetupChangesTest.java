@@ -102,7 +102,7 @@ final class SetupChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"auth: invalid auth options, remove the cause", "write: no space left on device, Start etcd"})
+    @CsvSource({"auth: invalid auth options, fix the error", "write: no space left on device, Start etcd"})
     void an_unknown_error_is_dealt_with_before_another_start(String error, String first) {
         var finding = BrokenHost.failingWith(BrokenHost.fatal("discovery failed", error))
                 .ended("failed", "start-limit-hit")

@@ -18,7 +18,10 @@ class SymptomsPageTest {
     private static final String INTRODUCTION = """
         # Symptoms and cures
 
-        These are the causes that [`diagnose`](../operating/diagnosis.md) knows. A code never changes, so scripts may match it in `--json`. `X` stands for the member.
+        This page lists every problem that [`diagnose`](../operating/diagnosis.md) can recognize. To look one up, search the page for the error message that you see.
+
+        Each problem has a code, which appears in the output of `--json`. Codes never change, so scripts can match them.
+        In the commands, `X` stands for the address of a member. "The bot" is Quorate itself.
         """;
 
     @Test
@@ -39,7 +42,7 @@ class SymptomsPageTest {
     }
 
     private static String section(Layer layer) {
-        return "\n## " + heading(layer) + "\n\n| code | what you see | cause | cure |\n|---|---|---|---|\n"
+        return "\n## " + heading(layer) + "\n\n| Code | Symptom | Cause | What to do |\n|---|---|---|---|\n"
                 + Findings.codes().stream()
                         .filter(code -> code.layer() == layer)
                         .map(code -> "| `" + code.id() + "` | " + code.symptom() + " | " + code.cause() + " | "
@@ -49,12 +52,12 @@ class SymptomsPageTest {
 
     private static String heading(Layer layer) {
         return switch (layer) {
-            case BOT -> "Quorate's own trouble";
-            case HOST -> "A host";
-            case PROCESS -> "etcd is only stopped";
-            case DATA -> "A member's data";
-            case CLUSTER -> "The cluster";
-            case LOAD -> "Up, but slow";
+            case BOT -> "Problems with Quorate itself";
+            case HOST -> "Problems on a host";
+            case PROCESS -> "Problems with etcd's process or its next start";
+            case DATA -> "Problems with a member's data";
+            case CLUSTER -> "Problems with the cluster as a whole";
+            case LOAD -> "Slow or overloaded members";
             case UNKNOWN -> "No cause found";
         };
     }

@@ -89,7 +89,7 @@ class HealthQuestionTest {
 
         assertThat(lost.verdict()).isEqualTo(Report.Verdict.UNHEALTHY);
         assertThat(lost.text())
-                .startsWith("prod-eu is up, but it lacks data")
+                .startsWith("prod-eu is up, but some of its data is missing")
                 .contains(
                         "revision was 41 at 02:10 UTC and is 1 now",
                         "a.db (revision 39)",

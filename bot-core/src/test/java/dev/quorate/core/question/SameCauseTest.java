@@ -36,6 +36,30 @@ class SameCauseTest {
     }
 
     @Test
+    void each_member_has_a_paragraph_and_a_cause_is_explained_once() {
+        var seen = Scene.of(5)
+                .silent(2)
+                .silent(3)
+                .host(2, SameCauseTest::stop)
+                .host(3, SameCauseTest::stop)
+                .version(1, "3.6.2")
+                .state();
+
+        var text = new DiagnoseQuestion()
+                .answer(Optional.empty(), seen, Planner.NONE)
+                .text();
+
+        assertThat(text)
+                .containsOnlyOnce("does not need to be replaced")
+                .containsSubsequence(
+                        "\n\netcd2.service on 10.0.1.2 is stopped",
+                        "\n\netcd2.service on 10.0.1.3 is stopped",
+                        "What I said about 10.0.1.2 applies here too.",
+                        "\n\nFor information:\n- etcd 3.6.2")
+                .endsWith("start member 10.0.1.2");
+    }
+
+    @Test
     void a_cure_for_data_is_not_repeated_on_other_hosts() {
         var all = List.of(ahead(Scene.address(1)), ahead(Scene.address(2)));
 

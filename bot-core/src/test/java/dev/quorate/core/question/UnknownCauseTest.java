@@ -55,7 +55,7 @@ class UnknownCauseTest {
     void a_member_that_ignores_its_leader_is_stopped_so_that_its_data_can_be_compared() {
         assertThat(withOlderTerm(30))
                 .contains(
-                        "10.0.1.2 hears the leader, but takes no writes from it.",
+                        "10.0.1.2 is connected to the leader, but does not accept writes from it.",
                         "Do not replace it.",
                         "systemctl stop etcd2.service")
                 .doesNotContain("I do not know why");
@@ -63,7 +63,19 @@ class UnknownCauseTest {
 
     @Test
     void a_member_that_is_still_applying_its_log_is_not_stopped() {
-        assertThat(withOlderTerm(20)).doesNotContain("takes no writes", "systemctl stop");
+        assertThat(withOlderTerm(20)).doesNotContain("does not accept writes", "systemctl stop");
+    }
+
+    @Test
+    void a_member_that_runs_and_times_out_is_not_called_down() {
+        var seen = Scene.of(3)
+                .silent(2, EndpointView.Silence.TIMEOUT, "no answer within 2 s")
+                .state();
+        assertThat(new DiagnoseQuestion()
+                        .answer(Optional.empty(), seen, Planner.NONE)
+                        .text())
+                .contains("10.0.1.2 is running, but did not answer in time")
+                .doesNotContain("is down");
     }
 
     private static String withOlderTerm(long applied) {

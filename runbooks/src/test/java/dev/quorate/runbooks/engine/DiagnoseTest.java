@@ -140,8 +140,8 @@ class DiagnoseTest {
 
         assertThat(report().text())
                 .contains(
-                        "Either the hosts are down, or the network is split",
-                        "Is one of 10.0.1.1 and 10.0.1.2 coming back?");
+                        "is either down, or cut off by a network partition",
+                        "Can at least one of 10.0.1.1 and 10.0.1.2 be brought back online?");
         assertThat(report().buttons()).isEmpty();
     }
 

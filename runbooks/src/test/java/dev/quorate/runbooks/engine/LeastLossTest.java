@@ -49,7 +49,7 @@ class LeastLossTest {
 
             var answer = bot.answer("alice", "diagnose");
 
-            assertThat(answer.contains("Put it back there")).as(answer).isEqualTo(isAdvised);
+            assertThat(answer.contains("move it back into place")).as(answer).isEqualTo(isAdvised);
             assertThat(answer).contains("recover cluster from " + (isAdvised ? "10.0.1.2" : "10.0.1.1"));
         }
     }

@@ -99,7 +99,9 @@ class NextStepTest {
 
             assertThat(answer)
                     .containsSubsequence(
-                            "Is one of 10.0.1.2 and 10.0.1.3 coming back?", "If so: Check the power", "If not: ");
+                            "Can at least one of 10.0.1.2 and 10.0.1.3 be brought back online?",
+                            "If so: Check the power",
+                            "If not: ");
             assertThat(lastLine(answer)).isEqualTo("recover cluster from 10.0.1.1 lost 10.0.1.2,10.0.1.3");
             assertThat(follows(bot, lastLine(answer))).startsWith("done: ");
         }
@@ -141,7 +143,7 @@ class NextStepTest {
 
             assertThat(bot.refusal("alice", "replace member 10.0.1.2" + WHY))
                     .doesNotContain("10.0.1.2,10.0.1.4")
-                    .contains("Is 10.0.1.4 coming back?", "`remove member 10.0.1.4`");
+                    .contains("Can 10.0.1.4 be brought back online?", "`remove member 10.0.1.4`");
         }
     }
 
@@ -153,7 +155,7 @@ class NextStepTest {
             bot.interceptor.before("Start", () -> bot.cluster.powerOff(2));
 
             assertThat(follows(bot, "replace member 10.0.1.2"))
-                    .containsSubsequence("Is 10.0.1.2 coming back?", "`retry ", "If not: ", "`abort ");
+                    .containsSubsequence("Can 10.0.1.2 be brought back online?", "`retry ", "If not: ", "`abort ");
             for (var aborts = 0; aborts < 2; aborts++) {
                 var told = bot.told();
                 bot.says("bob", "abort");
@@ -165,7 +167,7 @@ class NextStepTest {
                     .last()
                     .isInstanceOf(RunEvent.Closed.class);
             assertThat(bot.answer("alice", "diagnose"))
-                    .contains("A plan of mine has left 10.0.1.2 out of the cluster.");
+                    .contains("10.0.1.2 is missing from the cluster, because an earlier plan");
         }
     }
 
@@ -195,7 +197,7 @@ class NextStepTest {
                 bot.cluster.kill(1);
             });
 
-            assertThat(follows(bot, "recover cluster from 10.0.1.1")).contains("10.0.1.1 needs a plan of its own.");
+            assertThat(follows(bot, "recover cluster from 10.0.1.1")).contains("Repairing 10.0.1.1 takes a new plan.");
 
             var told = bot.told();
             bot.says("bob", "retry");
@@ -284,7 +286,7 @@ class NextStepTest {
 
             assertThat(cause).contains("10.0.1.2");
             assertThat(bot.answer("alice", question))
-                    .containsSubsequence("has halted", cause, "Is 10.0.1.2 coming back?");
+                    .containsSubsequence("has halted", cause, "Can 10.0.1.2 be brought back online?");
         }
     }
 }

@@ -21,7 +21,7 @@ sealed interface Instruction {
 
     Pattern ADDRESS = Pattern.compile("10\\.0\\.1\\.(\\d+)");
     Pattern FOR_GOOD = Pattern.compile("(?i)if (?:(?!\\. ).)*(?:for good|stays? off|are lost)[^`]*`[^`]*`");
-    Pattern CHOICE = Pattern.compile("(?s)Is .*? coming back\\?.*?If so: (.*)If not: (.*)");
+    Pattern CHOICE = Pattern.compile("(?s)Can [^?]*? be brought back online\\?.*?If so: (.*)If not: (.*)");
 
     /// A command stands in backticks or on a line of its own. One with a placeholder has capitals.
     Pattern ANY = Pattern.compile(
@@ -30,7 +30,7 @@ sealed interface Instruction {
                     + " (?:owner|peer)|(?:abort|retry|resume) )(?:[^`A-Z\\n"
                     + "]|(?<=\\d)[TZ])*)(?:`|$)|(?:`|^  )(?<shell>(?:systemctl stop|chown -R|mount /|systemctl start"
                     + " /|systemctl daemon-reload|mv -nT|rm -f /run)[^`\\n"
-                    + "]*)|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?: and"
+                    + "]*)|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?:(?:,| and)"
                     + " 10\\.0\\.1\\.\\d+)*)|raise quota-backend-bytes to at least (?<quota>\\d+)|(?<!first )[Ii]nstall"
                     + " (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
 

@@ -118,7 +118,7 @@ class ScriptedNightsTest {
             }
         };
 
-        endsWell(night, stage, "etcd began there with an empty disk");
+        endsWell(night, stage, "etcd started there with an empty data directory");
     }
 
     private static void endsWell(Night night, String words) {

@@ -35,7 +35,7 @@ class HiddenMembersTest {
             assertThat(bot.answer("bob", "health")).contains("has a quorum").doesNotContain("recover cluster");
             for (var host : bot.interceptor.hidden) {
                 assertThat(bot.refusal("bob", "recover cluster from " + host + WHY))
-                        .contains("only I cannot reach it", "Stop nothing.");
+                        .contains("but I cannot reach it", "Do not stop any member.");
             }
         }
     }

@@ -24,7 +24,7 @@ public final class BotLoginDetector implements Detector {
             Layer.BOT,
             Severity.CRITICAL,
             "The bot gets `permission denied` from members that run.",
-            "Authentication is on, and the bot has no user, a wrong password, or a token that etcd does not take.",
+            "Authentication is on, and the bot has no user, a wrong password, or a token that etcd" + " rejects.",
             "Correct `auth` in the bot's configuration.");
     static final Code LACKS_ROLE = new Code(
             "bot-lacks-role",
@@ -34,7 +34,7 @@ public final class BotLoginDetector implements Detector {
             "The bot's user does not have the role `root`.",
             "Grant the role.");
 
-    private static final String BOT_FAULT_NOTE = "This is my own trouble. The cluster may be well.";
+    private static final String BOT_FAULT_NOTE = "The problem is on my side. The cluster itself may be healthy.";
 
     @Override
     public List<Code> codes() {
@@ -60,7 +60,7 @@ public final class BotLoginDetector implements Detector {
                         && seen.exam().of(silent.endpoint()).isPresent())
                 .findFirst()
                 .map(silent -> LOGIN_REFUSED
-                        .at(new Subject.Bot(), "etcd does not let me in.")
+                        .at(new Subject.Bot(), "etcd refuses my login.")
                         .shownBy(Clue.read(silent.evidence().at(), silent.endpoint() + ": " + silent.why() + "."))
                         .curedBy(new Cure.ByHand("Check auth.username and auth.password-file in my configuration, and"
                                 + " that this user has the role root. If the login was only slow, ask again.")));
@@ -77,7 +77,7 @@ public final class BotLoginDetector implements Detector {
         var found = switch (denial) {
             case NO_USER ->
                 LOGIN_REFUSED
-                        .at(bot, "etcd asks for a login, and my configuration has none.")
+                        .at(bot, "etcd asks for a login, but my configuration has none.")
                         .curedBy(new Cure.ByHand("Add auth.username and auth.password-file to this cluster in my"
                                 + " configuration, and restart me. The user needs the role root."));
             case WRONG_PASSWORD ->
@@ -87,14 +87,14 @@ public final class BotLoginDetector implements Detector {
                                 + " auth.password-file names in my configuration. I read it at each login."));
             case TOKEN_REFUSED ->
                 LOGIN_REFUSED
-                        .at(bot, "etcd takes my password, and then refuses the token that it gave me.")
+                        .at(bot, "etcd accepts my password, but then refuses the token that it gave me.")
                         .curedBy(new Cure.ByHand("Check that all members have the same --auth-token, and that their"
                                 + " clocks are right."));
             case NOT_ROOT ->
                 LACKS_ROLE
                         .at(bot, "My user " + user + " does not have etcd's role root.")
                         .curedBy(new Cure.ByHand(
-                                "Grant it as etcd's root, with the endpoint and certificates that you always use.",
+                                "Grant the role as etcd's root user. Add your usual endpoint and certificate options.",
                                 "etcdctl --user=root user grant-role " + Formats.quoteForShell(user) + " root"));
         };
         return found.shownBy(

@@ -30,7 +30,7 @@ public final class BotNetworkDetector implements Detector {
             Layer.BOT,
             Severity.CRITICAL,
             "A member closes each connection of the bot.",
-            "The endpoint says http where the member speaks https, or the reverse.",
+            "The endpoint says http but the member uses https, or the reverse.",
             "Correct `endpoints` in the bot's configuration.");
     static final Code CANNOT_RESOLVE = new Code(
             "bot-cannot-resolve",
@@ -45,16 +45,17 @@ public final class BotNetworkDetector implements Detector {
             Severity.CRITICAL,
             "No endpoint and no host answers.",
             "The bot's own network is down, or all hosts are.",
-            "Ask etcd from another machine, before anything is changed.");
+            "Test etcd from another machine before you change anything.");
     static final Code CLIENT_PORT_BLOCKED = new Code(
             "bot-blocked-from-client-port",
             Layer.BOT,
             Severity.CRITICAL,
-            "A member seems down, while its host or its peers show that it runs.",
-            "A firewall closes the client port to the bot, or etcd listens elsewhere.",
-            "Open the way, or correct the endpoint. Stop nothing.");
+            "A member seems down, but its host or its peers show that it is running.",
+            "A firewall blocks the bot from the client port, or etcd listens on another address.",
+            "Open the port, or correct the endpoint. Do not stop any member.");
 
-    private static final String BOT_FAULT_NOTE = "I cannot see what is behind it. The cluster may be well.";
+    private static final String BOT_FAULT_NOTE =
+            "Until this is fixed, I cannot check etcd there. The cluster itself may be healthy.";
 
     @Override
     public List<Code> codes() {
@@ -98,10 +99,11 @@ public final class BotNetworkDetector implements Detector {
         }
         var right = isTls(wrong.getFirst()) ? "http" : "https";
         var urls = wrong.stream().map(member -> member.view().endpoint()).toList();
-        var summary = "My configuration has " + Amounts.list(urls) + ", but etcd speaks " + right + " there.";
+        var summary = "My configuration has " + Amounts.list(urls) + ", but etcd uses " + right + " there.";
         var rest = right.equals("https")
-                ? "add tls with etcd's CA, and restart me."
-                : "take tls out, and restart me. If etcd should speak TLS, correct its --listen-client-urls instead.";
+                ? "add a tls section with etcd's CA, and restart me."
+                : "remove the tls section, and restart me. If etcd should use TLS, correct its"
+                        + " --listen-client-urls instead.";
         return Optional.of(WRONG_SCHEME
                 .at(chooseSubject(wrong), summary)
                 .meaning(BOT_FAULT_NOTE)
@@ -125,8 +127,8 @@ public final class BotNetworkDetector implements Detector {
                 .at(chooseSubject(lost), "I cannot resolve " + Amounts.list(names) + ".")
                 .meaning(others ? "Either the name is wrong, or it was deleted with its host." : BOT_FAULT_NOTE)
                 .curedBy(new Cure.ByHand(
-                        "Try it on my machine. Then repair the DNS entry or /etc/resolv.conf, or put the address into"
-                                + " my endpoints.",
+                        "Test the name on my machine. Then repair the DNS entry or /etc/resolv.conf, or put the"
+                                + " address into my endpoints.",
                         "getent hosts " + names.getFirst())));
     }
 
@@ -143,14 +145,14 @@ public final class BotNetworkDetector implements Detector {
             return Optional.empty();
         }
         return Optional.of(REACHES_NOTHING
-                .at(new Subject.Bot(), "Nothing of this cluster answers me, not even with a refusal.")
+                .at(new Subject.Bot(), "I get no answer from any host of this cluster, not even a refused connection.")
                 .shownBy(
                         silent.stream().map(BotNetworkDetector::describeSilence).toList())
-                .meaning("Either my own network is cut off, or all members are down or stalled. If clients still work,"
-                        + " it is my network.")
+                .meaning("Either my own network is cut off, or all members are down or stalled. If clients still"
+                        + " work, the problem is my network.")
                 .curedBy(new Cure.ByHand(
-                        "Stop nothing yet. Ask from a client's machine: any answer, also a TLS error, means that the"
-                                + " fault is between me and the cluster.",
+                        "Do not stop any member yet. Run this on a client's machine. Any answer, even a TLS"
+                                + " error, means that the fault is between me and the cluster.",
                         "curl -m 5 " + silent.getFirst().view().endpoint() + "/version")));
     }
 
@@ -169,10 +171,11 @@ public final class BotNetworkDetector implements Detector {
         return Optional.of(CLIENT_PORT_BLOCKED
                 .at(chooseSubject(blocked), summary)
                 .shownBy(describeSilence(first), findSignOfLife(first).orElseThrow())
-                .meaning("Either a firewall is in my way, or etcd listens at another address. Other clients may be"
-                        + " shut out too. A restart or a replacement would not help.")
+                .meaning("Either a firewall blocks me, or etcd listens on another address. Other clients may be"
+                        + " blocked too. A restart or a replacement would not help.")
                 .curedBy(new Cure.ByHand(
-                        "On " + first.host() + ", see where etcd listens and what the firewall says. Then open the"
+                        "On " + first.host()
+                                + ", check the addresses that etcd listens on, and the firewall rules. Then open the"
                                 + " port to my machine, or correct " + first.locateSetting("listen-client-urls") + ".",
                         "ss -ltnp | grep etcd",
                         "{ nft list ruleset; iptables-save; } 2>/dev/null | grep -w " + port)));

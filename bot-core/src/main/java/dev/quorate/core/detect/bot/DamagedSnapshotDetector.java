@@ -47,11 +47,12 @@ public final class DamagedSnapshotDetector implements Detector {
         var restoreTest = damaged.proof().orElseThrow();
         var usable = seen.catalog().latest().map(one -> "The newest usable one is " + one.describeAge(seen.at()) + ".");
         var cure = seen.health() instanceof ClusterHealth.Clear
-                ? new Cure.Command("Check my disk, then:", BotCommand.SAVE_SNAPSHOT)
-                : new Cure.ByHand("Check my disk.");
+                ? new Cure.Command(
+                        "Check the disk of my own machine. Then take a new snapshot:", BotCommand.SAVE_SNAPSHOT)
+                : new Cure.ByHand("Check the disk of my own machine.");
         return DAMAGED.inCluster("My newest snapshot is damaged.")
                 .shownBy(Clue.read(restoreTest.at(), damaged.fileName() + ": " + restoreTest.detail()))
-                .meaning(usable.orElse("I have no usable one."))
+                .meaning(usable.orElse("I have no usable snapshot."))
                 .curedBy(cure);
     }
 }

@@ -18,9 +18,9 @@ public final class HostLoginDetector implements Detector {
             "host-not-checked",
             Layer.BOT,
             Severity.NOTE,
-            "A member is up, and Quorate says nothing of its host.",
-            "Its SSH login or sudo does not work there.",
-            "Repair the login. `quorate check` tries it.");
+            "A member is up, but Quorate cannot inspect its host.",
+            "Quorate's SSH login or sudo does not work there.",
+            "Repair the login. `quorate check` tests it.");
 
     @Override
     public List<Code> codes() {

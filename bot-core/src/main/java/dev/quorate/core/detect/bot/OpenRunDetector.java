@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.bot;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
@@ -22,16 +23,16 @@ public final class OpenRunDetector implements Detector {
             "own-run-halted",
             Layer.BOT,
             Severity.CRITICAL,
-            "Members are stopped or masked, and nobody knows why.",
-            "One of Quorate's own plans stopped half way.",
+            "Members are stopped or masked, and no operator did that.",
+            "One of Quorate's own plans stopped halfway.",
             "`resume` or `retry` finishes the plan, `abort` undoes it.");
     public static final Code RUN_UNDER_WAY = new Code(
             "own-run",
             Layer.BOT,
             Severity.WARNING,
-            "A member is down or a learner while a plan runs.",
+            "A member is down, or is a learner, while a plan runs.",
             "The plan stops and starts members.",
-            "Wait for it.");
+            "Wait until the plan ends.");
 
     static final Code LEFT_MASKED = new Code(
             "left-masked",
@@ -59,10 +60,13 @@ public final class OpenRunDetector implements Detector {
 
     private static Finding leftMaskedFinding(ObservedHost host) {
         return LEFT_MASKED
-                .on(host.address(), "A plan of mine has stopped and masked etcd on " + host.address() + ".")
+                .on(
+                        host.address(),
+                        "etcd on " + host.address()
+                                + " is stopped and masked, because an earlier plan left it that way.")
                 .meaning("`status` shows whether that plan is still open.")
                 .curedBy(new Cure.Command(
-                        "If it is over, lift the mask. I compare the data before any start:",
+                        "If that plan has ended, unmask and start etcd. I check its data before the start:",
                         BotCommand.start(host.address())));
     }
 
@@ -88,7 +92,9 @@ public final class OpenRunDetector implements Detector {
                 .shownBy(run.failure().isEmpty() ? List.of() : List.of(new Clue(run.since(), run.failure(), true)))
                 .shownBy(Clue.read(
                         run.since(),
-                        hosts.isEmpty() ? "it has changed no host" : "it has changed " + String.join(", ", hosts)))
-                .meaning(("No other plan can run until it ends. " + run.abort()).strip());
+                        hosts.isEmpty()
+                                ? "The plan has not changed any host."
+                                : "So far, the plan has made changes on " + Amounts.list(hosts) + "."))
+                .meaning(("No other plan can run until this one is finished or aborted. " + run.abort()).strip());
     }
 }

@@ -28,7 +28,7 @@ public final class SlowBotDetector implements Detector {
             Severity.CRITICAL,
             "Quorate cannot tell whether a member is up.",
             "The bot gets so little CPU that it misses even its longer deadlines.",
-            "Give the bot more CPU. Stop nothing in the cluster.");
+            "Give the bot more CPU. Do not stop any member.");
     static final Code SLOW = new Code(
             "bot-slow",
             Layer.BOT,
@@ -50,8 +50,8 @@ public final class SlowBotDetector implements Detector {
         if (lost.compareTo(MIN_REPORTED_STALL) < 0) {
             return Optional.empty();
         }
-        var summary = "My own machine is short of CPU and held me up for " + Amounts.duration(lost)
-                + " of the last minute, so I wait longer for answers.";
+        var summary = "My own machine is short of CPU: I was stalled for " + Amounts.duration(lost)
+                + " of the last minute, so my answers may be slow. This does not affect etcd.";
         return Optional.of(SLOW.at(new Subject.Bot(), summary).curedBy(new Cure.ByHand(CURE)));
     }
 
@@ -101,7 +101,8 @@ public final class SlowBotDetector implements Detector {
                         .flatMap(member -> member.silence().stream())
                         .map(silent -> Clue.read(silent.evidence().at(), silent.why() + "."))
                         .toList())
-                .meaning("This is my own trouble. etcd may be well there, so stop and replace nothing.")
+                .meaning("The problem is on my side. etcd may be healthy there, so do not stop or replace any"
+                        + " member.")
                 .curedBy(new Cure.ByHand(CURE));
     }
 }

@@ -27,14 +27,14 @@ public final class SnapshotFaultDetector implements Detector {
             Severity.WARNING,
             "A scheduled snapshot was missed.",
             "The bot's disk is full, or no member could send one.",
-            "Remove the cause that the finding names. The bot keeps trying.");
+            "Fix the cause that the finding names. The bot keeps trying.");
     static final Code NOT_COPIED = new Code(
             "snapshot-not-copied",
             Layer.CLUSTER,
             Severity.WARNING,
             "New snapshots are only on the bot's disk.",
             "The off-site storage hangs, is full, or refuses the bot.",
-            "`quorate check` on the bot's machine.");
+            "Run `quorate check` on the bot's machine.");
     static final Code NOT_TESTED = new Code(
             "snapshot-not-tested",
             Layer.CLUSTER,
@@ -54,7 +54,8 @@ public final class SnapshotFaultDetector implements Detector {
             Layer.CLUSTER,
             Severity.WARNING,
             "The newest snapshot has an unknown cluster id.",
-            "The cluster was founded anew, or two clusters share a place for snapshots.",
+            "The cluster was created again from scratch, or two clusters store their snapshots in"
+                    + " the same location.",
             "Check `endpoints`, `cluster-id` and where the snapshots are kept.");
     static final Code LOGIN_FAILS = new Code(
             "snapshot-login-fails",
@@ -97,23 +98,23 @@ public final class SnapshotFaultDetector implements Detector {
                 SNAPSHOT_LATE
                         .inCluster("A scheduled snapshot of " + seen.name() + " was missed: " + why + ".")
                         .meaning(describeAge("usable snapshot", catalog.latest(), seen))
-                        .curedBy(new Cure.ByHand("Remove that cause. I keep trying to take the snapshot."));
+                        .curedBy(new Cure.ByHand("Fix that cause. I keep trying to take the snapshot."));
             case COPY ->
                 NOT_COPIED
                         .inCluster("I cannot copy snapshots of " + seen.name() + " to " + why + ".")
-                        .meaning("New ones are only on my own disk. I keep trying.")
+                        .meaning("New snapshots exist only on my own disk. I keep trying.")
                         .curedBy(new Cure.ByHand("On my machine, run:", "quorate check"));
             case RESTORE_TEST ->
                 NOT_TESTED
                         .inCluster("Snapshots of " + seen.name() + " get no restore test: " + why + ".")
-                        .meaning(describeAge("snapshot that passed one", catalog.lastRestoreTested(), seen))
+                        .meaning(describeAge("snapshot that passed a restore test", catalog.lastRestoreTested(), seen))
                         .curedBy(new Cure.ByHand("Check the memory and the disk space on my machine."));
             case FOLDER ->
                 FOLDER_UNUSABLE
                         .inCluster("I cannot test or delete snapshots of " + seen.name() + ": " + why + ".")
                         .meaning("Old snapshots may fill my disk.")
                         .curedBy(new Cure.ByHand("Check the owner and the free space of snapshots/" + seen.name()
-                                + " in my store's folder."));
+                                + " in the folder that holds my database."));
         };
     }
 
@@ -124,7 +125,7 @@ public final class SnapshotFaultDetector implements Detector {
 
     private static Finding otherClusterFinding(Snapshot newest, ClusterState seen) {
         var cluster = newest.provenance().cluster().orElseThrow();
-        var evidence = newest.fileName() + " is of cluster " + cluster + ", not of "
+        var evidence = newest.fileName() + " is from cluster " + cluster + ", not from "
                 + seen.lineage().words();
         return OTHER_CLUSTER
                 .inCluster("The newest snapshot of " + seen.name() + " has another cluster id.")
@@ -141,7 +142,7 @@ public final class SnapshotFaultDetector implements Detector {
                         .inCluster(
                                 "A restore from the latest snapshot would lock me out: " + fails.describeCause() + ".")
                         .meaning("Keep root's old password for as long as you keep " + latest.fileName() + ".")
-                        .curedBy(new Cure.Command("Take a snapshot with the present users:", BotCommand.SAVE_SNAPSHOT)))
+                        .curedBy(new Cure.Command("Take a snapshot with the current users:", BotCommand.SAVE_SNAPSHOT)))
                 : Optional.empty();
     }
 }

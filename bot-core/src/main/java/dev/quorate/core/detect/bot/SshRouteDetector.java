@@ -26,8 +26,8 @@ public final class SshRouteDetector implements Detector {
             Layer.BOT,
             Severity.CRITICAL,
             "Quorate reaches no host behind a jump host.",
-            "The jump host is down, or refuses the bot's login or its forwarding.",
-            "Repair the jump host. Stop nothing in the cluster.");
+            "The jump host is down, or refuses the bot's login or port forwarding.",
+            "Repair the jump host. Do not stop any member.");
 
     static final Code TUNNEL_CLOSED = new Code(
             "bot-tunnel-closed",
@@ -35,7 +35,7 @@ public final class SshRouteDetector implements Detector {
             Severity.CRITICAL,
             "Quorate cannot reach etcd's API through SSH.",
             "sshd is down, refuses the bot's login, or forbids forwarding.",
-            "Repair the login, or allow the forwarding. Stop nothing in the cluster.");
+            "Repair the login, or allow the forwarding. Do not stop any member.");
 
     /// One host that the bot cannot get to.
     private record CutOffHost(Address host, Code code, String why, String instead) {}
@@ -68,8 +68,8 @@ public final class SshRouteDetector implements Detector {
                 var host = view.endpoint().address();
                 var instead = seen.host(host).orElse(null) instanceof HostView.Unreached gone
                         ? gone.instead()
-                        : "Allow it in sshd_config (AllowTcpForwarding, PermitOpen), and for my key in authorized_keys"
-                                + " (port-forwarding, permitopen). If it is allowed, read sshd's log.";
+                        : "Allow port forwarding in sshd_config (AllowTcpForwarding, PermitOpen), and for my key in"
+                                + " authorized_keys (port-forwarding, permitopen). If it is allowed, read sshd's log.";
                 hidden.put(host, new CutOffHost(host, TUNNEL_CLOSED, silent.why(), instead));
             }
         }
@@ -92,10 +92,10 @@ public final class SshRouteDetector implements Detector {
         var hosts = Amounts.list(hidden.stream().map(CutOffHost::host).toList());
         var isJump = first.code().equals(JUMP_HOST);
         var summary = isJump
-                ? "My way to " + hosts + " ends at a jump host."
-                : "My SSH tunnel to etcd on " + hosts + " is closed.";
+                ? "I cannot reach " + hosts + ", because the SSH connection through the jump host fails."
+                : "I cannot open an SSH tunnel to etcd on " + hosts + ".";
         var meaning = hidden.stream().anyMatch(one -> isSilent(one.host(), seen))
-                ? "This is my own trouble. etcd may be well there, so stop and replace nothing."
+                ? "The problem is on my side. etcd may be healthy there, so do not stop or replace any" + " member."
                 : "etcd is not affected, but I cannot check or repair these hosts.";
         var reasons = hidden.stream().map(CutOffHost::why).distinct();
         var hint = isJump ? " To use another jump host, change `ssh.jump` and reload me." : "";

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class BotCertificateDetector implements Detector {
     private static final String SYMPTOM = "The bot fails in the TLS handshake with every member.";
     private static final String RENEWAL_ADVICE =
-            "Put a new client certificate into that file. The bot needs no restart.";
+            "Put a new client certificate into that file. The bot does not need a restart.";
 
     static final Code UNUSABLE = new Code(
             "bot-certificate-unusable",
@@ -32,7 +32,7 @@ public final class BotCertificateDetector implements Detector {
             Severity.CRITICAL,
             SYMPTOM,
             "One of the bot's TLS files cannot be read, or its key belongs to another certificate.",
-            "Put the right file there.");
+            "Replace the file with the correct one.");
     static final Code EXPIRED = new Code(
             "bot-certificate-expired",
             Layer.BOT,
@@ -52,18 +52,18 @@ public final class BotCertificateDetector implements Detector {
             Layer.BOT,
             Severity.CRITICAL,
             SYMPTOM,
-            "The bot has no client certificate, one from another authority, or one that is not for clients.",
+            "The bot has no client certificate, one from another CA, or one that is not for clients.",
             RENEWAL_ADVICE);
     static final Code WRONG_CA = new Code(
             "bot-ca-does-not-fit",
             Layer.BOT,
             Severity.CRITICAL,
             SYMPTOM,
-            "The bot's CA file has not signed the members' certificates.",
-            "Give the bot the cluster's CA file, if the cluster's authority was really changed.");
+            "The members' certificates are not signed by a CA in the bot's CA file.",
+            "Give the bot the cluster's CA file, if the cluster's CA was changed on purpose.");
 
     private static final Subject BOT = new Subject.Bot();
-    private static final String BOT_FAULT_NOTE = "This is my own trouble. It says nothing about the cluster.";
+    private static final String BOT_FAULT_NOTE = "The problem is on my side. The cluster itself may be healthy.";
 
     @Override
     public List<Code> codes() {
@@ -115,13 +115,15 @@ public final class BotCertificateDetector implements Detector {
                                 BOT,
                                 "My key " + identity.keyPath() + " does not belong to my certificate "
                                         + identity.certificate().path() + ".")
-                        .curedBy(new Cure.ByHand("Copy both files of one pair to my machine. I need no restart.")));
+                        .curedBy(new Cure.ByHand(
+                                "Copy a matching certificate and key to my machine. You do not need to restart me.")));
         }));
     }
 
     private static Cure adviseFileAccess(String path) {
         return new Cure.ByHand(
-                "On my machine, see that the file is there, is PEM without a passphrase, and that my user may read it.",
+                "On my machine, check that the file exists, is in PEM format without a passphrase, and"
+                        + " can be read by my user.",
                 "namei -l " + Formats.quoteForShell(path));
     }
 
@@ -143,8 +145,8 @@ public final class BotCertificateDetector implements Detector {
                         .at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
                         .shownBy(Clue.read(seen.at(), "My clock says " + Utc.day(seen.at()) + "."))
                         .curedBy(new Cure.ByHand(
-                                "Check the clocks of my machine and of the one that signed it. If mine is"
-                                        + " right, have the certificate signed again.",
+                                "Check the clocks of my machine and of the machine that signed the certificate. If mine"
+                                        + " is right, have the certificate signed again.",
                                 "timedatectl")))
                 : Optional.empty();
     }
@@ -162,7 +164,7 @@ public final class BotCertificateDetector implements Detector {
                                 ? "."
                                 : " from " + Formats.sanitizeName(String.join(" or ", wanted)) + "."));
         if (own.identity().isEmpty()) {
-            return Optional.of(REFUSED.at(BOT, "etcd asks for a client certificate, and my configuration has none.")
+            return Optional.of(REFUSED.at(BOT, "etcd asks for a client certificate, but my configuration has none.")
                     .shownBy(asks)
                     .curedBy(new Cure.ByHand(
                             "Add tls.cert and tls.key to this cluster in my configuration, and restart me.")));
@@ -178,7 +180,7 @@ public final class BotCertificateDetector implements Detector {
 
     private static String explainRefusal(CertificateChain chain, List<String> wanted, Credentials own) {
         if (!chain.servesClient()) {
-            return "It lacks the usage clientAuth.";
+            return "It lacks the extended key usage clientAuth.";
         }
         var named = wanted.isEmpty() || chain.each().stream().anyMatch(link -> wanted.contains(link.issuer()));
         var namesake = own.authority()
@@ -187,8 +189,8 @@ public final class BotCertificateDetector implements Detector {
                         wanted.contains(ca.subject()) && ca.subject().equals(chain.issuer()) && !chain.isSignedBy(ca))
                 .isPresent();
         if (!named || namesake) {
-            return "It is from another authority, " + (namesake ? "also named " : "")
-                    + Formats.sanitizeName(chain.issuer()) + ".";
+            return "It is from another CA, " + (namesake ? "also named " : "") + Formats.sanitizeName(chain.issuer())
+                    + ".";
         }
         return "It may be revoked or have a name that is not allowed, or etcd has not restarted since its CA was"
                 + " changed. etcd's log gives the reason after \"rejected connection\".";
@@ -210,14 +212,13 @@ public final class BotCertificateDetector implements Detector {
                         .map(path -> path + " of " + member.host()))
                 .findFirst()
                 .orElse("the cluster's CA certificate");
-        var evidence = first.dialed() + " shows one from "
+        var evidence = first.dialed() + " presents a certificate from "
                 + Formats.sanitizeName(first.shown().issuer()) + ". My file holds "
-                + Formats.sanitizeName(ca.subject()) + " of " + Utc.day(ca.from()) + ".";
-        return Optional.of(
-                WRONG_CA.at(BOT, "My CA file " + file + " has not signed the certificates that the members show.")
-                        .shownBy(Clue.read(members.getFirst().seen().at(), evidence))
-                        .curedBy(new Cure.ByHand("Check that my endpoints are this cluster's. Then copy " + source
-                                + " to " + file + " on my machine. I need no restart.")));
+                + Formats.sanitizeName(ca.subject()) + ", valid from " + Utc.day(ca.from()) + ".";
+        return Optional.of(WRONG_CA.at(BOT, "The members' certificates are not signed by a CA in my file " + file + ".")
+                .shownBy(Clue.read(members.getFirst().seen().at(), evidence))
+                .curedBy(new Cure.ByHand("Check that my endpoints belong to this cluster. Then copy " + source + " to "
+                        + file + " on my machine. You do not need to restart me.")));
     }
 
     /// A new certificate for the bot alone would not get it in, and the plan ends with the commands for one.
@@ -225,7 +226,8 @@ public final class BotCertificateDetector implements Detector {
         return CertificateExpiryDetector.findExpiredOnMembers(seen)
                         .anyMatch(finding -> finding.cures().getFirst().isCommand(BotCommand.RENEW_CERTIFICATES))
                 ? new Cure.Command(
-                        "Renew the members' certificates first. The plan also gives the commands for my own.",
+                        "Renew the members' certificates first. The plan also gives the commands to renew my own"
+                                + " certificate.",
                         BotCommand.RENEW_CERTIFICATES)
                 : BotCertificateRenewal.advise(identity, seen);
     }

@@ -26,13 +26,14 @@ public final class BotCertificateRenewal {
         // A file that holds the key too must not be written over.
         if (signing.isPresent() && !own.keyPath().equals(file)) {
             return new Cure.ByHand(
-                    "Have etcd's CA sign a new one. I need no restart. On my machine, as somebody who may read my"
-                            + " key and use SSH:",
+                    "Have etcd's CA sign a new certificate. You do not need to restart me. Run this on my"
+                            + " machine, as a user who can read my key and use SSH:",
                     "new=$(" + request + " | " + signing.get() + ") && echo \"$new\" >" + path);
         }
         return new Cure.ByHand(
-                "Have etcd's CA sign a new one with the usage clientAuth, and let it replace the certificate in " + file
-                        + ". I need no restart. On my machine, this prints the request:",
+                "Have etcd's CA sign a new certificate with the usage clientAuth, and use it to replace"
+                        + " the certificate in " + file
+                        + ". You do not need to restart me. On my machine, this prints the signing request:",
                 request);
     }
 

@@ -32,27 +32,27 @@ import java.util.stream.Stream;
 /// Certificates that have expired, will soon, or are not valid yet.
 public final class CertificateExpiryDetector implements Detector {
     private static final Pattern EXPIRED_LINE = Pattern.compile("certificate has expired");
-    private static final String RENEWAL_ADVICE = "`renew certificates`. etcd needs no restart.";
+    private static final String RENEWAL_ADVICE = "`renew certificates`. etcd does not need a restart.";
 
     public static final Code EXPIRED = new Code(
             "certificate-expired",
             Layer.HOST,
             Severity.CRITICAL,
             "`x509: certificate has expired`, often only after a restart.",
-            "A certificate of a member, or its authority's, has expired.",
+            "A certificate of a member, or of its CA, has expired.",
             RENEWAL_ADVICE);
     static final Code NOT_YET_VALID = new Code(
             "certificate-not-yet-valid",
             Layer.HOST,
             Severity.CRITICAL,
             "`x509: certificate has expired or is not yet valid`.",
-            "A certificate begins in the future: a clock is or was wrong.",
+            "A certificate's validity starts in the future, because a clock is or was wrong.",
             "Correct the clock, or have the certificate signed again.");
     static final Code EXPIRING = new Code(
             "certificate-expiring",
             Layer.CLUSTER,
             Severity.NOTE,
-            "None yet.",
+            "No symptom yet.",
             "A certificate of a member or of the bot expires within 30 days.",
             RENEWAL_ADVICE);
 
@@ -113,12 +113,15 @@ public final class CertificateExpiryDetector implements Detector {
         var names = (expired.stream().allMatch(MemberCertificate::isFile) ? what : "") + listNames(expired);
         var summary = "On " + member.host() + ", " + names + " expired on " + Utc.day(earliestExpiry(expired)) + ".";
         var impact = member.isServing()
-                ? "Open connections go on, and new ones fail. Do not restart etcd before the renewal."
-                : "New connections fail. That harms no data, and needs no replacement or recovery.";
+                ? "Existing connections still work, but new ones fail. Do not restart etcd before the" + " renewal."
+                : "New connections fail. No data is harmed, and no replacement or recovery is needed.";
         return EXPIRED.on(member.host(), summary)
                 .as(!matters ? Severity.NOTE : member.isServing() ? Severity.WARNING : Severity.CRITICAL)
                 .shownBy(member.logEvidence(EXPIRED_LINE))
-                .meaning(matters ? impact : "etcd does not need it. Scripts that use it fail.")
+                .meaning(
+                        matters
+                                ? impact
+                                : "etcd itself does not use this certificate, but scripts that use it will fail.")
                 .curedBy(adviseRenewal(member, expired));
     }
 
@@ -129,7 +132,7 @@ public final class CertificateExpiryDetector implements Detector {
                 .on(member.host(), summary)
                 .as(member.isServing() ? Severity.WARNING : Severity.CRITICAL)
                 .shownBy(member.logEvidence(EXPIRED_LINE))
-                .meaning("New connections fail until then. That harms no data.")
+                .meaning("New connections fail until then. No data is harmed.")
                 .curedBy(new Cure.ByHand(
                         "Check the clock on " + member.host() + ". If it is right, the signer's clock was wrong: have"
                                 + " the certificate signed again.",
@@ -143,10 +146,10 @@ public final class CertificateExpiryDetector implements Detector {
                 .filter(MemberCertificate::isAuthority)
                 .findFirst()
                 .ifPresent(ca -> cures.add(new Cure.ByHand(
-                        "Sign the authority " + ca.name()
-                                + " again with its own key, so that all certificates stay valid. Put it on every"
-                                + " member and client. etcd reads a CA only at its start, so then restart one member"
-                                + " after the other.",
+                        "Sign the CA certificate " + ca.name()
+                                + " again with its own key, so that all certificates stay valid. Put it on every member"
+                                + " and client. etcd reads its CA file only at startup, so then restart one member at a"
+                                + " time.",
                         ca.inspectCommand())));
         if (!leaves.isEmpty()) {
             cures.add(adviseLeafRenewal(member, leaves));
@@ -170,8 +173,9 @@ public final class CertificateExpiryDetector implements Detector {
             old.forEach(used -> used.kubeadmName().ifPresent(name -> lines.add("kubeadm certs renew " + name)));
             lines.add("kubeadm certs check-expiration");
             return new Cure.ByHand(
-                    "If kubeadm made this node, renew on " + host + " as root. etcd needs no"
-                            + " restart. The last line shows what else of Kubernetes is due.",
+                    "If kubeadm set up this node, renew the certificates on " + host
+                            + " as root. etcd does not need a restart. The last line shows which other Kubernetes"
+                            + " certificates expire soon.",
                     lines);
         }
         var commands = old.stream().flatMap(used -> used.inspectCommand().stream());
@@ -181,7 +185,8 @@ public final class CertificateExpiryDetector implements Detector {
                 .orElseGet(() -> new Cure.ByHand(
                         "Have the same CA sign a new certificate for the same names and usages, and put it and its key"
                                 + " in place on " + host
-                                + ". etcd needs no restart. To see the old names and usages, in a root shell there:",
+                                + ". etcd does not need a restart. To see the old names and usages, in a root shell"
+                                + " there:",
                         commands.distinct().toList()));
     }
 
@@ -197,7 +202,7 @@ public final class CertificateExpiryDetector implements Detector {
         });
         var authority = CertificateExpiry.findBotCa(seen)
                 .filter(ca -> isRenewalDue(ca.notAfter(), seen))
-                .map(ca -> "The authority in my file " + ca.name() + describeExpiry(ca.notAfter(), seen))
+                .map(ca -> "The CA certificate in my file " + ca.name() + describeExpiry(ca.notAfter(), seen))
                 .map(summary -> EXPIRING.at(new Subject.Bot(), summary)
                         .curedBy(new Cure.ByHand("Renew the cluster's CA on the members, and copy it to that file.")));
         return Stream.concat(identity.stream(), authority.stream()).toList();
@@ -206,13 +211,14 @@ public final class CertificateExpiryDetector implements Detector {
     private static Finding intermediateFinding(ObservedMember member, CertificateChain link) {
         var seen = member.seen();
         var isExpired = link.until().isBefore(seen.at());
-        var name = "On " + member.host() + ", the intermediate authority " + Formats.sanitizeName(link.subject());
+        var name = "On " + member.host() + ", the intermediate CA " + Formats.sanitizeName(link.subject());
         return (isExpired ? EXPIRED : EXPIRING)
                 .on(member.host(), name + describeExpiry(link.until(), seen))
                 .as(isExpired ? Severity.WARNING : Severity.NOTE)
-                .meaning("Every certificate that it has signed ends with it.")
-                .curedBy(new Cure.ByHand("Have it signed again, and put it behind the member's own certificate in the"
-                        + " same file. etcd needs no restart."));
+                .meaning("Every certificate that it has signed stops working at the same time.")
+                .curedBy(new Cure.ByHand(
+                        "Have it signed again, and put it after the member's own certificate in the same file."
+                                + " etcd does not need a restart."));
     }
 
     private static String describeExpiry(Instant until, ClusterState seen) {

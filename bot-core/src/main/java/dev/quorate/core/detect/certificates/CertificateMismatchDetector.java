@@ -32,30 +32,31 @@ public final class CertificateMismatchDetector implements Detector {
             Layer.HOST,
             Severity.CRITICAL,
             "`x509: certificate is valid for ..., not ...`",
-            "A member's certificate does not name the address at which it is dialed.",
-            "Have one signed that names it.");
+            "A member's certificate does not name the address that others use to connect to it.",
+            "Get a new certificate that includes this address.");
     static final Code WRONG_CA = new Code(
             "certificate-wrong-authority",
             Layer.HOST,
             Severity.CRITICAL,
             "`x509: certificate signed by unknown authority`, or `tls: bad certificate`.",
-            "One member's certificate or CA file is from another authority than the cluster's.",
+            "One member's certificate or CA file is not from the cluster's CA.",
             "Have the cluster's CA sign its certificate, or give it the cluster's CA file.");
     static final Code LACKS_USAGE = new Code(
             "certificate-lacks-usage",
             Layer.HOST,
             Severity.CRITICAL,
             "`x509: certificate specifies an incompatible key usage`",
-            "A member uses its certificate as a server and as a client, and it allows only one of the two.",
-            "Have one signed with serverAuth and clientAuth.");
+            "A member uses its certificate as a server and as a client, but the certificate allows"
+                    + " only one of these usages.",
+            "Get a new certificate with serverAuth and clientAuth.");
 
     static final Code REFUSED = new Code(
             "certificate-refused",
             Layer.HOST,
             Severity.CRITICAL,
-            "A member logs `remote error: tls: bad certificate`, and its certificate looks right.",
-            "The others refuse it: it is revoked, has a name that they do not allow, or calls from an address that it"
-                    + " does not name.",
+            "A member logs `remote error: tls: bad certificate`, although its certificate looks" + " right.",
+            "The other members reject the certificate. It is revoked, has a name that they do not"
+                    + " allow, or lacks the address that the member connects from.",
             "Read the reason in their logs, after `rejected connection`.");
 
     /// Of a larger bundle, such as the system's, only the beginning is read.
@@ -93,7 +94,8 @@ public final class CertificateMismatchDetector implements Detector {
 
     private static Finding addPeerImpact(Finding found, ObservedMember member) {
         var impact = member.isServing()
-                ? "Open connections between the members go on, and new ones fail. Do not restart a member now."
+                ? "Existing connections between the members still work, but new ones fail. Do not restart"
+                        + " a member now."
                 : "It cannot talk to the other members. A new member with the same files would fail too.";
         return found.shownBy(member.logEvidence(TLS_ERROR_LINE))
                 .as(member.isServing() ? Severity.WARNING : Severity.CRITICAL)
@@ -147,7 +149,7 @@ public final class CertificateMismatchDetector implements Detector {
                                     member.host(),
                                     describeCertificate(member, ca) + " is not the CA of the other members.")
                             .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
-                                    + ". Then restart etcd there: it reads a CA only at its start.")));
+                                    + ". Then restart etcd there: it reads its CA file only at startup.")));
         }
         return Optional.empty();
     }
@@ -210,8 +212,9 @@ public final class CertificateMismatchDetector implements Detector {
         var words = isStranger
                 ? "Have a certificate signed that names the address " + member.host()
                         + ", or let DNS resolve that address to a name that it has."
-                : "Their logs give the reason after \"rejected connection\". Compare the certificate with their"
-                        + " --peer-cert-allowed-cn and --peer-crl-file, and with the address from which it calls.";
+                : "Their logs give the reason after \"rejected connection\". Compare the certificate with"
+                        + " their --peer-cert-allowed-cn and --peer-crl-file, and with the address that the member"
+                        + " connects from.";
         return Optional.of(REFUSED.on(member.host(), summary)
                 .shownBy(member.others().stream()
                         .flatMap(other -> other.logEvidence(rejection).stream())
@@ -230,7 +233,7 @@ public final class CertificateMismatchDetector implements Detector {
                 .map(server -> missingUsageFinding(member, server, "clientAuth")
                         .as(Severity.WARNING)
                         .shownBy(ObservedMember.lastAsEvidence(lines))
-                        .meaning("Clients of etcd's JSON gateway fail, such as Patroni. gRPC clients work."));
+                        .meaning("Clients that use etcd's JSON gateway, such as Patroni, fail. gRPC clients work."));
     }
 
     private static Finding missingUsageFinding(ObservedMember member, MemberCertificate used, String usage) {
@@ -258,22 +261,23 @@ public final class CertificateMismatchDetector implements Detector {
                     .filter(_ -> othersFit);
         } else if (!tls.shown().isFor(tls.dialed())) {
             found = Optional.of(wrongNamesFinding(member, server, tls.dialed())
-                    .curedBy(new Cure.ByHand(
-                            "Or write one of the names that it has into my endpoints, and restart me.")));
+                    .curedBy(
+                            new Cure.ByHand("Or use one of the certificate's names in my endpoints, and restart me.")));
         } else if (!tls.shown().servesServer()) {
             found = Optional.of(missingUsageFinding(member, server, "serverAuth"));
         } else if (tls.refusesUs() && othersFit) {
             var caFile = MemberCertificate.find(member, Role.CLIENT_CA)
                     .map(MemberCertificate::name)
                     .orElse("the --trusted-ca-file");
-            found = Optional.of(
-                    WRONG_CA.on(member.host(), member.host() + " refuses my certificate, which the other members take.")
-                            .shownBy(member.logEvidence(TLS_ERROR_LINE))
-                            .curedBy(new Cure.ByHand("Compare " + caFile + " on " + member.host()
-                                    + " with that of the others, and check its clock. etcd reads a CA"
-                                    + " only at its start.")));
+            found = Optional.of(WRONG_CA.on(
+                            member.host(), member.host() + " refuses my certificate, which the other members accept.")
+                    .shownBy(member.logEvidence(TLS_ERROR_LINE))
+                    .curedBy(new Cure.ByHand("Compare " + caFile + " on " + member.host()
+                            + " with that of the others, and check its clock. etcd reads its"
+                            + " CA file only at startup.")));
         }
-        return found.map(one -> one.meaning("Clients like me cannot connect there. The member itself may be well."));
+        return found.map(one -> one.meaning(
+                "I cannot connect there, and other clients may fail too. The member itself may be" + " healthy."));
     }
 
     private static Cure adviseReissue(ObservedMember member, MemberCertificate used, String how) {
@@ -285,8 +289,8 @@ public final class CertificateMismatchDetector implements Detector {
                 .orElse("");
         return new Cure.ByHand(
                 "Have the cluster's CA sign a certificate " + how + ", and put it and its key in place on "
-                        + member.host() + ". etcd needs no restart." + kubeadm
-                        + " To see the present certificate, in a root shell there:",
+                        + member.host() + ". etcd does not need a restart." + kubeadm
+                        + " To see the current certificate, in a root shell there:",
                 used.inspectCommand());
     }
 

@@ -28,9 +28,9 @@ public final class StaleCertificateDetector implements Detector {
             Layer.PROCESS,
             Severity.WARNING,
             "Certificates are refused although the files are right.",
-            "etcd reads a CA file only at its start. A container does not see a file that was replaced under its"
-                    + " mount.",
-            "`restart member`, one after the other.");
+            "etcd reads a CA file only at startup. Also, a container does not see a bind-mounted"
+                    + " file that was replaced.",
+            "`restart member X`, one member at a time.");
 
     @Override
     public List<Code> codes() {
@@ -70,8 +70,9 @@ public final class StaleCertificateDetector implements Detector {
                 .map(other -> NOT_RELOADED
                         .on(other, "etcd on " + other + unread)
                         .meaning("It would reject " + host + " after a restart.")
-                        .curedBy(new Cure.ByHand("Put the old certificates back, and both CAs into each member's CA"
-                                + " file. Restart the members, and only then exchange their certificates.")));
+                        .curedBy(new Cure.ByHand(
+                                "Put the old certificates back, and put both CAs into each member's CA file. Restart"
+                                        + " the members, and only then replace their certificates.")));
     }
 
     /// Finds a member whose CA file was replaced as a whole. Its files may agree with each other, and etcd does not.
@@ -82,8 +83,9 @@ public final class StaleCertificateDetector implements Detector {
                         .map(ca -> NOT_RELOADED.on(member.host(), describeUnread(member, ca))))
                 .findFirst()
                 .map(found -> found.meaning(CertificateCheck.NEW_CA_REFUSAL + ".")
-                        .curedBy(new Cure.ByHand("If the old CA is still valid, put it back. If you have signed it"
-                                + " again with its own key, restart one member after the other.")));
+                        .curedBy(new Cure.ByHand(
+                                "If the old CA is still valid, put it back. If you have signed it again with its own"
+                                        + " key, restart one member at a time.")));
     }
 
     private static boolean areAllCasUnread(ObservedMember member, MemberCertificate ca) {
@@ -103,10 +105,10 @@ public final class StaleCertificateDetector implements Detector {
     }
 
     private static Finding toFinding(ObservedMember member, String summary) {
-        var check = "First see that its CA files trust the certificates of all members and clients. ";
+        var check = "First check that its CA files trust the certificates of all members and clients. ";
         return NOT_RELOADED
                 .on(member.host(), summary)
-                .meaning("Until a restart, etcd goes by the old file.")
+                .meaning("Until a restart, etcd keeps using the old file.")
                 .curedBy(
                         member.isServing()
                                 ? new Cure.Command(check + "Then restart it.", BotCommand.restart(member.host()))
@@ -150,7 +152,8 @@ public final class StaleCertificateDetector implements Detector {
         return MemberCertificate.find(member, Role.SERVER)
                 .filter(file -> file.facts().until().isAfter(shown.until()))
                 .filter(file -> file.chain().map(CertificateChain::subject).equals(Optional.of(shown.subject())))
-                .map(file -> file.name() + " on " + member.host() + " was renewed, but etcd still shows the"
-                        + " certificate that is valid until " + Utc.day(shown.until()) + ".");
+                .map(file -> file.name() + " on " + member.host()
+                        + " was renewed, but etcd still presents the old certificate, which is valid until "
+                        + Utc.day(shown.until()) + ".");
     }
 }

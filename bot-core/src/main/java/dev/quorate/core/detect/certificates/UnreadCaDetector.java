@@ -29,7 +29,7 @@ public final class UnreadCaDetector implements Detector {
             Severity.WARNING,
             "A member does not rejoin with its new certificate, and the others log `unknown authority`.",
             "The other members were started before the new CA was put into their CA file.",
-            "Put its old certificate back, `restart members`, and only then exchange the certificates.");
+            "Put its old certificate back, `restart members`, and only then replace the certificates.");
 
     @Override
     public List<Code> codes() {
@@ -61,8 +61,8 @@ public final class UnreadCaDetector implements Detector {
         return Optional.of(CA_NOT_READ
                 .on(member.host(), summary)
                 .shownBy(ObservedMember.lastAsEvidence(findRejections(verifiers.getFirst(), member)))
-                .meaning("etcd reads a CA file only at its start. The data is not the fault, and a new member with this"
-                        + " certificate would be rejected too.")
+                .meaning("etcd reads a CA file only at startup. Its data is not the cause, and a new member with"
+                        + " this certificate would be rejected too.")
                 .curedBy(adviseRestarts(member, peer, verifiers)));
     }
 
@@ -110,19 +110,21 @@ public final class UnreadCaDetector implements Detector {
         if (clear.quorum().failureTolerance() > 0) {
             return verifiers.stream()
                     .<Cure>map(verifier -> new Cure.Command(
-                            "Let " + verifier.host() + " read its CA file:", BotCommand.restart(verifier.host())))
+                            "Restart " + verifier.host() + ", so that it reads its CA file:",
+                            BotCommand.restart(verifier.host())))
                     .toList();
         }
         return List.of(
                 new Cure.ByHand("On " + member.host() + ", put the old certificate and its key back"
                         + (peer.isFile() ? " at " + peer.name() : "") + ". It then rejoins without a restart."),
                 new Cure.Command(
-                        "When it is back, let all members read the new CA. Exchange the certificates afterwards.",
+                        "When it is back, restart all members, so that they read the new CA. Replace the"
+                                + " certificates afterwards.",
                         BotCommand.RESTART_MEMBERS),
                 new Cure.ByHand(
                         "If the old certificate is gone, restart etcd yourself on " + order
-                                + ". Wait for each to be up again. I plan no such restart, because the cluster has no"
-                                + " quorum during the first.",
+                                + ". Wait for each to be up again. I do not offer a plan for this, because the cluster"
+                                + " has no quorum during the first restart.",
                         restart));
     }
 }

@@ -60,10 +60,11 @@ public final class ChangedDataDirCause implements HostCause {
                 cures.editSettings("set data-dir back to " + former).stream().filter(Cure.ByHand.class::isInstance);
         var start = cures.startMember("Then let me check the data and start etcd.");
         var summary = "etcd is down on " + host.address() + " because its data-dir was changed to " + present
-                + ", and its data was not moved.";
+                + ", but its data was not moved.";
         return CODE.on(host.address(), summary)
                 .shownBy(host.evidence("etcd last served from " + former + ", which still holds a write-ahead log."))
-                .meaning("It needs no replacement. To move the data later, stop etcd and move the directory `member`.")
+                .meaning("The member does not need to be replaced. To move the data later, stop etcd and move the"
+                        + " directory `member`.")
                 .curedBy(Stream.concat(byHand, Stream.of(start)).toList());
     }
 }

@@ -38,8 +38,8 @@ public final class CompactionAdvice {
 
     static String adviseAutoCompaction(ObservedMember member) {
         return "To keep the database small, set " + member.locateSetting("auto-compaction-retention")
-                + " to 1h on every member, and restart one after the other. Clients can then read and watch one hour"
-                + " back.";
+                + " to 1h on every member, and restart the members one at a time. etcd then keeps one hour"
+                + " of key history.";
     }
 
     static Optional<String> findRetention(ClusterState seen) {

@@ -52,7 +52,7 @@ public final class DamagedDataCause implements HostCause {
     public static final Code MISSING_DATABASE = newCode(
             "database-missing",
             "etcd panics with \"failed to find database snapshot file\".",
-            "member/snap/db is missing, or older than the log says.");
+            "member/snap/db is missing, or older than the write-ahead log expects.");
     private static final Code DAMAGED_WAL = newCode(
             "wal-damaged",
             "etcd exits with \"crc mismatch\", \"max entry size limit exceeded\" or \"unexpected EOF\".",
@@ -61,7 +61,7 @@ public final class DamagedDataCause implements HostCause {
     private static final Code INCONSISTENT = newCode(
             "data-inconsistent",
             "etcd exits with \"found data inconsistency with peers\".",
-            "Its check at the start found other data than the other members have.");
+            "The corruption check at startup found that its data differs from that of the other" + " members.");
 
     private static Code newCode(String id, String symptom, String cause) {
         return new Code(
@@ -70,7 +70,7 @@ public final class DamagedDataCause implements HostCause {
                 Severity.WARNING,
                 symptom,
                 cause,
-                "Replace the member. If no member has intact data, restore a snapshot.");
+                "`replace member X`. If no member has intact data, restore a snapshot.");
     }
 
     @Override
@@ -109,7 +109,10 @@ public final class DamagedDataCause implements HostCause {
 
     private static Optional<Finding> detectDamage(ObservedHost host) {
         return detectInStartLog(
-                        host, MISSING_DB_LINE, MISSING_DATABASE, "its database is missing, or older than its log")
+                        host,
+                        MISSING_DB_LINE,
+                        MISSING_DATABASE,
+                        "its database is missing, or older than its write-ahead log")
                 .or(() -> detectInStartLog(host, LOG, DAMAGED_WAL, "its write-ahead log is damaged"))
                 .or(() -> detectInStartLog(
                         host, INCONSISTENCY_LINE, INCONSISTENT, "its data differs from that of the others"))
@@ -120,8 +123,8 @@ public final class DamagedDataCause implements HostCause {
                 .or(() -> host.data()
                         .filter(data -> data.damaged() && !host.hasUnit(UnitFacts::running))
                         .map(data -> downFinding(host, DAMAGED_WAL, "its write-ahead log is damaged")
-                                .shownBy(host.evidence(
-                                        "I read the log in " + data.path() + ", and etcd would not start from it."))));
+                                .shownBy(host.evidence("I read the write-ahead log in " + data.path()
+                                        + ". etcd cannot start from it."))));
     }
 
     private static Optional<Finding> detectInStartLog(ObservedHost host, Pattern pattern, Code code, String why) {

@@ -41,12 +41,12 @@ public record DataLossCures(ObservedHost host) {
                 || DataComparison.of(host.seen(), clear) instanceof DataComparison.Different;
         if (isDoubtful) {
             return finding.as(Severity.CRITICAL)
-                    .meaning("The healthy members may not have all of the cluster's data. Replace nothing until"
-                            + " that is settled.")
+                    .meaning("The healthy members may not have all of the cluster's data. Do not replace any member"
+                            + " until you know which data is complete.")
                     .curedBy(adviseStop("Keep etcd stopped on " + host.address() + ", and keep its files."));
         }
         var reason = copies.lost().isPresent()
-                ? "This host has nothing that the others lack"
+                ? "This host has no data that the other members lack"
                 : "The healthy members have the cluster's data";
         return finding.meaning(reason + ", so a replacement loses nothing.")
                 .curedBy(new Cure.Command(
@@ -57,11 +57,11 @@ public record DataLossCures(ObservedHost host) {
     private Finding addCuresWithoutQuorum(Finding finding) {
         if (host.seen().endpoints().size() > 1) {
             var stop = host.unit().filter(unit -> !unit.stopped()).map(unit -> " (`" + unit.stopCommand() + "`)");
-            return finding.meaning("This member cannot help to form a quorum. Keep etcd stopped there" + stop.orElse("")
-                    + ", because members without data could found a new, empty cluster.");
+            return finding.meaning("This member cannot help restore the quorum. Keep etcd stopped on this host"
+                    + stop.orElse("") + ", because members without data could form a new, empty cluster.");
         }
         var snapshot = host.seen().catalog().latest();
-        return finding.meaning("I know no other member that has the data, and a restart does not help."
+        return finding.meaning("I know of no other member that has the data, and a restart will not help."
                         + snapshot.map(this::describeAge).orElse(""))
                 .curedBy(adviseDatabaseSalvage(snapshot).stream().toList());
     }
@@ -78,9 +78,11 @@ public record DataLossCures(ObservedHost host) {
                 .flatMap(data -> data.database()
                         .filter(stored -> stored.revision() > saved)
                         .map(stored -> new Cure.ByHand(
-                                "Its database can still be read and goes further, to revision " + stored.revision()
+                                "Its database can still be read, and is newer than any snapshot: it is at revision "
+                                        + stored.revision()
                                         + ". Copy it on " + host.address()
-                                        + " first. etcdutl snapshot restore --skip-hash-check accepts such a copy.",
+                                        + " first. You can restore that copy with `etcdutl snapshot restore"
+                                        + " --skip-hash-check`.",
                                 "cp -n " + data.path() + "/member/snap/db " + data.path() + "/db.salvaged")));
     }
 

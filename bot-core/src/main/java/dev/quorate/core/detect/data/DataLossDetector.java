@@ -28,15 +28,16 @@ public final class DataLossDetector implements Detector {
             Layer.CLUSTER,
             Severity.CRITICAL,
             "The cluster serves, but keys are missing and one member stays down.",
-            "A majority came back with empty or old disks. The member that is down has the real data.",
-            "Keep etcd stopped there, and `recover cluster from X`.");
+            "A majority of the members restarted with empty or outdated disks. The member that is"
+                    + " down has the real data.",
+            "Keep etcd stopped on that member, and use `recover cluster from X`.");
     public static final Code REVISION_WENT_BACK = new Code(
             "revision-went-back",
             Layer.CLUSTER,
             Severity.CRITICAL,
             "The revision is lower than it was.",
             "The members lost data, or somebody restored them by hand.",
-            "Look at the snapshots and the data set aside that the finding names.");
+            "Check the snapshots and backup directories that the finding lists.");
     static final Code DATA_BEFORE_RESTORE = new Code(
             "data-before-restore",
             Layer.DATA,
@@ -49,8 +50,8 @@ public final class DataLossDetector implements Detector {
             Layer.CLUSTER,
             Severity.NOTE,
             "Writes are missing after an aborted recovery.",
-            "They are in a directory that was set aside.",
-            "Take from it what you need, then move it away.");
+            "They are in a data directory that was moved aside as a backup.",
+            "Copy out the keys that you need, then move the directory elsewhere.");
 
     @Override
     public List<Code> codes() {
@@ -70,7 +71,8 @@ public final class DataLossDetector implements Detector {
                     found.add(DATA_BEFORE_RESTORE
                             .on(host, host + " holds data from before a restore and cannot rejoin.")
                             .curedBy(new Cure.Command(
-                                    "Give it the restored data. Its old data is set aside:",
+                                    "Replace the member, so that it gets the restored data. Its old data is kept as a"
+                                            + " backup:",
                                     BotCommand.replace(host))));
                 }
             }
@@ -86,12 +88,13 @@ public final class DataLossDetector implements Detector {
                 .on(host, host + " has data that the cluster lacks.")
                 .shownBy(Clue.read(copies.seen().at(), copies.words(host)));
         return copies.hasFoundedSecondCluster(host)
-                ? finding.meaning("etcd began there with an empty disk, in a second cluster, and took writes. The"
-                                + " healthy members have the older history, which a recovery from "
-                                + host + " would give up.")
+                ? finding.meaning(
+                                "etcd started there with an empty data directory, formed a second cluster, and accepted"
+                                        + " writes. The healthy members have the original data, which a recovery from "
+                                        + host + " would lose.")
                         .curedBy(adviseSetAside(host, copies))
                 : finding.meaning("Clients read old or empty data. Keep etcd stopped on " + host
-                                + ", and replace or remove no member.")
+                                + ", and do not replace or remove any member.")
                         .curedBy(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)));
     }
 
@@ -100,11 +103,12 @@ public final class DataLossDetector implements Detector {
         var unit = seen.unit(host).orElseThrow();
         var data = seen.data(host).orElseThrow();
         var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
-        var words = "On " + host + ", set that data aside. This deletes nothing, so you can read those writes later.";
+        var words = "On " + host + ", stop etcd and move that data aside. This deletes nothing, so you can read those"
+                + " writes later.";
         var rejoin = isMember ? BotCommand.replace(host) : BotCommand.add(host, seen);
         return List.of(
                 SetAsideData.adviseMove(words, host, unit, data, "second"),
-                new Cure.Command("Then give the host the cluster's data.", rejoin));
+                new Cure.Command("Then let the host rejoin with the cluster's data.", rejoin));
     }
 
     private static Finding lostDataFinding(Copies copies, Sighting then) {
@@ -113,8 +117,8 @@ public final class DataLossDetector implements Detector {
         var finding = REVISION_WENT_BACK
                 .inCluster("The cluster has lost data: its revision was " + then.revision() + " at "
                         + copies.time(then.at()) + " and is " + now.revision() + " now"
-                        + (sameId ? "." : ", under an id that it had before a restore."))
-                .meaning(sameId ? "" : "It was cluster " + then.cluster() + " then, and is " + now.id() + " now.");
+                        + (sameId ? "." : ". It also has the cluster id from before a restore again."))
+                .meaning(sameId ? "" : "The cluster id was " + then.cluster() + " then, and is " + now.id() + " now.");
         // What is older than the restore would only distract from the member that has the restored data.
         if (!sameId && !copies.unique().isEmpty()) {
             return finding;
@@ -124,7 +128,7 @@ public final class DataLossDetector implements Detector {
         var setAside = new KeptCopies(copies.seen()).setAside();
         var kept = Stream.concat(snapshots, setAside.stream()).toList();
         var where = kept.isEmpty()
-                ? "I know of no snapshot that has more."
+                ? "I know of no snapshot with newer data."
                 : "To find the missing data, look at " + String.join(", ", kept) + ".";
         return finding.meaning((finding.meaning() + " " + where).strip()).curedBy(adviseRecovery(copies));
     }
@@ -143,9 +147,10 @@ public final class DataLossDetector implements Detector {
         var furthest = findSnapshotsAhead(copies).stream().findFirst();
         var restore = furthest.stream()
                 .<Cure>map(snapshot -> new Cure.Command(
-                        "Unless somebody went back on purpose, restore " + snapshot.fileName()
+                        "Unless somebody rolled the cluster back on purpose, restore " + snapshot.fileName()
                                 + ". It lacks the writes after revision " + snapshot.revision()
-                                + ", and what clients have written since the loss is set aside.",
+                                + ". What clients have written since the loss will no longer be in the cluster, but is"
+                                + " kept in a backup on the hosts.",
                         new RebuildSource(seen).restoreCommand(snapshot)))
                 .toList();
         var away = seen.voterHosts().stream()

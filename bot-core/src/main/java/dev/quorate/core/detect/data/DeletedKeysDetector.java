@@ -67,11 +67,11 @@ public final class DeletedKeysDetector implements Detector {
     private static String describeImpact(KeyLoss loss) {
         var sentences = new StringJoiner(" ");
         if (loss.isInHistory()) {
-            sentences.add("The next compaction destroys them. " + BotCommand.FREE_SPACE
-                    + " compacts, and Kubernetes does every five minutes.");
+            sentences.add("The next compaction removes them permanently. " + BotCommand.FREE_SPACE
+                    + " compacts the history, and so does Kubernetes every five minutes.");
         }
         if (!loss.isAbrupt()) {
-            sentences.add("They may have gone in ordinary use, as when leases end or a queue is worked off.");
+            sentences.add("This may be normal, for example if leases expired or a queue was emptied.");
         } else if (loss.snapshot().isEmpty()) {
             sentences.add("I have no snapshot from before the deletion that has them.");
         }
@@ -84,9 +84,9 @@ public final class DeletedKeysDetector implements Detector {
     private static Optional<Cure> adviseExport(KeyLoss loss) {
         var file = "keys-" + loss.before().revision() + ".json";
         var export = new Cure.ByHand(
-                "Save the keys to a file now, with the certificates or user that your etcdctl needs. The file"
-                        + " has keys and values in base64; the second line lists the keys. Put back what you"
-                        + " need with `etcdctl put`, which needs no outage.",
+                "Save the keys to a file now, with the certificates or user that your etcdctl needs. The"
+                        + " file has keys and values in base64; the second command lists the keys. Put back what"
+                        + " you need with `etcdctl put`, which needs no outage.",
                 "(umask 077; " + loss.reading() + " --command-timeout=5m -w json > " + file + ")",
                 loss.reading() + " --keys-only");
         return loss.isInHistory() ? Optional.of(export) : Optional.empty();

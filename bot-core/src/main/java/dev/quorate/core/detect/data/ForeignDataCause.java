@@ -32,22 +32,23 @@ public final class ForeignDataCause implements HostCause {
             Layer.DATA,
             Severity.WARNING,
             "etcd panics with \"conflict with committed entry\", and there is no quorum.",
-            "Members with empty or old disks have served for a while, so the logs have different histories.",
-            "`recover cluster from X`, with the host that has the most data.");
+            "Members with empty or old disks have served for a while, so the members' write-ahead"
+                    + " logs have diverged.",
+            "`recover cluster from X`, with the host that has the newest data.");
 
     public static final Code REMOVED_MEMBER_DATA = new Code(
             "data-of-removed-member",
             Layer.DATA,
             Severity.WARNING,
             "etcd exits with \"the member has been permanently removed from the cluster\".",
-            "The host still has the data of a member that was removed. Its id never comes back.",
-            "Set the data aside, and add the host as a new member.");
+            "The host still has the data of a member that was removed. A removed member id cannot" + " rejoin.",
+            "Move the data aside, and add the host as a new member.");
     private static final Code CLUSTER_ID_MISMATCH = new Code(
             "cluster-id-mismatch",
             Layer.DATA,
             Severity.WARNING,
             "A member never joins, and the logs say \"cluster ID mismatch\".",
-            "Its data is of another cluster.",
+            "Its data belongs to another cluster.",
             "Replace the member, if nobody needs that data.");
 
     @Override
@@ -64,8 +65,8 @@ public final class ForeignDataCause implements HostCause {
 
     /// Either history may be the one to keep. `QuorumLoss` compares them.
     private static Optional<Finding> detectForkedRaftLog(ObservedHost host) {
-        var summary =
-                "etcd is down on " + host.address() + " because its log has another history than another member's.";
+        var summary = "etcd is down on " + host.address()
+                + " because its write-ahead log conflicts with that of another member.";
         return host.lastStart()
                 .find(RAFT_CONFLICT_LINE)
                 .filter(line -> host.isMember() && DamagedDataCause.isAboutPresentFiles(line, host))
@@ -109,10 +110,10 @@ public final class ForeignDataCause implements HostCause {
     private static Finding otherClusterFinding(ObservedHost host, HostView.WalIdentity log, ClusterHealth.Clear clear) {
 
         var finding = CLUSTER_ID_MISMATCH
-                .on(host.address(), host.address() + " cannot join because its data is of another cluster.")
+                .on(host.address(), host.address() + " cannot join because its data belongs to another cluster.")
                 .curedBy(adviseSetAside(host, clear))
-                .shownBy(host.evidence("Its log is of cluster " + log.cluster() + ". The healthy members are cluster "
-                        + clear.id() + "."))
+                .shownBy(host.evidence("Its write-ahead log belongs to cluster " + log.cluster()
+                        + ". The healthy members belong to cluster " + clear.id() + "."))
                 .shownBy(host.lastStart().findEvidence(ID_MISMATCH_LINE));
         return new DataLossCures(host).addCures(finding);
     }
@@ -125,7 +126,7 @@ public final class ForeignDataCause implements HostCause {
             return List.of();
         }
         var words =
-                "Find out whose data that is. If nobody needs it on " + at + ", set it aside. This deletes nothing.";
+                "Find out whose data that is. If nobody needs it on " + at + ", move it aside. This deletes nothing.";
         return List.of(SetAsideData.adviseMove(words, at, unit, host.data().orElseThrow(), "foreign"));
     }
 
@@ -138,17 +139,18 @@ public final class ForeignDataCause implements HostCause {
         if (host.isMember() || !DataLossCures.isSafeToStart(host)) {
             return new DataLossCures(host).addCures(finding);
         }
-        return finding.meaning("A removed member never comes back, however often etcd is started.")
+        return finding.meaning("A removed member cannot rejoin with its old data, so restarting etcd will not help.")
                 .curedBy(host.unit().map(unit -> adviseRejoin(host, unit)).orElse(List.of()));
     }
 
     private static List<Cure> adviseRejoin(ObservedHost host, UnitFacts unit) {
-        var words = "On " + host.address() + ", stop etcd and set that data aside. This deletes nothing.";
+        var words = "On " + host.address() + ", stop etcd and move that data aside. This deletes nothing.";
         var name = unit.memberName().matches("[\\w.-]{1,64}")
                 ? unit.memberName()
                 : host.address().value();
         return List.of(
                 SetAsideData.adviseMove(words, host.address(), unit, host.data().orElseThrow(), "removed"),
-                new Cure.Command("If the host is to be a member again, add it.", BotCommand.add(name, host.address())));
+                new Cure.Command(
+                        "If the host should be a member again, add it.", BotCommand.add(name, host.address())));
     }
 }

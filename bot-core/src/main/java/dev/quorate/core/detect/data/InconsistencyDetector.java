@@ -27,8 +27,8 @@ public final class InconsistencyDetector implements Detector {
             Severity.CRITICAL,
             "Clients get different answers from different members, or the alarm CORRUPT is raised.",
             "The members' data is not the same.",
-            "`replace member X` for the one that differs from the majority, unless it has more. Without a majority,"
-                    + " `recover cluster from X`.");
+            "`replace member X` for the one that differs from the majority, unless its data is"
+                    + " newer. Without a majority, `recover cluster from X`.");
     static final Code CORRUPT_ALARM = new Code(
             "corrupt-alarm",
             Layer.CLUSTER,
@@ -59,7 +59,7 @@ public final class InconsistencyDetector implements Detector {
             ClusterState seen, ClusterHealth.Clear clear, DataComparison.Different different) {
         var odd = different.odd();
         var finding = odd.isEmpty()
-                ? DATA_DIFFERS.inCluster("The voters hold different data, and no majority agrees.")
+                ? DATA_DIFFERS.inCluster("The members hold different data, and no majority agrees.")
                 : DATA_DIFFERS.on(
                         new Address(odd.getFirst().where()),
                         odd.stream().map(Member::where).collect(Collectors.joining(" and "))
@@ -71,7 +71,7 @@ public final class InconsistencyDetector implements Detector {
         var ahead = different
                 .furthest()
                 .filter(most -> odd.containsAll(most.members()))
-                .map(most -> " " + most.where() + " has more.");
+                .map(most -> " " + most.where() + " has newer data than the majority.");
         return finding.shownBy(split.map(sides -> SplitClusterDetector.describeSides(sides, seen))
                         .orElseGet(() -> different.groups().stream()
                                 .map(group -> Clue.read(seen.at(), group.words()))
@@ -97,6 +97,6 @@ public final class InconsistencyDetector implements Detector {
                         .curedBy(new Cure.ByHand("Clear the alarm, on the host of any member:", "etcdctl alarm disarm"))
                 : finding.meaning("etcd refuses writes. I could not compare the members' data, so leave the alarm"
                                 + " raised.")
-                        .curedBy(new Cure.Command("Have the data compared again:", BotCommand.HEALTH));
+                        .curedBy(new Cure.Command("Compare the data again:", BotCommand.HEALTH));
     }
 }

@@ -29,13 +29,13 @@ public final class QuotaDetector implements Detector {
             Layer.CLUSTER,
             Severity.CRITICAL,
             "Writes fail with `database space exceeded`, and the alarm NOSPACE is raised.",
-            "A database has reached its quota.",
+            "The database of a member has reached its quota.",
             "`free space`. If live keys fill the quota, `space` shows which.");
     static final Code QUOTA_NEAR = new Code(
             "quota-near",
             Layer.CLUSTER,
             Severity.WARNING,
-            "None yet.",
+            "No symptom yet.",
             "A database has reached 80% of its quota.",
             "`defragment cluster` if much of the file is free; otherwise `free space`, or raise the quota.");
     static final Code UNCOMPACTED = new Code(
@@ -51,10 +51,12 @@ public final class QuotaDetector implements Detector {
             Severity.NOTE,
             "The database file is much larger than its data.",
             "Compaction has freed pages, and only defragmentation shrinks the file.",
-            "None is needed, because etcd uses free pages again. `defragment cluster` gives the disk space back.");
+            "None is needed, because etcd reuses free pages. `defragment cluster` gives the disk" + " space back.");
 
     private static final Cure FREE_SPACE = new Cure.Command(
-            "Compact, defragment one member at a time, and disarm the alarm if it is raised.", BotCommand.FREE_SPACE);
+            "Free up space. The plan compacts the history, defragments one member at a time, and"
+                    + " disarms the NOSPACE alarm if it is raised.",
+            BotCommand.FREE_SPACE);
     private static final Cure DEFRAGMENT = new Cure.Command("Defragment one member at a time.", BotCommand.DEFRAGMENT);
 
     private static final double NEAR_QUOTA_RATIO = 0.8;
@@ -128,9 +130,9 @@ public final class QuotaDetector implements Detector {
         }
 
         Clue toEvidence() {
-            var quota = member.vitals().quota().map(limit -> ", and its quota is " + Amounts.bytes(limit));
-            return member.sampleEvidence("The database of " + member.host() + " has " + Amounts.bytes(bytes())
-                    + quota.orElse("") + ". " + Amounts.bytes(bytes() - freeBytes()) + " are in use.");
+            var quota = member.vitals().quota().map(limit -> " The quota is " + Amounts.bytes(limit) + ".");
+            return member.sampleEvidence("The database file on " + member.host() + " is " + Amounts.bytes(bytes())
+                    + ", of which " + Amounts.bytes(bytes() - freeBytes()) + " is in use." + quota.orElse(""));
         }
     }
 
@@ -138,7 +140,7 @@ public final class QuotaDetector implements Detector {
         return QUOTA_EXCEEDED
                 .inCluster("A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.toEvidence())
-                .meaning("etcd refuses writes. Reads and deletes still work, and no member needs a replacement.")
+                .meaning("etcd refuses writes. Reads and deletes still work, and no member needs to be replaced.")
                 .curedBy(
                         fullest.shareOfQuota() > LOWERED_QUOTA_RATIO
                                 ? adviseRaisingQuota(fullest)
@@ -159,7 +161,8 @@ public final class QuotaDetector implements Detector {
         var cannotBeSpared = member.health() instanceof ClusterHealth.Clear clear
                 && clear.quorum().failureTolerance() < 1;
         if (cannotBeSpared && member.unit().isPresent()) {
-            var words = "No member can be spared, so reads fail too until " + at + " is back. Stop etcd on " + at + ".";
+            var words = "The cluster has no quorum without " + at
+                    + ", so reads will fail too until it is back. Stop etcd on " + at + ".";
             cures.add(new Cure.ByHand(words, member.unit().get().stopCommand()));
             cures.add(new Cure.Command("Then start it with the larger quota.", BotCommand.start(at)));
         } else {
@@ -186,9 +189,10 @@ public final class QuotaDetector implements Detector {
             return Optional.empty();
         }
         return Optional.of(FREE_PAGES
-                .inCluster("The database of " + fullest.member().host() + " is mostly free pages.")
+                .inCluster("The database file on " + fullest.member().host()
+                        + " is mostly unused space, which is harmless.")
                 .shownBy(fullest.toEvidence())
-                .meaning("That does no harm: etcd uses them again. Defragment only if you need the disk space.")
+                .meaning("etcd reuses that space. Defragment only if you need the disk space.")
                 .curedBy(shrinkCure));
     }
 
@@ -210,10 +214,11 @@ public final class QuotaDetector implements Detector {
             return Optional.empty();
         }
         var summary = never
-                ? "The history of the keys was never compacted."
-                : "The history of the keys was last compacted " + Formats.groupThousands(kept) + " revisions ago.";
+                ? "The key history was never compacted."
+                : "The key history was last compacted " + Formats.groupThousands(kept) + " revisions ago.";
         var advice = kubernetes
-                ? "kube-apiserver should compact every 5 minutes. See that its --etcd-compaction-interval is not 0."
+                ? "kube-apiserver should compact every 5 minutes. Check that its"
+                        + " --etcd-compaction-interval is not 0."
                 : CompactionAdvice.adviseAutoCompaction(member);
         return Optional.of(UNCOMPACTED
                 .inCluster(summary)
@@ -225,8 +230,9 @@ public final class QuotaDetector implements Detector {
     }
 
     private static Cure adviseLargerQuota(Database fullest) {
-        return new Cure.ByHand("If that frees too little, `space` shows what fills the database. Delete keys, or raise "
+        return new Cure.ByHand("If that frees too little, ask `space` to see what fills the database. Then delete keys"
+                + " that you do not need, or raise "
                 + fullest.member().locateSetting("quota-backend-bytes")
-                + " on every member and restart one after the other.");
+                + " on every member, and restart the members one at a time.");
     }
 }

@@ -28,7 +28,7 @@ public final class QuotaForecastDetector implements Detector {
             "quota-soon",
             Layer.CLUSTER,
             Severity.WARNING,
-            "None yet.",
+            "No symptom yet.",
             "The database has grown steadily, and will reach its quota within days.",
             "`space` shows what fills it.");
 
@@ -108,11 +108,11 @@ public final class QuotaForecastDetector implements Detector {
                 + ". Its quota is "
                 + Amounts.bytes(trend.quota()) + ".";
         return QUOTA_SOON
-                .inCluster("At this rate the quota is reached in "
+                .inCluster("At its current growth rate, the database will reach its quota in "
                         + Amounts.roughly(Collections.max(List.of(trend.left(), Duration.ofMinutes(2)))) + ".")
                 .as(presses ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(trend.last().at(), growth))
                 .meaning("At the quota etcd refuses all writes.")
-                .curedBy(new Cure.Command("See what fills it.", BotCommand.SPACE));
+                .curedBy(new Cure.Command("See what fills the database.", BotCommand.SPACE));
     }
 }

@@ -71,12 +71,14 @@ public record SetAsideData(ClusterState seen) {
             lines.add(focus.moveAside("older"));
         }
         lines.add(focus.moveBackCommand(suffixOf(aside)));
-        var putBack = aside.path() + " on " + host + " has revision " + aside.revision()
-                + ", more than any member or snapshot. Put it back there, and do not start etcd. This deletes nothing.";
+        var putBack = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
+                + ", which is newer than any member or snapshot. On " + host
+                + ", move it back into place, but do not start etcd. This deletes nothing.";
         var recover = new RebuildSource(seen).recoverCommand(host);
         return List.of(
                 new Cure.ByHand(putBack, lines),
-                new Cure.Command("Then rebuild the cluster from it. Writes that it lacks will be lost.", recover));
+                new Cure.Command(
+                        "Then rebuild the cluster from that data. Writes that are not in it will be lost.", recover));
     }
 
     private static String suffixOf(AsideCopy aside) {

@@ -27,7 +27,7 @@ public final class SnapshotHashDetector implements Detector {
             Layer.CLUSTER,
             Severity.CRITICAL,
             "The members had different hashes when a snapshot was taken.",
-            "A member's data is damaged, or has another history.",
+            "A member's data is damaged, or has diverged from the others.",
             "`diagnose` compares the data again, and names the cure.");
 
     @Override
@@ -70,13 +70,13 @@ public final class SnapshotHashDetector implements Detector {
                                 + " differed from the majority's when I took a snapshot.")
                 : CODE.inCluster("The members' data differed when I took a snapshot, and no majority agreed.");
         var evidence = snapshot.fileName() + ": " + agreement.agreeing() + " of " + agreement.voters()
-                + " voters had the same hash";
+                + " members had the same hash";
         var trust = agreement.isMajority()
                 ? "The snapshot has the majority's data."
                 : "The snapshot may hold the wrong data.";
         return Optional.of(found.shownBy(Clue.read(snapshot.at(), evidence))
                 .meaning("Clients may get different answers from different members. " + trust)
-                .curedBy(new Cure.Command("Have the data compared again, to find the cure:", BotCommand.DIAGNOSE)));
+                .curedBy(new Cure.Command("Compare the data again, to find out what to do:", BotCommand.DIAGNOSE)));
     }
 
     private static boolean hasNewerComparison(List<Member> odd, ClusterState seen, ClusterHealth.Clear clear) {

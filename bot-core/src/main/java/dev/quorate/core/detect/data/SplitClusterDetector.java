@@ -25,9 +25,9 @@ public final class SplitClusterDetector implements Detector {
             "cluster-of-its-own",
             Layer.CLUSTER,
             Severity.CRITICAL,
-            "One member is healthy, lists only itself, and has other keys.",
+            "One member is healthy, lists only itself, and has different keys.",
             "A snapshot was restored on that host alone, or it was started with force-new-cluster or without data.",
-            "`replace member X`, unless it has more data than the others.");
+            "`replace member X`, unless it has newer data than the others.");
 
     public static final Code SPLIT = new Code(
             "split-cluster",
@@ -61,22 +61,22 @@ public final class SplitClusterDetector implements Detector {
                 + stray.view().status().clusterId() + ". The others have a quorum in cluster "
                 + stray.health().id() + ".";
         var finding = LONE_MEMBER
-                .on(at, at + " runs a cluster of its own, and the others miss it.")
+                .on(at, at + " runs as a separate cluster, while the other members still list it as one of them.")
                 .shownBy(Clue.read(seen.at(), clusters), Clue.read(seen.at(), stray.words()));
         var meaning = (stray.isForced()
                         ? "It was started with force-new-cluster."
-                        : "A snapshot was restored there alone, or it began anew without its data.")
-                + " Clients of " + at + " see other data than the rest.";
+                        : "A snapshot was restored there alone, or it started with an empty data directory.")
+                + " Clients of " + at + " see different data than all other clients.";
         if (stray.canRejoin() && stray.lacksItsDisk()) {
-            return finding.meaning(
-                            "Its data disk is not mounted, so etcd began anew in the folder below. What clients wrote"
-                                    + " there will not be in the cluster.")
+            return finding.meaning("Its data disk is not mounted, so etcd started a new cluster in the empty directory"
+                            + " below the mount point. What clients wrote there will not be in the cluster.")
                     .curedBy(new Cure.Command("Mount the disk, and start etcd from it:", BotCommand.mountDisk(at)));
         }
         if (stray.canRejoin() && seen.unit(at).isPresent()) {
             return finding.meaning(meaning + " What they wrote there will not be in the cluster.")
                     .curedBy(new Cure.Command(
-                            "Unless somebody did that on purpose, let it rejoin. Its data is set aside:",
+                            "Unless somebody did that on purpose, let it rejoin. Its current data is kept as a"
+                                    + " backup:",
                             BotCommand.replace(at)));
         }
         var decide = stray.isAhead()
@@ -98,7 +98,7 @@ public final class SplitClusterDetector implements Detector {
                 .toList();
         if (serving.size() == 1) {
             return finding.meaning("Only " + serving.getFirst().joinHosts()
-                            + " can take writes. The rest may still have data that the cluster lacks.")
+                            + " can accept writes. The other hosts may still have data that the cluster lacks.")
                     .curedBy(adviseStop(idle, seen));
         }
         var lineage = seen.lineage();
@@ -108,15 +108,14 @@ public final class SplitClusterDetector implements Detector {
                         .isPresent())
                 .toList();
         if (!outdated.isEmpty() && serving.isEmpty()) {
-            return finding.meaning("No side takes writes. The id on " + listHosts(outdated)
+            return finding.meaning("Neither side accepts writes. The cluster id on " + listHosts(outdated)
                             + " is one that the cluster had before a restore.")
                     .curedBy(adviseStop(outdated, seen));
         }
-        return finding.meaning(
-                        "That happens when etcd first starts before its member list is set, and after a restore or a"
-                            + " force-new-cluster on some hosts. Each side may have writes that the others lack, and"
-                            + " etcd cannot merge them. If an endpoint belongs to another cluster, only correct my"
-                            + " configuration.")
+        return finding.meaning("That happens when etcd first starts before its member list is set, and after a restore"
+                        + " or a force-new-cluster on some hosts. Each side may have writes that the others lack,"
+                        + " and etcd cannot merge them. If an endpoint belongs to another cluster, just correct my"
+                        + " configuration.")
                 .curedBy(askWhichToKeep(split, seen));
     }
 
@@ -140,8 +139,9 @@ public final class SplitClusterDetector implements Detector {
                 ? "To see a side's keys, run `etcdctl get '' --prefix --keys-only` on its host.\n"
                 : "";
         var keep = new Cure.Command(
-                "I back up every side, and rebuild the cluster from that one.", source.recoverCommand(first.source()));
-        var nothingElse = new Cure.ByHand("I see no data on any other side. Delete nothing, and look for a snapshot.");
+                "I back up every side, and rebuild the cluster from that data.", source.recoverCommand(first.source()));
+        var nothingElse =
+                new Cure.ByHand("I see no data on any other side. Do not delete anything, and look for a snapshot.");
         var question = hint + "Do you want to keep the data of " + first.joinHosts() + "?";
         return new Cure.Choice(question, List.of(keep), others.isEmpty() ? List.of(nothingElse) : others);
     }
@@ -150,8 +150,8 @@ public final class SplitClusterDetector implements Detector {
         var stops = side.stream()
                 .flatMap(view -> seen.unit(view.endpoint().address()).stream())
                 .map(HostView.UnitFacts::stopCommand);
-        var words = "Stop etcd on " + listHosts(side) + ", and delete nothing. Then ask " + BotCommand.DIAGNOSE
-                + ": I compare the data.";
+        var words = "Stop etcd on " + listHosts(side) + ", and do not delete anything. Then ask " + BotCommand.DIAGNOSE
+                + ", so that I compare the data.";
         return new Cure.ByHand(words, stops.distinct().toList());
     }
 

@@ -36,14 +36,14 @@ public final class WipedDataCause implements HostCause {
             Severity.WARNING,
             "etcd exits with \"member has already been bootstrapped\" or \"tocommit is out of range\".",
             "The member's data directory was emptied.",
-            "Replace the member.");
+            "`replace member X`.");
     private static final Code DATA_ROLLED_BACK = new Code(
             "data-rolled-back",
             Layer.DATA,
             Severity.WARNING,
             "etcd panics with \"tocommit is out of range\" after a disk or a VM was restored.",
             "The member has an older copy of its data.",
-            "Replace the member.");
+            "`replace member X`.");
 
     @Override
     public List<Code> codes() {
@@ -69,7 +69,7 @@ public final class WipedDataCause implements HostCause {
         var setAside = data.entries().stream()
                 .filter(name -> name.matches("member[._-][\\w.-]{1,100}"))
                 .reduce((_, later) -> later)
-                .map(name -> " Somebody has set " + name + " aside there.");
+                .map(name -> " It has a directory " + name + " that was moved aside earlier.");
         return data.path() + (data.exists() ? " holds no write-ahead log." : " does not exist.") + setAside.orElse("");
     }
 
@@ -100,8 +100,10 @@ public final class WipedDataCause implements HostCause {
                 .find(TOCOMMIT_LINE)
                 .filter(line -> DamagedDataCause.isAboutPresentFiles(line, host))
                 .map(line -> (Long.parseLong(line.group(1)) <= MAX_BOOTSTRAP_ENTRIES
-                                ? DATA_WIPED.on(at, down + "gone: it began anew with an empty log.")
-                                : DATA_ROLLED_BACK.on(at, down + "an older copy."))
+                                ? DATA_WIPED.on(at, down + "gone: it started with an empty data directory.")
+                                : DATA_ROLLED_BACK.on(
+                                        at,
+                                        down + "outdated: it was probably restored from an older disk or VM image."))
                         .shownBy(line.toEvidence()));
     }
 
@@ -109,10 +111,15 @@ public final class WipedDataCause implements HostCause {
     /// such case, however it got there.
     private static Optional<Finding> detectDataDefect(ObservedHost host) {
         var at = host.address();
-        var data = Copy.on(at, host.seen()).map(copy -> host.evidence("Its data has " + copy.words() + ".")).stream()
+        var data = Copy.on(at, host.seen())
+                .map(copy -> host.evidence("The highest revision that I found in its data is "
+                        + copy.extent().revision() + "."))
+                .stream()
                 .toList();
-        var empty = "The data of " + at + " is gone: etcd began anew there with an empty log.";
-        var copied = "The data of " + at + " is a copy, and may lack writes that the member has acknowledged.";
+        var empty = "The data of " + at + " is gone: etcd was started there with an empty data directory.";
+        var copied = "The data of " + at
+                + " was copied or restored from elsewhere, so it may lack writes that this member had"
+                + " already acknowledged.";
         return host.findDataDefect()
                 .filter(_ -> host.compareDataToQuorum().filter(Copies::isUnique).isEmpty())
                 .flatMap(defect -> switch (defect) {

@@ -23,7 +23,8 @@ public final class AbsentHostCures {
     private AbsentHostCures() {}
 
     public static String askIfReturning(List<Address> hosts) {
-        return Amounts.plural(hosts.size(), "Is ", "Is one of ") + Formats.joinWithAnd(hosts) + " coming back?";
+        return Amounts.plural(hosts.size(), "Can ", "Can at least one of ") + Amounts.list(hosts)
+                + " be brought back online?";
     }
 
     /// Asks whether the hosts come back. If so they are brought back, and if not, `otherwise` applies.
@@ -38,15 +39,16 @@ public final class AbsentHostCures {
         for (var host : seen.voterHosts().stream().distinct().sorted().toList()) {
             var unit = seen.unit(host).orElse(null);
             if (unit != null && !unit.stopped() && hasLostWrites(host, seen)) {
-                var words = "Stop etcd on " + host + " before you bring back " + Formats.joinWithAnd(hosts)
+                var words = "Stop etcd on " + host + " before you bring back " + Amounts.list(hosts)
                         + ". The data on " + host
-                        + " is missing or old, and that member could outvote one that has more.";
+                        + " is missing or outdated. If etcd keeps running there, it could help elect a leader that"
+                        + " lacks recent writes.";
                 cures.add(new Cure.ByHand(words, unit.stopCommand()));
             }
         }
-        cures.add(new Cure.ByHand("Check the power and the network of " + Formats.joinWithAnd(hosts)
-                + ", as in the console of the hypervisor or cloud. If a host has a new address, put"
-                + " that into `endpoints` in my configuration."));
+        cures.add(new Cure.ByHand("Check the power and the network of " + Amounts.list(hosts)
+                + ", for example in your hypervisor or cloud console. If a host's address has changed,"
+                + " update `endpoints` in my configuration."));
         return List.copyOf(cures);
     }
 
@@ -83,10 +85,13 @@ public final class AbsentHostCures {
         var replacement = Spares.in(seen).stream()
                 .filter(_ -> isOnlyOne)
                 .limit(1)
-                .<Cure>map(
-                        spare -> new Cure.Command("Give its place to " + spare + ".", BotCommand.replace(host, spare)));
-        var removal = new Cure.Command("To go on with one member less, remove it.", BotCommand.remove(host));
-        return Stream.concat(replacement, Stream.of(removal)).toList();
+                .<Cure>map(spare -> new Cure.Command(
+                        "Replace it with the spare host " + spare + ".", BotCommand.replace(host, spare)))
+                .toList();
+        var words =
+                (replacement.isEmpty() ? "Remove" : "Or remove") + " it, and run the cluster with one member fewer.";
+        return Stream.concat(replacement.stream(), Stream.of(new Cure.Command(words, BotCommand.remove(host))))
+                .toList();
     }
 
     /// Whether the member neither answers nor leads, and no host is seen to have its data.

@@ -1,9 +1,7 @@
 package dev.quorate.core.detect.facts;
 
 import dev.quorate.core.cluster.CertificateChain;
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /// Formats numbers, foreign names and paths for a finding.
 public final class Formats {
@@ -12,11 +10,6 @@ public final class Formats {
 
     public static String groupThousands(long count) {
         return String.format(Locale.ROOT, "%,d", count);
-    }
-
-    /// Returns `a and b and c`.
-    public static String joinWithAnd(List<?> items) {
-        return items.stream().map(Object::toString).collect(Collectors.joining(" and "));
     }
 
     /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in our sentence.

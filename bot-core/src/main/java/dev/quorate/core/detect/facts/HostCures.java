@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 public record HostCures(ObservedHost host) {
     public static final String DATA_IS_FINE =
-            "This is no fault of its data. A new member on this host would fail in the same way.";
+            "The member's data is not the cause. A new member on this host would fail in the same" + " way.";
 
     /// Returns a repair by hand, and the start that follows it. A unit that restarts by itself would start as soon as
     /// the repair is made, so it is stopped first unless that start is known to be harmless.

@@ -37,12 +37,12 @@ public final class BadSettingsCause implements HostCause {
             "setting-given-twice",
             "etcd exits with \"conflicting environment variable\".",
             "A flag and a variable set the same thing, which etcd refuses since 3.4.",
-            "Take one of the two out.");
+            "Remove one of the two.");
     private static final Code UNKNOWN_FLAG = newCode(
             "unknown-flag",
             "etcd exits with \"flag provided but not defined\", often after an upgrade.",
             "The installed version does not know a flag.",
-            "Correct the flag or take it out.");
+            "Correct or remove the flag.");
     private static final Code BAD_VALUE = newCode(
             "bad-setting",
             "etcd exits at once with \"failed to verify flags\" or \"invalid value\".",
@@ -105,8 +105,8 @@ public final class BadSettingsCause implements HostCause {
         var isCopy = host.hasUnit(
                 unit -> given.matcher(String.join(" ", unit.arguments())).find());
         return isCopy
-                ? "take out the flag " + flag + ", which only repeats the variable,"
-                : "keep the value of " + flag + ", and take out the variable " + variable;
+                ? "remove the flag " + flag + ", which only repeats the variable,"
+                : "keep the value of " + flag + ", and remove the variable " + variable;
     }
 
     private static boolean lacksCipher(ObservedHost host) {
@@ -122,7 +122,7 @@ public final class BadSettingsCause implements HostCause {
                         .flatMap(version -> DroppedFlags.of(flag, version))
                         .isPresent())
                 .flatMap(renamed -> host.unit().map(renamed::adviseReplacement))
-                .orElse("correct or take out --" + flag);
+                .orElse("correct or remove --" + flag);
     }
 
     private static String describeUnknownFlag(ObservedHost host, String flag) {

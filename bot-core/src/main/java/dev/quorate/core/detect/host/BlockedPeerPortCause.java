@@ -21,7 +21,7 @@ public final class BlockedPeerPortCause implements HostCause {
             "peer-port-blocked",
             Layer.HOST,
             Severity.WARNING,
-            "A member runs and never catches up, or knows no leader.",
+            "A member runs, but never catches up or has no leader.",
             "A firewall or a route blocks the peer port, perhaps in one direction only.",
             "Open the peer port in both directions.");
 
@@ -39,11 +39,12 @@ public final class BlockedPeerPortCause implements HostCause {
                 .map(port -> CODE.on(host.address(), port.words())
                         .shownBy(others.toList())
                         .shownBy(findDialErrors(port, host.seen()))
-                        .meaning("Members must reach each other in both directions. Its data is not the fault, and a"
-                                + " new member would be cut off in the same way.")
+                        .meaning(
+                                "Members must reach each other in both directions. Its data is not the cause, and a new"
+                                        + " member would be cut off in the same way.")
                         .curedBy(new Cure.ByHand(
                                 "Check " + port.cure() + " The member then catches up by itself. On "
-                                        + port.port().host() + ", this shows the host's own rules.",
+                                        + port.port().host() + ", this shows the host's firewall rules.",
                                 "nft list ruleset || iptables-save")));
     }
 

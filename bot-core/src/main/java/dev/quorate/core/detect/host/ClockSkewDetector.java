@@ -27,7 +27,7 @@ public final class ClockSkewDetector implements Detector {
             Severity.WARNING,
             "etcd logs \"prober found high clock drift\".",
             "The clock of one host is wrong.",
-            "Switch time synchronization on.");
+            "Turn on time synchronization.");
 
     @Override
     public List<Code> codes() {
@@ -86,13 +86,14 @@ public final class ClockSkewDetector implements Detector {
         var apart = skewBetween(host, other);
         var seconds = apart.abs().toMillis() / 1000.0;
         var direction = apart.isNegative() ? "behind" : "ahead of";
-        var evidence = String.format(Locale.ROOT, "It is %.1f s %s that of %s.", seconds, direction, other.address());
+        var evidence =
+                String.format(Locale.ROOT, "It is %.1f s %s the clock of %s.", seconds, direction, other.address());
         return CODE.on(host.address(), "The clock of " + host.address() + " is wrong.")
                 .shownBy(Clue.read(seen.at(), evidence))
                 .meaning("The data is not at risk. Certificates and tokens may be refused there, and the times in its"
                         + " log are off.")
                 .curedBy(new Cure.ByHand(
-                        "On " + host.address() + ", switch time synchronization on.",
+                        "On " + host.address() + ", turn on time synchronization.",
                         "timedatectl set-ntp true",
                         "timedatectl"));
     }

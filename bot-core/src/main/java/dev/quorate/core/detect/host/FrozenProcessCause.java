@@ -20,7 +20,7 @@ public final class FrozenProcessCause implements HostCause {
             Severity.WARNING,
             "The unit is active, and every request times out.",
             "The process was stopped by a signal or a debugger, or its container is paused.",
-            "Let the process go on.");
+            "Resume the process.");
 
     @Override
     public List<Code> codes() {
@@ -35,11 +35,11 @@ public final class FrozenProcessCause implements HostCause {
             return switch (process.state()) {
                 case RUNNING -> Optional.empty();
                 case STOPPED ->
-                    Optional.of(
-                            toFinding(host, process, "is stopped, as by SIGSTOP or a debugger", "kill -CONT " + pid));
+                    Optional.of(toFinding(
+                            host, process, "is stopped, for example by SIGSTOP or a debugger", "kill -CONT " + pid));
                 case FROZEN ->
-                    Optional.of(
-                            toFinding(host, process, "is in a frozen control group, as in a paused container", thaw));
+                    Optional.of(toFinding(
+                            host, process, "is in a frozen control group, for example in a paused container", thaw));
             };
         });
     }
@@ -47,8 +47,9 @@ public final class FrozenProcessCause implements HostCause {
     private static Finding toFinding(ObservedHost host, EtcdProcess process, String state, String command) {
         return CODE.on(host.address(), "etcd on " + host.address() + " is frozen.")
                 .shownBy(host.evidence("Process " + process.pid() + " " + state + "."))
-                .meaning("Clients that connect to it hang. It keeps its data, and catches up once it goes on.")
+                .meaning("Clients that connect to it hang. It keeps its data, and catches up once it is resumed.")
                 .curedBy(new Cure.ByHand(
-                        "On " + host.address() + ", let it go on, unless somebody froze it on purpose.", command));
+                        "On " + host.address() + ", resume the process, unless somebody froze it on purpose.",
+                        command));
     }
 }

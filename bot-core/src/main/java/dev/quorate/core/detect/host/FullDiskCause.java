@@ -38,7 +38,7 @@ public final class FullDiskCause implements HostCause {
             Severity.WARNING,
             "etcd exits with \"no space left on device\".",
             "The disk under its data has no space or no inodes left.",
-            "Free space, and delete nothing of etcd's own.");
+            "Free some space. Do not delete any of etcd's own files.");
 
     @Override
     public List<Code> codes() {
@@ -58,8 +58,9 @@ public final class FullDiskCause implements HostCause {
                         .shownBy(describeUsage(disk, host))
                         .meaning(
                                 DamagedDataCause.isDamaged(host) || !host.hasWal()
-                                        ? "Its data is damaged or missing, too. A new member needs the space first."
-                                        : "I saw no damage to its data, so it needs no replacement.")
+                                        ? "Its data is damaged or missing, too. Free the space first, because a new"
+                                                + " member needs it too."
+                                        : "I saw no damage to its data, so the member does not need to be replaced.")
                         .curedBy(new HostCures(host).repairByHand(adviseCleanup(disk, host), usageCommand(disk))));
     }
 
@@ -88,7 +89,7 @@ public final class FullDiskCause implements HostCause {
         var files = disk.largest().stream()
                 .filter(file -> file.bytes() >= disk.bytes() / LARGE_FILE_DIVISOR && !isEtcdFile(file, host))
                 .limit(FILES_SHOWN)
-                .map(file -> new Clue(host.seen().at(), file.path() + " has " + Amounts.bytes(file.bytes()), true));
+                .map(file -> new Clue(host.seen().at(), file.path() + " takes " + Amounts.bytes(file.bytes()), true));
         return Stream.concat(Stream.of(free), files).toList();
     }
 
@@ -108,7 +109,7 @@ public final class FullDiskCause implements HostCause {
                 + disk.mountPoint()
                 + etcdDirectories(host)
                         .reduce((one, other) -> one + " or " + other)
-                        .map(own -> ". Delete nothing in " + own)
+                        .map(own -> ". Do not delete anything in " + own)
                         .orElse("");
     }
 

@@ -38,8 +38,8 @@ public final class KubeletCause implements HostCause {
     private static final Code KUBELET_DOWN = newCode(
             "kubelet-down",
             "No etcd pod runs, and kubelet restarts again and again.",
-            "kubelet exits at its start, as with swap on or without its container runtime.",
-            "Fix what kubelet's log names.");
+            "kubelet exits at startup, for example because swap is on or the container runtime is" + " down.",
+            "Fix the error in kubelet's log.");
     private static final Code MANIFEST_BROKEN = newCode(
             "manifest-broken",
             "The etcd pod vanished, often after an edit.",
@@ -101,9 +101,11 @@ public final class KubeletCause implements HostCause {
                 ? new Cure.ByHand(
                         "On " + host.address() + ", move it back, unless somebody took it out on purpose.",
                         "mv -n " + Container.PARKED + " " + Container.MANIFEST)
-                : new Cure.ByHand("Leave it there for now: I cannot show that its data is safe to start from.");
+                : new Cure.ByHand(
+                        "Do not move the manifest back yet: I cannot confirm that it is safe to start etcd with"
+                                + " this data.");
         return Optional.of(manifestFinding(host, "its manifest is not in kubelet's folder")
-                .shownBy(host.evidence("It lies at " + Container.PARKED + ", where kubelet does not look."))
+                .shownBy(host.evidence("The manifest is at " + Container.PARKED + ", where kubelet does not look."))
                 .curedBy(cure));
     }
 
@@ -116,7 +118,8 @@ public final class KubeletCause implements HostCause {
         if (files.contains(Container.MANIFEST)) {
             return Optional.of(manifestFinding(host, "its manifest is not valid")
                     .shownBy(recent.findEvidence(BAD_MANIFEST_LINE))
-                    .shownBy(host.evidence(Container.MANIFEST + " is no YAML of a pod with a container called etcd."))
+                    .shownBy(host.evidence(
+                            Container.MANIFEST + " is not a valid pod manifest with a container called etcd."))
                     .curedBy(adviseCorrection(host)));
         }
         return files.contains(Container.MANIFESTS)
@@ -163,6 +166,7 @@ public final class KubeletCause implements HostCause {
 
     private static Cure adviseCorrection(ObservedHost host) {
         return new Cure.ByHand("On " + host.address() + ", correct " + Container.MANIFEST
-                + ". kubelet then starts etcd. Keep no copy in that folder: kubelet would start the copy too.");
+                + ". kubelet then starts etcd. Do not keep a backup copy in that folder: kubelet would"
+                + " start the copy too.");
     }
 }

@@ -71,7 +71,7 @@ public record LoggedFaultCheck(ObservedHost host) {
     private Finding markUnconfirmed(LogLine line, Finding finding, String pastSummary) {
         var cures = new ArrayList<>(finding.cures());
         if (!cures.isEmpty() && cures.getFirst() instanceof Cure.ByHand work) {
-            cures.set(0, new Cure.ByHand(work.words() + " Skip this if it is done already.", work.lines()));
+            cures.set(0, new Cure.ByHand(work.words() + " Skip this if you have already done so.", work.lines()));
         }
         return finding.code()
                 .at(finding.subject(), pastSummary)
@@ -80,7 +80,8 @@ public record LoggedFaultCheck(ObservedHost host) {
                         .limit(1)
                         .map(path -> host.evidence(Formats.sanitizeName(path) + " has changed since then."))
                         .toList())
-                .meaning("Only a start shows whether the fault is still there. " + finding.meaning())
+                .meaning("I cannot tell whether the problem still exists until etcd is started again. "
+                        + finding.meaning())
                 .curedBy(cures);
     }
 

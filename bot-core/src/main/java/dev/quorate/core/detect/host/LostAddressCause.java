@@ -86,7 +86,7 @@ public final class LostAddressCause implements HostCause {
                         .on(
                                 host.address(),
                                 "The host of " + old + " has a new address, " + now
-                                        + ", and etcd's settings name the old one.")
+                                        + ", but etcd's settings still use the old one.")
                         .shownBy(
                                 failure.map(StartLog.Match::toEvidence).stream().toList())
                         .meaning(HostCures.DATA_IS_FINE + stuck)

@@ -17,8 +17,8 @@ public final class LowDiskDetector implements Detector {
             "disk-almost-full",
             Layer.HOST,
             Severity.WARNING,
-            "Nothing yet.",
-            "The disk has no room for the next two files of etcd's log.",
+            "No symptom yet.",
+            "The disk has no room for the next two files of etcd's write-ahead log.",
             "Free space before etcd crashes.");
 
     @Override
@@ -41,7 +41,7 @@ public final class LowDiskDetector implements Detector {
     private static Finding toFinding(ObservedHost host, HostExam.FileSystem disk) {
         return CODE.on(host.address(), "The disk for etcd's data on " + host.address() + " is almost full.")
                 .shownBy(FullDiskCause.describeUsage(disk, host))
-                .meaning("etcd still serves there. It crashes when it next needs space and finds none.")
+                .meaning("etcd is still working there, but will crash when the disk is full.")
                 .curedBy(new Cure.ByHand(
                         "On " + host.address() + ", " + FullDiskCause.adviseCleanup(disk, host) + ".",
                         FullDiskCause.usageCommand(disk)));

@@ -44,23 +44,23 @@ public final class MissingFileCause implements HostCause {
             "file-not-readable",
             "etcd exits with \"permission denied\", often after certificates were renewed.",
             "etcd's user may not open a file, or SELinux forbids it.",
-            "Let etcd's user open it.");
+            "Give etcd's user access to the file.");
     private static final Code FILE_MISSING = newCode(
             "file-missing",
             "etcd exits with \"no such file or directory\".",
-            "A certificate, a key or a file of settings is gone.",
+            "A certificate, a key or a settings file is gone.",
             "Put the file back, or correct the setting that names it.");
     private static final Code KEY_MISMATCH = newCode(
             "key-mismatch",
             "etcd exits with \"private key does not match public key\".",
-            "A certificate and its key do not belong together, or one of them is empty, not set, or given for the"
-                    + " other.",
+            "A certificate and its key do not belong together, or one of them is empty or not set,"
+                    + " or the two are swapped.",
             "Put the right pair in place, or correct the setting.");
     private static final Code CANNOT_RUN_PROGRAM = newCode(
             "cannot-run-program",
             "The unit fails before etcd logs a line.",
-            "The program, its image, its user or a directory that the unit names is missing. Or the program does not"
-                    + " suit the CPU.",
+            "The program, its image, its user or a directory that the unit names is missing. Or the"
+                    + " program is built for another CPU architecture.",
             "Install or create what is missing.");
 
     private static Code newCode(String id, String symptom, String cause, String cure) {
@@ -137,7 +137,7 @@ public final class MissingFileCause implements HostCause {
                         OPEN_DENIED_LINE,
                         FILE_UNREADABLE,
                         line -> now.allowsPath(line.group(1))
-                                ? "it was denied " + line.group(1) + ", which its user may read now"
+                                ? "it was denied access to " + line.group(1) + ", which its user may read now"
                                 : host.etcdUser() + " may not open " + line.group(1),
                         line -> adviseOnDenial(host, line.group(1)))
                 .or(() -> errors.find(
@@ -196,7 +196,7 @@ public final class MissingFileCause implements HostCause {
     /// The owner is right, or [WrongOwnerCause] would have said so.
     private static Optional<Finding> detectDeniedData(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
-        var check = "check the modes, the owners and the SELinux labels on the way to the data";
+        var check = "check the modes, the owners and the SELinux labels of the data directory and its parents";
         return host.data()
                 .map(DataDirectory::path)
                 .flatMap(path -> errors.findHostFault(
@@ -225,17 +225,17 @@ public final class MissingFileCause implements HostCause {
                         NAMESPACE_ERROR_LINE,
                         CANNOT_RUN_PROGRAM,
                         "systemd cannot set up the unit's mounts",
-                        "create the path that the log names, or correct ReadWritePaths= and its like"))
+                        "create the path that the log names, or correct ReadWritePaths= and similar settings"))
                 .or(() -> errors.findHostFault(
                         EXEC_FORMAT_LINE,
                         CANNOT_RUN_PROGRAM,
-                        "its program is damaged, or built for another kind of CPU",
+                        "its program is damaged, or built for another CPU architecture",
                         "install the etcd or the image that is built for this CPU",
                         "uname -m"))
                 .or(() -> errors.findBadSetting(
                         BAD_ARCH_LINE,
                         CANNOT_RUN_PROGRAM,
-                        "this version runs on the host's kind of CPU only if it is told to",
+                        "this version does not officially support the host's CPU architecture",
                         "set the variable ETCD_UNSUPPORTED_ARCH to the architecture that the log names"))
                 .or(() -> errors.find(
                         SPAWN_ERROR_LINE,

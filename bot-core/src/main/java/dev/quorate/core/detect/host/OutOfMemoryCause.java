@@ -51,7 +51,7 @@ public final class OutOfMemoryCause implements HostCause {
                 .shownBy(starved)
                 .shownBy(memory.map(found -> host.evidence(describeMemory(host, found, limit))).stream()
                         .toList())
-                .meaning("Its data is not the fault. A new member would load the same data into the same memory.")
+                .meaning("Its data is not the cause. A new member would need just as much memory on this host.")
                 .curedBy(adviseOnMemory(host, limit));
         return host.lastStart()
                 .find(OOM_KILL_LINE)
@@ -78,7 +78,7 @@ public final class OutOfMemoryCause implements HostCause {
                 + "The host has " + Amounts.bytes(memory.availableBytes()) + " of " + Amounts.bytes(memory.bytes())
                 + " available."
                 + host.databaseBytes()
-                        .map(bytes -> " The database has " + Amounts.bytes(bytes) + ".")
+                        .map(bytes -> " The database is " + Amounts.bytes(bytes) + ".")
                         .orElse("");
     }
 
@@ -89,7 +89,7 @@ public final class OutOfMemoryCause implements HostCause {
             var name = limit.get().getKey();
             var doubled = name + "=" + 2 * limit.get().getValue();
             return limitsAddressSpace(name)
-                    ? cures.overrideUnit(unit.get(), "lift the unit's memory limit", name + "=infinity")
+                    ? cures.overrideUnit(unit.get(), "remove the unit's memory limit", name + "=infinity")
                     : cures.overrideUnit(unit.get(), "double the unit's memory limit", doubled);
         }
         var ofContainer = unit.flatMap(UnitFacts::container)
@@ -97,7 +97,7 @@ public final class OutOfMemoryCause implements HostCause {
                         "raise the container's memory limit in " + cures.settingsFiles() + " if it has one. Otherwise ")
                 .orElse("");
         return cures.repairByHand(
-                ofContainer + "see what else takes the memory, or give the host more",
+                ofContainer + "check what else uses the memory, or add memory to the host",
                 "ps -eo rss,comm --sort=-rss | head");
     }
 }

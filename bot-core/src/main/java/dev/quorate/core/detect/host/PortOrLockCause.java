@@ -29,14 +29,14 @@ public final class PortOrLockCause implements HostCause {
             Layer.HOST,
             Severity.WARNING,
             "etcd exits with \"address already in use\".",
-            "Another process listens at one of its ports, often a second etcd.",
+            "Another process listens on one of its ports, often a second etcd.",
             "Stop that process.");
 
     private static final Code DATA_LOCKED = new Code(
             "data-locked",
             Layer.HOST,
             Severity.WARNING,
-            "etcd hangs at its start, or exits with \"file already locked\".",
+            "etcd hangs at startup, or exits with \"file already locked\".",
             "Another process has the data open.",
             "Stop that process.");
 
@@ -62,7 +62,7 @@ public final class PortOrLockCause implements HostCause {
     private static String describeHolder(ObservedHost host, String port) {
         var process = findPortHolder(host, port)
                 .map(found -> "process " + found.pid() + " (" + Formats.sanitizeName(found.program()) + ")");
-        return process.orElse("another process") + " listens at port " + port;
+        return process.orElse("another process") + " listens on port " + port;
     }
 
     private static List<Cure> adviseStop(ObservedHost host, String port) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.host;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine;
@@ -30,7 +31,8 @@ public final class ReadyNotificationCause implements HostCause {
             Pattern.compile("start operation timed out|^Start(ing|ed) |[Mm]ain process exited|Failed with result");
     private static final Pattern WRAPPER_COMMAND = Pattern.compile("\\b(sudo|su|runuser|env)\\b");
     private static final String CAUSE =
-            "The unit has Type=notify, and a shell or a container stands between systemd and etcd.";
+            "The unit has Type=notify, but etcd is started through a shell or a container, so its"
+                    + " notification does not reach systemd.";
     private static final String CURE = "Set NotifyAccess=all, or Type=simple.";
     private static final Code READY_NOT_HEARD = new Code(
             "ready-not-heard",
@@ -70,13 +72,13 @@ public final class ReadyNotificationCause implements HostCause {
         if (unit == null) {
             return Optional.empty();
         }
-        var summary =
-                "etcd comes up on " + host.address() + ", but systemd does not hear that it is ready, and stops it.";
+        var summary = "etcd comes up on " + host.address()
+                + ", but systemd does not receive its readiness notification, and stops it.";
         return findReadyLine(host, timeout.at())
                 .map(ready -> READY_NOT_HEARD
                         .on(host.address(), summary)
                         .shownBy(Clue.logged(ready), Clue.logged(timeout))
-                        .meaning("Its data needs no replacement. A longer timeout would only hide the fault.")
+                        .meaning("The member does not need to be replaced. A longer timeout would only hide the fault.")
                         .curedBy(new HostCures(host).overrideUnit(unit, describeFix(unit), fixingSetting(unit))));
     }
 
@@ -105,13 +107,14 @@ public final class ReadyNotificationCause implements HostCause {
             return Optional.empty();
         }
         var at = host.address();
-        var summary = "etcd serves on " + at + ", but systemd has not heard that it is ready.";
+        var summary = "etcd serves on " + at + ", but systemd has not received its readiness notification.";
         var seconds = host.symptoms().startSeconds();
         return findReadyLine(host, host.hostTime())
                 .map(ready -> STAYS_ACTIVATING
                         .on(at, summary)
                         .shownBy(Clue.logged(ready), host.evidence(unit.name() + " is still activating."))
-                        .meaning("systemd stops it " + seconds + " s after each start (TimeoutStartSec).")
+                        .meaning("systemd stops it " + Amounts.duration(Duration.ofSeconds(seconds))
+                                + " after each start (TimeoutStartSec).")
                         .curedBy(new Cure.ByHand(
                                 "On " + at + ", " + describeFix(unit) + ". That takes effect at the next start.",
                                 HostCures.dropInCommands(unit, fixingSetting(unit)))));
@@ -141,8 +144,8 @@ public final class ReadyNotificationCause implements HostCause {
 
     private static String describeFix(UnitFacts unit) {
         return canNotify(unit)
-                ? "let systemd hear etcd through the shell that starts it"
-                : "tell systemd not to wait for that message";
+                ? "let systemd accept the notification from a child of the shell that starts etcd"
+                : "tell systemd not to wait for that notification";
     }
 
     private static String fixingSetting(UnitFacts unit) {

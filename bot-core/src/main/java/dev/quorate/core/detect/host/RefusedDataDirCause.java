@@ -46,14 +46,14 @@ public final class RefusedDataDirCause implements HostCause {
             return errors.findHostFault(
                             BAD_MODE_LINE,
                             BAD_DIRECTORY_MODE,
-                            "this version wants mode 700 on " + path,
-                            "close that directory to other users",
+                            "this version requires mode 700 on " + path,
+                            "set that mode on the directory",
                             "chmod 700 " + Formats.quoteForShell(path))
                     .or(() -> errors.findHostFault(
                             PROXY_DIR_LINE,
                             MEMBER_AND_PROXY,
                             path + " holds both a member's and a proxy's directory",
-                            "rename the directory " + extra + ", which holds no log",
+                            "rename the directory " + extra + ", which holds no write-ahead log",
                             "mv -nT " + Formats.quoteForShell(path + "/" + extra) + " "
                                     + Formats.quoteForShell(path + "/unused-" + extra)));
         });

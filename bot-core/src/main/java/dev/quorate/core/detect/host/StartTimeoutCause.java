@@ -1,5 +1,6 @@
 package dev.quorate.core.detect.host;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -9,6 +10,7 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -24,8 +26,8 @@ public final class StartTimeoutCause implements HostCause {
             Layer.HOST,
             Severity.WARNING,
             "systemd logs \"start operation timed out\" at each start.",
-            "etcd needs longer for its data than TimeoutStartSec allows.",
-            "Let systemd wait.");
+            "etcd needs more time to load its data than TimeoutStartSec allows.",
+            "Raise TimeoutStartSec.");
 
     @Override
     public List<Code> codes() {
@@ -44,18 +46,19 @@ public final class StartTimeoutCause implements HostCause {
                 .map(end -> end.group(1).equals("timeout")
                         && ends.find(TIMEOUT_LINE).isPresent())
                 .orElse(ends.find(TIMEOUT_LINE).isPresent());
-        var past = "systemd ended etcd on " + host.address() + " before it had come up. TimeoutStartSec is " + seconds
-                + " s now.";
-        var summary = "systemd ends etcd on " + host.address() + " when it has not come up after " + seconds
-                + " s (TimeoutStartSec).";
+        var timeout = Amounts.duration(Duration.ofSeconds(seconds));
+        var past = "systemd killed etcd on " + host.address() + " before it had come up. TimeoutStartSec is " + timeout
+                + " now.";
+        var summary = "systemd kills etcd on " + host.address() + " when it has not come up after " + timeout
+                + " (TimeoutStartSec).";
         return host.unit()
                 .filter(unit -> !unit.activeState().equals("active")
                         && host.lastStart().find(PEER_REFUSAL_LINE).isEmpty())
                 .filter(_ -> timedOut || host.symptoms().result().equals("timeout"))
                 .map(unit -> CODE.on(host.address(), summary)
                         .shownBy(ends.findEvidence(TIMEOUT_LINE))
-                        .meaning("Its data is there. A replacement would not help: a new member has to load as much in"
-                                + " the same time.")
+                        .meaning("Its data is still on disk. A replacement would not help, because a new member would"
+                                + " hit the same timeout.")
                         .curedBy(new HostCures(host)
                                 .overrideUnit(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")))
                 .flatMap(finding -> ends.find(TIMEOUT_LINE)

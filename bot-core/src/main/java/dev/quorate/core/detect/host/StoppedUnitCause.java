@@ -32,7 +32,7 @@ public final class StoppedUnitCause implements HostCause {
     private static final Code STOPPED_BY_HAND = newCode(
             "stopped",
             "The unit is inactive.",
-            "Somebody stopped etcd, or nothing started it at the boot.",
+            "Somebody stopped etcd, or nothing started it at boot.",
             "Start the member.");
     private static final Code MASKED = newCode(
             "masked",
@@ -47,7 +47,8 @@ public final class StoppedUnitCause implements HostCause {
     private static final Code NOT_RESTARTED = newCode(
             "not-restarted",
             "The unit has failed and stays down.",
-            "etcd was killed, or exited over a fault that is gone, and systemd does not restart it.",
+            "etcd was killed, or exited because of a problem that has since been fixed, and systemd"
+                    + " does not restart it.",
             "Start the member.");
 
     private static Code newCode(String id, String symptom, String cause, String cure) {
@@ -73,10 +74,12 @@ public final class StoppedUnitCause implements HostCause {
 
         var at = host.address();
         var unmask = new Cure.ByHand(
-                "Find out why it was masked. If that is over, unmask it on " + at + ".", Mask.lift(unit));
+                "Find out why it was masked. If that reason no longer applies, unmask it on " + at + ".",
+                Mask.lift(unit));
         return MASKED.on(at, unit.name() + " is masked on " + at + ", so nothing can start etcd.")
                 .shownBy(findStopLines(host))
-                .meaning("Somebody did that on purpose. While it is masked I cannot see its settings or its data.")
+                .meaning("Somebody masked it on purpose. While it is masked, I cannot see its settings or its"
+                        + " data.")
                 .curedBy(unmask, new HostCures(host).startMember("Then start etcd."));
     }
 
@@ -91,9 +94,9 @@ public final class StoppedUnitCause implements HostCause {
     }
 
     private static Finding addCure(Finding finding, ObservedHost host) {
-        var intact = "Its data is there, so it needs no replacement.";
+        var intact = "Its data is still on disk, so the member does not need to be replaced.";
         var cures = new HostCures(host);
-        var start = cures.startMember("Start etcd with the data that it has.");
+        var start = cures.startMember("Start etcd with its existing data.");
         return switch (StartGate.judgeForPlanning(StartRequest.toRejoin(host.address(), host.seen()), host.seen())) {
             case StartVerdict.Safe _, StartVerdict.Unknown _ ->
                 finding.meaning(intact).curedBy(start);
@@ -126,7 +129,10 @@ public final class StoppedUnitCause implements HostCause {
         if (host.symptoms().result().equals("start-limit-hit")
                 || log.find(START_LIMIT_LINE).isPresent()) {
             return Optional.of(START_LIMIT
-                    .on(at, "systemd gave up on " + unit.name() + " on " + at + " after too many starts in a row.")
+                    .on(
+                            at,
+                            "systemd gave up on " + unit.name() + " on " + at
+                                    + " after too many start attempts in a row.")
                     .shownBy(log.findEvidence(START_LIMIT_LINE)));
         }
         if (log.find(KILL_LINE).isPresent()) {
@@ -135,7 +141,7 @@ public final class StoppedUnitCause implements HostCause {
                     .shownBy(log.findEvidence(KILL_LINE)));
         }
 
-        var summary = "etcd on " + at + " exited over a fault that is gone, and systemd "
+        var summary = "etcd on " + at + " exited because of a problem that has since been fixed, and systemd "
                 + (unit.stopped() ? "does not restart it." : "has not restarted it yet.");
         return isFixed ? Optional.of(NOT_RESTARTED.on(at, summary)) : Optional.empty();
     }

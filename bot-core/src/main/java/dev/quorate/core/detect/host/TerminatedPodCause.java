@@ -22,7 +22,8 @@ public final class TerminatedPodCause implements HostCause {
             Layer.HOST,
             Severity.WARNING,
             "The pod is in CrashLoopBackOff, and its log ends with \"received signal; shutting down\".",
-            "kubelet ends it: a probe fails, or kubelet and containerd use different cgroup drivers.",
+            "kubelet stops the pod, because a probe fails, or kubelet and containerd use different"
+                    + " cgroup drivers.",
             "Give the probe more time, or set SystemdCgroup = true for containerd.");
 
     @Override
@@ -40,15 +41,15 @@ public final class TerminatedPodCause implements HostCause {
         var at = host.address();
         return Optional.of(CODE.on(at, "etcd on " + at + " did not crash: it was told to shut down.")
                 .shownBy(signal)
-                .meaning("Its data is not the fault. If this repeats, kubelet ends the pod: either a probe fails, or"
-                        + " kubelet and containerd use different cgroup drivers.")
+                .meaning("Its data is not the cause. If this repeats, kubelet is stopping the pod: either a probe"
+                        + " fails, or kubelet and containerd use different cgroup drivers.")
                 .curedBy(new Cure.ByHand(
                         "On " + at + ", look for failed probes. If there are some, raise their failureThreshold in "
                                 + Container.MANIFEST + ".",
                         "journalctl -u kubelet --since -1h | grep -i 'probe.*etcd' | tail"))
                 .curedBy(new Cure.ByHand(
-                        "If there are none, compare the drivers. With kubelet's driver systemd, containerd needs"
-                                + " SystemdCgroup = true.",
+                        "If there are none, compare the cgroup drivers. If kubelet uses the systemd driver,"
+                                + " containerd needs SystemdCgroup = true.",
                         "grep cgroupDriver /var/lib/kubelet/config.yaml",
                         "containerd config dump | grep SystemdCgroup")));
     }

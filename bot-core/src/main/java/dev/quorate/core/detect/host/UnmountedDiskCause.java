@@ -22,7 +22,7 @@ public final class UnmountedDiskCause implements HostCause {
             Severity.WARNING,
             "etcd is down after a boot, and its data directory looks empty.",
             "The disk for the data is not mounted.",
-            "Mount the disk. The member needs no replacement.");
+            "`mount disk on X`. The member does not need to be replaced.");
 
     @Override
     public List<Code> codes() {
@@ -36,21 +36,21 @@ public final class UnmountedDiskCause implements HostCause {
                 .map(mount -> CODE.on(
                                 host.address(), "The disk for etcd's data is not mounted on " + host.address() + ".")
                         .shownBy(host.evidence(describeMount(mount)))
-                        .meaning("Its data is probably still on that disk. Do not rebuild the member without it: the"
-                                + " next mount would bring the old data back.")
+                        .meaning("Its data is probably still on that disk. Do not replace the member while the disk is"
+                                + " unmounted: a later mount would hide the new data behind the old.")
                         .curedBy(adviseMount(host, mount)));
     }
 
     static String describeMount(Symptoms.AbsentMount mount) {
-        return mount.source() + " puts " + mount.device() + " at " + mount.directory()
-                + ", and nothing is mounted there.";
+        return mount.source() + " says to mount " + mount.device() + " at " + mount.directory()
+                + ", but nothing is mounted there.";
     }
 
     private static List<Cure> adviseMount(ObservedHost host, Symptoms.AbsentMount mount) {
         if (!mount.present()) {
             return List.of(new Cure.ByHand(
                     "The device " + mount.device() + " is missing. Attach it to " + host.address()
-                            + " and ask again. If it is lost for good, put a new disk into " + mount.source()
+                            + " and ask again. If it is permanently lost, enter a new disk in " + mount.source()
                             + ", or remove " + mount.directory() + " from " + mount.source()
                             + ". To list the disks, in a shell on " + host.address() + ":",
                     "lsblk --fs"));

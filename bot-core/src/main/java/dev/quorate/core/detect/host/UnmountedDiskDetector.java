@@ -20,15 +20,15 @@ public final class UnmountedDiskDetector implements Detector {
             "runs-beside-disk",
             Layer.HOST,
             Severity.WARNING,
-            "A member is healthy, and the disk for its data is not mounted.",
+            "A member is healthy, but the disk for its data is not mounted.",
             "etcd writes to the directory below the mount point.",
             "Take the disk out of /etc/fstab if it is not used any more.");
     public static final Code MAJORITY_UNMOUNTED = new Code(
             "majority-beside-disks",
             Layer.CLUSTER,
             Severity.CRITICAL,
-            "After a boot the cluster is healthy, and its keys are gone.",
-            "Most members started without their disks, and may have founded an empty cluster.",
+            "After a boot the cluster is healthy, but its keys are gone.",
+            "Most members started without their disks, and may have formed a new, empty cluster.",
             "Look for the data on the disks. Stop all members, mount the disks, start them.");
 
     @Override
@@ -50,9 +50,10 @@ public final class UnmountedDiskDetector implements Detector {
     private static Finding memberFinding(HostView.Reached host, ClusterState seen) {
         var mount = firstAbsentMount(host);
         return MEMBER_UNMOUNTED
-                .on(host.address(), "etcd runs on " + host.address() + ", and the disk for its data is not mounted.")
+                .on(host.address(), "etcd runs on " + host.address() + ", but the disk for its data is not mounted.")
                 .shownBy(Clue.read(seen.at(), UnmountedDiskCause.describeMount(mount)))
-                .meaning("The next mount or boot hides the data that it has now.")
+                .meaning("etcd is writing to the directory below the mount point. The next mount or reboot will"
+                        + " hide that data.")
                 .curedBy(
                         new Cure.ByHand("Do not mount the disk while etcd runs. If the disk is not used any more, take "
                                 + mount.directory() + " out of " + mount.source() + " on " + host.address() + "."));
@@ -60,20 +61,21 @@ public final class UnmountedDiskDetector implements Detector {
 
     private static Finding majorityFinding(BesideDisk beside, ClusterState seen) {
         var first = beside.hosts().getFirst();
-        var summary =
-                "The majority runs without its disks: etcd's data disk is not mounted on " + beside.addresses() + ".";
+        var summary = "Most members are running without their data disks: etcd's data disk is not mounted on "
+                + beside.addresses() + ".";
         var evidence = beside.hosts().stream()
                 .map(host -> host.address() + ": " + UnmountedDiskCause.describeMount(firstAbsentMount(host)));
         return MAJORITY_UNMOUNTED
                 .inCluster(summary)
                 .shownBy(evidence.map(text -> Clue.read(seen.at(), text)).toList())
-                .meaning("These members may have begun empty. The cluster's real data may lie on the disks.")
+                .meaning("These members may have started with empty data directories. The cluster's real data may"
+                        + " be on the unmounted disks.")
                 .curedBy(new Cure.ByHand("On " + first.address()
                         + ", mount that disk read-only at another place, and look for member/snap/db on it."))
                 .curedBy(new Cure.ByHand(
                         "If the data is there, stop etcd on every host, mount the disks and start etcd again. The"
-                                + " cluster then lacks what was written since the boot: that stays hidden under the"
-                                + " mounts."))
+                                + " cluster will then lack everything written since the reboot. That data stays hidden"
+                                + " below the mount points."))
                 .curedBy(new Cure.ByHand("If it is not there, take the disks out of "
                         + firstAbsentMount(first).source() + "."));
     }

@@ -29,7 +29,7 @@ public final class UnreachableHostDetector implements Detector {
             Severity.WARNING,
             "Neither SSH nor etcd answers on one host.",
             "The host is off, hangs, or is cut off from the network.",
-            "Bring the host back. Replace the member only if the host is gone for good.");
+            "Bring the host back. Replace the member only if the host is permanently lost.");
 
     @Override
     public List<Code> codes() {
@@ -75,7 +75,7 @@ public final class UnreachableHostDetector implements Detector {
         var at = host.address();
         var ofPeers = findPeerDialErrors(at, seen);
         var extent = ofPeers.isEmpty()
-                ? "The host may be down, or only cut off from me."
+                ? "The host may be down, or the network between it and me may be broken."
                 : "The other members cannot reach it either.";
         return CODE.on(at, at + " cannot be reached: neither SSH nor etcd answers there.")
                 .as(seen.health() instanceof ClusterHealth.NoQuorum ? Severity.CRITICAL : Severity.WARNING)
@@ -83,7 +83,9 @@ public final class UnreachableHostDetector implements Detector {
                         Clue.read(seen.at(), "SSH: " + host.why() + "."),
                         Clue.read(seen.at(), "etcd: " + silent.why() + "."))
                 .shownBy(ofPeers)
-                .meaning(extent + " Its data is probably still there, and it catches up by itself when it is back.")
+                .meaning(
+                        extent + " Its data is probably intact, and the member will catch up by itself when the host is"
+                                + " back.")
                 .curedBy(AbsentHostCures.advise(at, seen));
     }
 

@@ -39,7 +39,7 @@ public final class UnwritableDiskCause implements HostCause {
             Severity.WARNING,
             "etcd exits with \"input/output error\".",
             "The disk or its file system is broken.",
-            "Repair or exchange the disk first.");
+            "Repair or replace the disk first.");
 
     @Override
     public List<Code> codes() {
@@ -76,7 +76,7 @@ public final class UnwritableDiskCause implements HostCause {
         var at = host.address();
         return host.lastStart().find(IO_ERROR_LINE).flatMap(line -> {
             var finding = DISK_FAILING
-                    .on(at, "etcd is down on " + at + " because its disk fails.")
+                    .on(at, "etcd is down on " + at + " because its disk is failing.")
                     .shownBy(line.toEvidence())
                     .shownBy(findKernelErrors(host))
                     .meaning("Its data may be damaged. A new member on that disk would be at the same risk.")

@@ -35,7 +35,7 @@ public final class WebProxyCause implements HostCause {
                 .flatMap(unit -> unit.startEnvironment().keySet().stream()
                         .filter(PROXY_VARIABLE.asMatchPredicate())
                         .findFirst())
-                .map(variable -> "it calls the other members through the web proxy in " + variable)
+                .map(variable -> "it connects to the other members through the web proxy in " + variable)
                 .flatMap(why ->
                         new StartErrorMatcher(host).findBadSetting(PROXY_ERROR_LINE, PEERS_BEHIND_PROXY, why, edit));
     }

@@ -28,8 +28,8 @@ public final class WrongOwnerCause implements HostCause {
             Layer.HOST,
             Severity.WARNING,
             "etcd exits with \"permission denied\", often after a restore or a copy.",
-            "The data belongs to another user than the one that etcd runs as.",
-            "Give the data back to etcd's user.");
+            "The data is not owned by the user that etcd runs as.",
+            "`fix owner on X` changes the owner back to etcd's user.");
 
     @Override
     public List<Code> codes() {
@@ -57,17 +57,17 @@ public final class WrongOwnerCause implements HostCause {
     private static Finding toFinding(ObservedHost host, DataDirectory data, String strangers) {
         var at = host.address();
         var user = host.etcdUser();
-        var summary = data.path() + " on " + at + " belongs to " + strangers + ", and etcd runs as the user " + user
-                + ", who may not write there.";
+        var summary = data.path() + " on " + at + " belongs to " + strangers + ", but etcd runs as the user " + user
+                + " and cannot write there.";
         var finding = CODE.on(at, summary)
                 .shownBy(host.lastStart().findEvidence(DENIED_LINE))
-                .meaning("Only the owner is wrong, so the member needs no replacement for that.");
+                .meaning("Only the owner is wrong, which is no reason to replace the member.");
         if (host.isMember() && host.hasWal()) {
-            var words = "Give the data back to the user " + user + " and start etcd.";
+            var words = "Change the owner back to " + user + ", and start etcd.";
             return finding.curedBy(new Cure.Command(words, BotCommand.fixOwner(at)));
         }
         var chown = "chown -R " + user + ": " + data.path();
-        return finding.curedBy(new HostCures(host).repairByHand("give the directory to " + user, chown));
+        return finding.curedBy(new HostCures(host).repairByHand("change the owner of the directory to " + user, chown));
     }
 
     private static boolean isOwnerOnly(String mode) {

@@ -32,7 +32,7 @@ public final class WrongVersionCause implements HostCause {
             Layer.HOST,
             Severity.WARNING,
             "etcd 3.6 exits with \"detected disallowed v2 WAL\" or \"too many learner members\".",
-            "The data still has something of 3.5 that 3.6 refuses.",
+            "The data still has content from 3.5 that 3.6 refuses.",
             "Go back to the latest 3.5, and prepare the upgrade.");
 
     @Override

@@ -25,7 +25,7 @@ public final class BacklogDetector implements Detector {
             "defragmenting",
             Layer.LOAD,
             Severity.NOTE,
-            "One member does not answer, and the others do not miss it.",
+            "One member does not answer clients, but is still connected to the other members.",
             "It is being defragmented.",
             "Wait. Do not restart it.");
     static final Code APPLY_LAG = new Code(
@@ -40,8 +40,8 @@ public final class BacklogDetector implements Detector {
             Layer.LOAD,
             Severity.WARNING,
             "Reads from one member are slow or stale.",
-            "It is far behind the leader: after a pause, or for a slow disk or link.",
-            "Wait while it catches up, and restart no other member.");
+            "It is far behind the leader, after a pause or because of a slow disk or network.",
+            "Wait while it catches up, and do not restart any other member.");
 
     private static final Pattern DEFRAG_START_LINE =
             Pattern.compile("starting (?:to )?defragment|\"msg\":\"defragmenting\"");
@@ -86,12 +86,13 @@ public final class BacklogDetector implements Detector {
         var evidence =
                 open ? Clue.logged(log.getLast()) : member.sampleEvidence(Metric.DEFRAGMENTING.word() + " is 1.");
         return Optional.of(DEFRAGMENTING
-                .on(host, host + " is being defragmented" + (isStuck ? ", for too long." : "."))
+                .on(host, host + " is being defragmented" + (isStuck ? ", and this is taking unusually long." : "."))
                 .as(isStuck ? Severity.WARNING : Severity.NOTE)
                 .shownBy(evidence)
-                .meaning("It answers no client until that ends, and still counts for the quorum.")
-                .curedBy(new Cure.ByHand("Wait: it takes some seconds for a GB on a quick disk. Do not restart it, and"
-                        + " defragment no other member meanwhile.")));
+                .meaning("It does not answer clients until that is done, but it still counts toward the quorum.")
+                .curedBy(new Cure.ByHand(
+                        "Wait. On a fast disk, this takes a few seconds per GB. Do not restart it, and do not"
+                                + " defragment another member meanwhile.")));
     }
 
     /// Whether the finding only describes the silence of a member that one of `all` shows to be defragmenting.
@@ -119,11 +120,12 @@ public final class BacklogDetector implements Detector {
             return Optional.empty();
         }
         return Optional.of(APPLY_LAG
-                .on(member.host(), member.host() + " applies writes more slowly than they come.")
+                .on(member.host(), member.host() + " applies writes more slowly than they arrive.")
                 .as(behind >= ETCD_BACKLOG_LIMIT ? Severity.CRITICAL : Severity.WARNING)
                 .shownBy(member.sampleEvidence(
                         Formats.groupThousands(behind) + " committed entries wait to be applied."))
-                .meaning("Its reads wait. From 5,000 entries on it answers \"too many requests\". No write is lost.")
+                .meaning("Reads on this member are delayed. At a backlog of 5,000 entries, it answers \"too many"
+                        + " requests\". No write is lost.")
                 .curedBy(new Cure.ByHand(
                         "Slow down the client that writes most. On " + member.host() + ", see whether the disk or the"
                                 + " CPU is under pressure. A restart would only add to the backlog.",
@@ -153,9 +155,10 @@ public final class BacklogDetector implements Detector {
                 .as(learner ? Severity.NOTE : Severity.WARNING)
                 .shownBy(member.sampleEvidence("It lacks at least " + Formats.groupThousands(behind) + " entries that "
                         + leader.host() + " has."))
-                .meaning("Its reads wait or are stale. If another member fails now, writes wait for it.")
-                .curedBy(
-                        new Cure.ByHand("Wait, and restart no other member meanwhile. If the gap does not shrink, check"
+                .meaning("Reads on this member are delayed or stale. If another member fails now, writes wait"
+                        + " until this one has caught up.")
+                .curedBy(new Cure.ByHand(
+                        "Wait, and do not restart any other member meanwhile. If the gap does not shrink, check"
                                 + " its disk and its link to " + leader.host() + ".")));
     }
 }

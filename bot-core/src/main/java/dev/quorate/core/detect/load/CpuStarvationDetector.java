@@ -26,9 +26,9 @@ public final class CpuStarvationDetector implements Detector {
             "cpu-starved",
             Layer.LOAD,
             Severity.WARNING,
-            "Everything is slow, and the log says `failed to send out heartbeat on time` although fsync is quick.",
+            "Everything is slow, and the log says `failed to send out heartbeat on time` although" + " fsync is fast.",
             "etcd is throttled by its CPU limit, or other work takes the host's CPU.",
-            "`move leader` away from it. Then lift the limit, or move the other work.");
+            "`move leader` away from it. Then remove the limit, or move the other work.");
 
     private static final Pattern LATE_HEARTBEAT_LINE = Pattern.compile("failed to send out heartbeat on time");
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
@@ -68,12 +68,13 @@ public final class CpuStarvationDetector implements Detector {
         var summary = throttling.isPresent()
                 ? "etcd on " + host + " is throttled by its CPU limit."
                 : diskIsQuick
-                        ? "etcd on " + host + " gets too little CPU: its heartbeats are late, and its disk is quick."
+                        ? "etcd on " + host
+                                + " gets too little CPU: its heartbeats are late, although its disk is fast."
                         : "etcd on " + host
                                 + " sends its heartbeats late. Either it gets too little CPU, or its disk is slow.";
         var checkPressure = new Cure.ByHand(
-                "On " + host + ", see which of the two is under pressure, and who uses the CPU. A"
-                        + " high \"st\" in top means that the hypervisor takes it.",
+                "On " + host + ", check whether the CPU or the disk is under pressure, and which processes use the CPU."
+                        + " A high \"st\" in top means that the hypervisor is taking CPU time away.",
                 "grep some /proc/pressure/cpu /proc/pressure/io",
                 "top -b -n 1 | head -n 15");
         return STARVED.on(host, summary)
@@ -101,13 +102,13 @@ public final class CpuStarvationDetector implements Detector {
         var unit = member.unit();
         if (unit.isPresent() && !unit.get().isPod() && unit.get().container().isEmpty()) {
             return new Cure.ByHand(
-                    "Lift the limit on " + member.host() + ". That needs no restart.",
+                    "Remove the limit on " + member.host() + ". That needs no restart.",
                     "systemctl set-property " + Formats.quoteForShell(unit.get().name()) + " CPUQuota=");
         }
         return new Cure.ByHand(
                 unit.filter(HostView.UnitFacts::isPod).isPresent()
                         ? "Take resources.limits.cpu out of " + Container.MANIFEST + " on " + member.host()
-                                + ". That restarts etcd, so do it while the other members are well."
+                                + ". That restarts etcd, so do it while the other members are healthy."
                         : "Raise the CPU limit of etcd's container on " + member.host() + ".");
     }
 

@@ -118,7 +118,7 @@ record ElectionHistory(ClusterState seen) {
                         .map(Histogram::mostExceed)
                         .orElse(LOOKBACK)))
                 .<Cure>map(other -> new Cure.Command(
-                        "Move the lead to a member that is well. Writes then no longer wait for " + slow.host() + ".",
+                        "Move leadership to a healthy member. Writes then no longer wait for " + slow.host() + ".",
                         BotCommand.moveLeader(other.host())))
                 .stream()
                 .toList();

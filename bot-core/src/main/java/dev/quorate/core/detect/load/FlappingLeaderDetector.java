@@ -18,7 +18,8 @@ public final class FlappingLeaderDetector implements Detector {
             Severity.WARNING,
             "Clients get `leader changed` and `no leader` again and again.",
             "Heartbeats arrive late: a disk, a CPU or the network stalls now and then.",
-            "Find which by the leader's log at the time of an election. A longer election timeout eases all three.");
+            "Read the leader's log at the time of an election to find out which. A longer election"
+                    + " timeout helps in all three cases.");
 
     private static final int MIN_ELECTIONS = 4;
     private static final int MIN_SAMPLED_ELECTIONS = 2;
@@ -48,7 +49,10 @@ public final class FlappingLeaderDetector implements Detector {
         var calm = electionHistory.isLeaderStable();
         var old = seen.answered().stream()
                 .anyMatch(view -> !view.status().version().isAtLeast(3, 5, 0));
-        var preVote = old ? " Also set --pre-vote, so that a member that was cut off cannot depose the leader." : "";
+        var preVote = old
+                ? " Also set --pre-vote, so that a member that was cut off cannot force an election when"
+                        + " it returns."
+                : "";
         return List.of(LEADER_FLAPPING
                 .inCluster((calm ? "The leader has changed often." : "The leader keeps changing.")
                         + electionHistory.describeElections())
@@ -59,7 +63,7 @@ public final class FlappingLeaderDetector implements Detector {
                         "Read the old leader's log just before an election. \"slow fdatasync\" means the disk. A late"
                                 + " heartbeat without that means the CPU. \"lost TCP streaming connection\" means the"
                                 + " network or a restart."))
-                .curedBy(new Cure.ByHand("To ease it, raise "
+                .curedBy(new Cure.ByHand("To make elections rarer, raise "
                         + members.getFirst().locateSetting("election-timeout") + " on every member."
                         + preVote)));
     }

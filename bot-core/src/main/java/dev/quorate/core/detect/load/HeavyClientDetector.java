@@ -26,9 +26,9 @@ public final class HeavyClientDetector implements Detector {
             "huge-reads",
             Layer.LOAD,
             Severity.WARNING,
-            "Latency and memory spike, and the log says `took too long` of range requests.",
+            "Latency and memory spike, and the log says `took too long` for range requests.",
             "A client reads a large prefix again and again.",
-            "Have that client page its reads, or watch instead.");
+            "Have that client paginate its reads, or use a watch instead.");
     static final Code SLOW_WATCHERS = new Code(
             "watchers-slow",
             Layer.LOAD,
@@ -133,10 +133,11 @@ public final class HeavyClientDetector implements Detector {
                 + Amounts.bytes(last.bytes()) + ".";
         var cure = clients.isEmpty()
                 ? new Cure.ByHand(
-                        "The log names no client. On " + member.host() + ", see who receives most."
-                                + " Have that client page its reads, or watch instead.",
+                        "The log names no client. On " + member.host()
+                                + ", check which client receives the most data. Have that client paginate its reads, or"
+                                + " use a watch instead.",
                         socketListCommand(member, "-i"))
-                : new Cure.ByHand("Have the client on " + who + " page its reads, or watch instead.");
+                : new Cure.ByHand("Have the client on " + who + " paginate its reads, or use a watch instead.");
         return HUGE_READS
                 .on(member.host(), member.host() + " serves huge reads of " + what + " to " + who + ".")
                 .as(member.isRunning() ? Severity.WARNING : Severity.NOTE)
@@ -185,7 +186,7 @@ public final class HeavyClientDetector implements Detector {
                 .shownBy(member.sampleEvidence(
                         "Since its start, " + member.host() + " has seen " + formatValue(member, Metric.LEASES_GRANTED)
                                 + " leases granted and " + formatValue(member, Metric.LEASES_REVOKED) + " ended."))
-                .meaning("Each costs memory, and each new leader renews them all.")
+                .meaning("Each lease uses memory, and every leader change extends all of them.")
                 .curedBy(new Cure.ByHand("Find their owner by their keys, with etcdctl's \"lease list\" and \"lease"
                         + " timetolive --keys\". Do not revoke them blindly: that deletes their keys.")));
     }

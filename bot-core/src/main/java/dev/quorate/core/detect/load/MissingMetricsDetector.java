@@ -17,7 +17,7 @@ public final class MissingMetricsDetector implements Detector {
             "metrics-not-read",
             Layer.LOAD,
             Severity.NOTE,
-            "None.",
+            "No symptom.",
             "A member answers, but does not serve `/metrics` where the bot can reach them.",
             "Read them on its host, or add an address to `--listen-metrics-urls`.");
 
@@ -45,6 +45,7 @@ public final class MissingMetricsDetector implements Detector {
                 .meaning("I may miss a slow disk or network, and do not know the quota.")
                 .curedBy(local.map(url ->
                                 new Cure.ByHand("Read them on " + first.host() + ".", "curl -s " + url + "/metrics"))
-                        .orElseGet(() -> new Cure.ByHand("See that no proxy stands between me and the client port."))));
+                        .orElseGet(() ->
+                                new Cure.ByHand("Check that there is no proxy between me and the client port."))));
     }
 }

@@ -23,7 +23,7 @@ public final class OpenFilesDetector implements Detector {
             Layer.LOAD,
             Severity.WARNING,
             "New clients hang, or the log says `too many open files`.",
-            "etcd is near its limit of file descriptors, mostly for client connections.",
+            "etcd is near its file descriptor limit, usually because of client connections.",
             "Find the client that leaks connections, or raise `LimitNOFILE`.");
 
     /// etcd keeps this many for itself, and accepts no client beyond the rest.
@@ -71,13 +71,14 @@ public final class OpenFilesDetector implements Detector {
                         Formats.groupThousands(open) + " of " + Formats.groupThousands(most) + " are open."))
                 .shownBy(member.logEvidence(FILE_LIMIT_LINE))
                 .meaning("etcd keeps the last " + RESERVED_DESCRIPTORS
-                        + " for itself, so new clients hang before the limit is reached. Connected clients go on.")
+                        + " for itself, so new clients hang before the limit is reached. Clients that are already"
+                        + " connected keep working.")
                 .curedBy(new Cure.ByHand(
                         "On " + host + ", count the connections of each client, and restart one that leaks them.",
                         "ss -Htn state established '( sport = :" + port
                                 + " )' | awk '{ sub(/:[0-9]+$/, \"\", $4); print $4 }' | sort | uniq -c | sort"
                                 + " -rn | head"))
                 .curedBy(new Cure.ByHand(
-                        "If they are all needed, raise " + limit + ", and restart one member after the other.")));
+                        "If they are all needed, raise " + limit + ", and restart one member at a time.")));
     }
 }

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.PeerConnection;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -100,8 +99,8 @@ public final class PacketDropDetector implements Detector {
         var payload = connection.mtu() - (connection.peer().contains(":") ? IPV6_HEADER_BYTES : IPV4_HEADER_BYTES);
         var at = stuck.affectedMember().host();
         var evidence = from + " has waited " + Amounts.duration(connection.silence()) + " for "
-                + Formats.groupThousands(connection.bytesInFlight())
-                + " bytes to arrive, and another connection to " + to + " works. Its MTU there is "
+                + Amounts.bytes(connection.bytesInFlight()) + " to arrive, while another connection to " + to
+                + " works. Its MTU there is "
                 + connection.mtu() + ".";
         return PACKETS_DROPPED
                 .on(at, "The network drops large packets from " + from + " to " + to + ", while small ones pass.")
@@ -111,8 +110,8 @@ public final class PacketDropDetector implements Detector {
                 .curedBy(new Cure.ByHand(
                         "On " + from
                                 + ", lower the size after -s until this ping gets answers. Then lower the MTU of both"
-                                + " hosts by as much, or repair the link. If even -s 56 gets none, ICMP is blocked:"
-                                + " ask who runs the network for its MTU.",
+                                + " hosts by as much, or repair the link. If even -s 56 gets none, ICMP is blocked: ask"
+                                + " your network administrator for the MTU.",
                         "ping -c 3 -M do -s " + payload + " " + connection.peer()));
     }
 }

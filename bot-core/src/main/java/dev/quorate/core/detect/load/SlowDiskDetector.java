@@ -28,7 +28,7 @@ public final class SlowDiskDetector implements Detector {
             "disk-slow",
             Layer.LOAD,
             Severity.WARNING,
-            "Writes are slow or time out, leaders come and go, the log says `slow fdatasync`.",
+            "Writes are slow or time out, the leader changes often, and the log says `slow" + " fdatasync`.",
             "The disk takes too long to sync.",
             "`move leader` away from it. Then stop what else uses the disk, or give etcd a faster one.");
 
@@ -71,7 +71,7 @@ public final class SlowDiskDetector implements Detector {
                 .shownBy(findEvidence(member))
                 .meaning((most || member.isLeader() ? "Writes are slow or time out." : "Clients of this member wait.")
                         + new ElectionHistory(seen).describeElections()
-                        + (slow > 1 ? " Several members have this, so they may share their storage." : "")
+                        + (slow > 1 ? " Several members have slow disks, so they may share their storage." : "")
                         + " It may seem down while it waits. A replacement, a recovery or a defragmentation would only"
                         + " add load.")
                 .curedBy(ElectionHistory.adviseLeaderMove(member))
@@ -101,7 +101,7 @@ public final class SlowDiskDetector implements Detector {
     private static List<Clue> findEvidence(ObservedMember member, List<LogLine> lines) {
         var evidence = new ArrayList<Clue>();
         describeStalls(member, lines)
-                .or(() -> describeSlowSyncs(member, Metric.WAL_FSYNC, "fsyncs of its log"))
+                .or(() -> describeSlowSyncs(member, Metric.WAL_FSYNC, "fsyncs of its write-ahead log"))
                 .or(() -> describeSlowSyncs(member, Metric.BACKEND_COMMIT, "commits of its database"))
                 .ifPresent(text -> {
                     evidence.addAll(ObservedMember.lastAsEvidence(lines));

@@ -105,8 +105,9 @@ public final class SlowNetworkDetector implements Detector {
                                 : "Writes and quorum reads that cross it wait.")
                         + new ElectionHistory(first.one().seen()).describeElections())
                 .curedBy(new Cure.ByHand(
-                        "Measure it from " + first.one().host() + ". If ping is quick and loses nothing, suspect a"
-                                + " firewall that cuts connections, or a lack of CPU. If the distance is meant, raise "
+                        "Measure it from " + first.one().host()
+                                + ". If ping is quick and loses nothing, suspect a firewall that cuts connections, or a"
+                                + " lack of CPU. If this latency is expected, raise "
                                 + first.one().locateSetting("election-timeout")
                                 + " on every member to ten round trips or more.",
                         "ping -c 20 " + first.other().host()));

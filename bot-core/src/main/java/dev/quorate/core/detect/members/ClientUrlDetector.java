@@ -42,7 +42,7 @@ public final class ClientUrlDetector implements Detector {
             "client-url-unconfirmed",
             Layer.CLUSTER,
             Severity.NOTE,
-            "None behind NAT. Otherwise clients that follow the member list cannot connect.",
+            "No symptom behind NAT. Otherwise clients that follow the member list cannot connect.",
             "Members advertise addresses that their hosts do not have.",
             "If those are old addresses, correct advertise-client-urls.");
 
@@ -91,7 +91,7 @@ public final class ClientUrlDetector implements Detector {
         }
         var summary = "The client URLs of " + listHosts(foreign) + " name addresses that are not on the host, such as "
                 + foreign.getFirst().urls().getFirst() + ".";
-        var meaning = "That is right behind NAT or a load balancer. " + AFFECTED_CLIENTS
+        var meaning = "That is normal behind NAT or a load balancer. " + AFFECTED_CLIENTS
                 + " fail if these are old addresses.";
         return Optional.of(URL_UNCONFIRMED.inCluster(summary).meaning(meaning));
     }
@@ -129,7 +129,8 @@ public final class ClientUrlDetector implements Detector {
 
         private Optional<String> findFault(Url url, List<AdvertisedUrls> all) {
             if (url.address().isLocal()) {
-                return Optional.of("which leads each client to its own host").filter(_ -> servesRemoteClients());
+                return Optional.of("which makes each client connect to its own machine")
+                        .filter(_ -> servesRemoteClients());
             }
             if (url.equals(dialedUrl())) {
                 return Optional.empty();
@@ -171,7 +172,7 @@ public final class ClientUrlDetector implements Detector {
                 return Optional.empty();
             }
             if (url.port() == dialedUrl().port()) {
-                return Optional.of("but that port speaks " + dialedUrl().scheme())
+                return Optional.of("but that port uses " + dialedUrl().scheme())
                         .filter(_ -> !url.scheme().equals(dialedUrl().scheme())
                                 && (url.host().equals(dialedUrl().host())
                                         || listenUrls().stream().anyMatch(own -> own.port() == url.port())));

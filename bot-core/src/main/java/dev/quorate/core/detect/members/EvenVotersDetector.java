@@ -23,7 +23,7 @@ public final class EvenVotersDetector implements Detector {
             Layer.CLUSTER,
             Severity.NOTE,
             "The cluster has 2, 4 or 6 voters.",
-            "A member was added or removed without a second one.",
+            "A single member was added to or removed from a cluster of odd size.",
             "`add member NAME at ADDRESS`.");
 
     @Override
@@ -41,10 +41,10 @@ public final class EvenVotersDetector implements Detector {
         var voters = clear.voters().size();
         var risk = voters == 2
                 ? "Losing either one stops the cluster."
-                : "A network split in the middle stops both halves.";
+                : "A network partition into two equal halves would stop both.";
         return List.of(EVEN_VOTERS
-                .inCluster("The cluster has " + voters + " voters, which survive no more failures than " + (voters - 1)
-                        + ".")
+                .inCluster("The cluster has an even number of members. With " + voters
+                        + " members it tolerates no more failures than with " + (voters - 1) + ".")
                 .shownBy(Clue.read(seen.at(), clear.quorum().words()))
                 .meaning(risk)
                 .curedBy(adviseAdding(seen)));
@@ -54,7 +54,7 @@ public final class EvenVotersDetector implements Detector {
         for (var host : Spares.in(seen)) {
             var name = seen.unit(host).map(HostView.UnitFacts::memberName).filter(Address::isValid);
             if (name.isPresent()) {
-                return new Cure.Command("Add a voter:", BotCommand.add(name.get(), host));
+                return new Cure.Command("Add one more member:", BotCommand.add(name.get(), host));
             }
         }
         return new Cure.ByHand("Prepare another host, and ask `add member`.");

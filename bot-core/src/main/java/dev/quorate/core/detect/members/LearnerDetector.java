@@ -20,13 +20,15 @@ import java.util.List;
 /// A learner is listed. It has no vote, and keeps other members from being added.
 public final class LearnerDetector implements Detector {
 
-    private static final String IMPACT = "It has no vote. While it is listed, I add and replace no other member.";
+    private static final String IMPACT =
+            "A learner has no vote. While it is in the member list, I cannot add or replace another" + " member.";
 
     static final Code NOT_PROMOTED = new Code(
             "learner-not-promoted",
             Layer.CLUSTER,
             Severity.WARNING,
-            "Adds fail with `too many learner members`, and one endpoint answers `rpc not supported for learner`.",
+            "Adding a member fails with `too many learner members`, and one endpoint answers `rpc"
+                    + " not supported for learner`.",
             "Somebody added a learner and never promoted it.",
             "`promote member X`.");
 
@@ -36,7 +38,7 @@ public final class LearnerDetector implements Detector {
             Severity.WARNING,
             "A promotion fails with `can only promote a learner member which is in sync`.",
             "The learner is down, has never started, or still receives data.",
-            "Wait if it catches up. Otherwise `remove member X`.");
+            "Wait if it is catching up. Otherwise `remove member X`.");
 
     @Override
     public List<Code> codes() {
@@ -63,12 +65,13 @@ public final class LearnerDetector implements Detector {
                     .shownBy(Clue.read(
                             seen.at(), "The member list has learner " + learner.id() + " at " + url + ": " + why + "."))
                     .meaning(IMPACT)
-                    .curedBy(new Cure.Command("If nobody is working on it, remove it. That costs no vote:", remove));
+                    .curedBy(new Cure.Command(
+                            "If nobody is working on it, remove it. This does not affect the quorum:", remove));
         }
         var caughtUp = new ClusterCheck.CaughtUp(url, ClusterCheck.CaughtUp.CLOSE_ENOUGH).on(seen);
         if (caughtUp instanceof Verdict.Not(var why, _)) {
             var readLog = new Cure.Command(
-                    "Look again in a minute. If the gap has not shrunk, read its log:", BotCommand.logs(at));
+                    "Check again in a minute. If the gap has not shrunk, read its log:", BotCommand.logs(at));
             return NOT_IN_SYNC
                     .on(at, "The learner at " + at + " has not caught up.")
                     .shownBy(Clue.read(seen.at(), why))
@@ -76,14 +79,14 @@ public final class LearnerDetector implements Detector {
                     .curedBy(readLog, new Cure.Command("If nobody needs it, remove it:", remove));
         }
         var finding = NOT_PROMOTED
-                .on(at, at + " is a learner with all data, and was never promoted.")
+                .on(at, at + " is a learner that has caught up, but was never promoted.")
                 .shownBy(Clue.read(seen.at(), ((Verdict.Holds) caughtUp).proof()))
                 .meaning(IMPACT);
         var voters = clear.healthyVoters().size() + 1;
         var promote = Guard.objection(new Change.Promote(url), clear, url)
                 .<Cure>map(found -> new Cure.ByHand("It cannot be promoted now. " + found.why()))
                 .orElseGet(() -> new Cure.Command(
-                        "Give it its vote. That makes " + voters + " healthy voters:", BotCommand.promote(at)));
+                        "Promote it. The cluster then has " + voters + " healthy voters:", BotCommand.promote(at)));
         return finding.curedBy(
                 promote, new Cure.Command("If nobody needs it, remove it instead:", remove, Cure.Turn.INSTEAD));
     }

@@ -74,8 +74,8 @@ public final class LeftoverMemberDetector implements Detector {
         }
         var remove = BotCommand.remove(at);
         if (units.stream().noneMatch(HostView.UnitFacts::isPod)) {
-            var words =
-                    "If the host was cleaned or installed anew on purpose, remove the entry. Its disk is not touched:";
+            var words = "If the host was cleaned or reinstalled on purpose, remove the entry. Its disk is not"
+                    + " touched:";
             return Optional.of(toFinding(member, clear, "etcd is not installed there any more")
                     .shownBy(Clue.read(seen.at(), at + " has no unit and no process of etcd."))
                     .curedBy(new Cure.Command(words, remove)));
@@ -106,7 +106,7 @@ public final class LeftoverMemberDetector implements Detector {
     private static Finding toFinding(Member member, ClusterHealth.Clear clear, String why) {
         var summary = member.where() + " is still in the member list, but " + why + ".";
         return LEFTOVER.on(new Address(member.where()), summary)
-                .meaning("The entry counts for the quorum and cannot vote: "
-                        + clear.quorum().words() + ".");
+                .meaning("The entry counts toward the quorum, but cannot vote. So only "
+                        + clear.quorum().tally() + ".");
     }
 }

@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.facts.AbsentHostCures;
-import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -48,8 +47,8 @@ public final class MissingMembersDetector implements Detector {
                 .toList();
         if (2 * voters.size() < seen.endpoints().size()) {
             var summary = "Most members are gone: my configuration has "
-                    + seen.endpoints().size() + " endpoints, and "
-                    + Amounts.count(voters.size(), "voter is", "voters are") + " left.";
+                    + seen.endpoints().size() + " endpoints, but only "
+                    + Amounts.count(voters.size(), "member is", "members are") + " left.";
             var hosts = voters.stream().map(Member::where).collect(Collectors.joining(" or "));
             var hint = seen.lineage().heldDown().isEmpty()
                     ? " If the others were removed on purpose, take them out of `endpoints` in my configuration."
@@ -61,7 +60,8 @@ public final class MissingMembersDetector implements Detector {
         }
         var leftOut =
                 outside.stream().filter(seen.lineage().heldDown()::contains).toList();
-        var summary = "A plan of mine has left " + Formats.joinWithAnd(leftOut) + " out of the cluster.";
+        var summary = Amounts.list(leftOut) + Amounts.plural(leftOut.size(), " is", " are")
+                + " missing from the cluster, because an earlier plan ended before it had added all" + " members back.";
         return leftOut.isEmpty()
                 ? List.of()
                 : List.of(FEW_MEMBERS
@@ -85,8 +85,8 @@ public final class MissingMembersDetector implements Detector {
                 .findFirst()
                 .<Cure>map(spare -> new Cure.Command("Add another host.", BotCommand.add(spare, seen)))
                 .orElse(new Cure.ByHand(
-                        "Prepare other hosts and add them, or take those that have left out of `endpoints` in"
-                                + " my configuration."));
+                        "Prepare other hosts and add them, or remove the former members from `endpoints` in my"
+                                + " configuration."));
         var ready = outside.stream().filter(host -> seen.unit(host).isPresent()).toList();
         if (ready.isEmpty()) {
             return away.isEmpty()
@@ -94,8 +94,8 @@ public final class MissingMembersDetector implements Detector {
                     : List.of(AbsentHostCures.adviseBringBackOrElse(away, List.of(otherwise), seen));
         }
         var words = ready.size() == 1
-                ? "Bring " + ready.getFirst() + " back:"
-                : "Bring the others back. They join one at a time:";
+                ? "Add " + ready.getFirst() + " to the cluster again:"
+                : "Add the missing members again. They join one at a time:";
         return List.of(new Cure.Command(words, BotCommand.add(ready, seen)));
     }
 }

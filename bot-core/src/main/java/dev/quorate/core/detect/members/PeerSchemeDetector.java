@@ -30,7 +30,7 @@ public final class PeerSchemeDetector implements Detector {
             Severity.WARNING,
             "`tls: first record does not look like a TLS handshake` between members.",
             "TLS was switched on or off in the settings, and not in the member list.",
-            "Listen as the member list says. Then switch one member at a time.");
+            "Use the scheme from the member list in listen-peer-urls. Then switch one member at a" + " time.");
 
     private static final String NOT_TLS_ERROR = "first record does not look like a TLS handshake";
 
@@ -133,7 +133,7 @@ public final class PeerSchemeDetector implements Detector {
                 .toList();
         var unit = member.unit().orElseThrow();
         var summary = host + " listens for its peers with "
-                + one.own().getFirst().scheme() + ", but they call it with " + one.calledScheme() + ".";
+                + one.own().getFirst().scheme() + ", but they connect to it with " + one.calledScheme() + ".";
         var listen = new Cure.ByHand(
                 "On " + host + ", set " + member.locateSetting("listen-peer-urls") + " to " + urls + "."
                         + (one.calledScheme().equals("http")
@@ -147,12 +147,12 @@ public final class PeerSchemeDetector implements Detector {
         return SCHEME_DIFFERS
                 .on(host, summary)
                 .shownBy(one.evidence())
-                .meaning("Members call each other as the member list says, whatever their settings say."
-                        + " The data needs no recovery.")
+                .meaning("Members connect to each other with the URLs in the member list, regardless of their own"
+                        + " settings. No recovery is needed.")
                 .curedBy(listen)
                 .curedBy(new Cure.Command(
-                        "To switch later, take one member at a time while all are healthy. Change its listen and"
-                                + " advertise peer URLs, restart it, and correct the member list.",
+                        "To switch the scheme later, change one member at a time while all are healthy. Change"
+                                + " its listen and advertise peer URLs, restart it, and correct the member list.",
                         BotCommand.fixPeerUrl(host),
                         Cure.Turn.AFTERWARDS));
     }

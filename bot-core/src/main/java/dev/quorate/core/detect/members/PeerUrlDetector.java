@@ -23,7 +23,7 @@ public final class PeerUrlDetector implements Detector {
             Layer.CLUSTER,
             Severity.WARNING,
             "The others log `dial tcp` errors for a member that runs.",
-            "Its peer URL in the member list has another port, scheme or host than its settings.",
+            "Its peer URL in the member list differs from its settings in port, scheme or host.",
             "`fix peer url of X`.");
 
     static final Code ADDRESS_CHANGED = new Code(
@@ -74,7 +74,7 @@ public final class PeerUrlDetector implements Detector {
                 .filter(real -> !real.host().equals(listed.host()) || real.port() != listed.port())
                 .map(_ -> describeMismatch(at, found, "The last known member list", seen)
                         .meaning("Other members cannot connect to it, and the list cannot be changed without a quorum."
-                                + " Its data needs no replacement.")
+                                + " The member does not need to be replaced.")
                         .curedBy(adviseListedUrl(found), fix));
     }
 
@@ -93,11 +93,12 @@ public final class PeerUrlDetector implements Detector {
             var isAlone =
                     isUp && clear.members().size() == 1 && seen.endpoints().size() == 1;
             var works = isUp && clear.members().size() > 1
-                    ? " It works over its own connections, but cannot receive a snapshot."
+                    ? " It still works over the connections that it opens itself, but cannot receive a" + " snapshot."
                     : "";
             var meaning = found.isMisaddressed()
-                    ? "Other members cannot connect to it." + works + " Its data needs no replacement."
-                    : "It listens at both for now. It loses its peers when the old one goes away.";
+                    ? "Other members cannot connect to it." + works + " The member does not need to be replaced."
+                    : "For now it listens on both the old and the new URL. It will lose its peers when the old"
+                            + " URL stops working.";
             return Optional.of(describeMismatch(subject, found, "The member list", seen)
                     .as(isAlone ? Severity.NOTE : Severity.WARNING)
                     .meaning(meaning)
@@ -110,7 +111,7 @@ public final class PeerUrlDetector implements Detector {
         var holds = at + " holds the data of member " + member.id() + ". The member list has it at " + listed + ".";
         return Optional.of(describeMove(subject, found)
                 .shownBy(Clue.read(seen.at(), holds))
-                .meaning("Its settings still name the old address. Its data needs no replacement.")
+                .meaning("Its settings still name the old address. The member does not need to be replaced.")
                 .curedBy(new Cure.ByHand(
                         "Give the host its old address back. Or, on " + at + ", replace " + listed.host()
                                 + " by " + at

@@ -27,7 +27,7 @@ public final class UnstartedMemberDetector implements Detector {
             "member-never-started",
             Layer.CLUSTER,
             Severity.WARNING,
-            "`member list` shows an unstarted member, and adds fail with `unhealthy cluster`.",
+            "`member list` shows an unstarted member, and adding a member fails with `unhealthy" + " cluster`.",
             "Somebody ran `member add`, and etcd never started there, or the peer URL is wrong.",
             "`remove member X`, then `add member`.");
 
@@ -36,7 +36,7 @@ public final class UnstartedMemberDetector implements Detector {
             Layer.CLUSTER,
             Severity.CRITICAL,
             "The cluster stopped right after `member add`.",
-            "The new voter counts for the quorum and has never started.",
+            "The new voter counts toward the quorum and has never started.",
             "Start it. If that is impossible, `recover cluster from X`.");
 
     @Override
@@ -72,14 +72,15 @@ public final class UnstartedMemberDetector implements Detector {
                 ? "Remove the entry. It has no data:"
                 : "If nobody is starting it right now, remove the entry. It has no data:";
         var finding = toFinding(UNSTARTED, member, seen)
-                .meaning("It counts for the quorum and cannot vote: "
-                        + clear.quorum().words() + ". No other member can be added.")
+                .meaning("It counts toward the quorum, but cannot vote. So only "
+                        + clear.quorum().tally() + ", and no other member can be added.")
                 .curedBy(new Cure.Command(words, BotCommand.remove(member.id())));
         var isTaken = clear.members().stream().anyMatch(other -> !other.equals(member) && other.isAt(at));
         var add = seen.unit(at).stream()
                 .map(HostView.UnitFacts::memberName)
                 .filter(name -> Address.isValid(name) && !isTaken)
-                .map(name -> new Cure.Command("Then add the host, if it is to be a member:", BotCommand.add(name, at)));
+                .map(name ->
+                        new Cure.Command("Then add the host, if it should be a member:", BotCommand.add(name, at)));
         return finding.curedBy(add.toList());
     }
 
@@ -101,8 +102,8 @@ public final class UnstartedMemberDetector implements Detector {
         return findUnstarted(listed, seen)
                 .map(member -> {
                     var finding = toFinding(isCause ? COSTS_QUORUM : UNSTARTED, member, seen)
-                            .meaning("It counts for the quorum, so " + (voters / 2 + 1) + " of " + voters
-                                    + " voters are needed. Without a quorum it cannot be removed.");
+                            .meaning("It counts toward the quorum, so " + (voters / 2 + 1) + " of " + voters
+                                    + " members must be up. Without a quorum it cannot be removed.");
                     var mildest = peerUrlUsesClientPort(member, seen)
                             ? finding
                             : finding.curedBy(adviseStart(member, listed));
@@ -119,8 +120,8 @@ public final class UnstartedMemberDetector implements Detector {
                 .collect(Collectors.joining(","));
         return new Cure.ByHand(
                 "If " + member.where()
-                        + " exists, start etcd there with an empty data directory and these settings. That loses"
-                        + " nothing.",
+                        + " exists, start etcd there with an empty data directory and these settings. This loses"
+                        + " no data.",
                 "ETCD_NAME=new",
                 "ETCD_INITIAL_CLUSTER=" + seats,
                 "ETCD_INITIAL_CLUSTER_STATE=existing");

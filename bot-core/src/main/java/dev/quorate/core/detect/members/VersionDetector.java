@@ -28,14 +28,14 @@ public final class VersionDetector implements Detector {
             "version-has-known-bug",
             Layer.CLUSTER,
             Severity.NOTE,
-            "None, until a member crashes or restarts.",
+            "No symptom until a member crashes or restarts.",
             "This release of etcd has a bug that can strike at any time.",
-            "Install a release without it, on one member at a time.");
+            "Install a release with the fix, on one member at a time.");
     static final Code MIXED_VERSIONS = new Code(
             "versions-mixed",
             Layer.CLUSTER,
             Severity.NOTE,
-            "None.",
+            "No symptom.",
             "The members run different versions, as during an upgrade.",
             "Finish the upgrade.");
 
@@ -74,7 +74,7 @@ public final class VersionDetector implements Detector {
                 .inCluster("etcd " + version + " " + effect.effect() + " (" + effect.source() + ").")
                 .curedBy(new Cure.ByHand(remedy.substring(0, 1).toUpperCase(Locale.ROOT) + remedy.substring(1) + "."));
         return explainsSymptoms(effect, seen)
-                ? finding.as(Severity.WARNING).meaning("That may be what has happened here.")
+                ? finding.as(Severity.WARNING).meaning("This bug may be the cause of the current problem.")
                 : finding;
     }
 
@@ -99,6 +99,6 @@ public final class VersionDetector implements Detector {
         return MIXED_VERSIONS
                 .inCluster("The members run different versions: " + where + ".")
                 .meaning(oldest.sameMinor(running.lastKey()) ? "" : meaning)
-                .curedBy(new Cure.ByHand("Bring all members to one version, one member after the other."));
+                .curedBy(new Cure.ByHand("Bring all members to one version, one member at a time."));
     }
 }

@@ -24,18 +24,18 @@ import java.util.stream.Stream;
 public final class RepairLeftoverDetector implements Detector {
     private static final Code FORCE_FLAG_LEFT = newCode(
             "force-new-cluster-left",
-            "Nothing, until etcd restarts and throws all other members out.",
+            "No symptom until etcd restarts and removes all other members.",
             "force-new-cluster is still set after a recovery.",
-            "Take the setting out. No restart is needed.");
+            "Remove the setting. No restart is needed.");
     private static final Code FILES_LEFT = newCode(
             "repair-files-left",
-            "Nothing, until etcd restarts with settings that were meant for one start.",
+            "No symptom until etcd restarts with settings that were meant for one start.",
             "A repair did not remove its drop-ins.",
             "Finish or abort the run, or remove the files.");
     private static final Code SECOND_MANIFEST = newCode(
             "second-manifest",
             "Changes to etcd's manifest have no effect, or the pod flaps.",
-            "A copy of the manifest lies in kubelet's folder, and kubelet reads it too.",
+            "A copy of the manifest is in kubelet's folder, and kubelet reads it too.",
             "Move the copy out of that folder.");
 
     private static Code newCode(String id, String symptom, String cause, String cure) {
@@ -64,7 +64,7 @@ public final class RepairLeftoverDetector implements Detector {
                 .map(_ -> FORCE_FLAG_LEFT
                         .on(host.address(), "force-new-cluster is still set on " + host.address() + ".")
                         .shownBy(describeLeftFiles(host, unit))
-                        .meaning("The next restart of etcd there throws every other member out and splits the cluster.")
+                        .meaning("The next restart of etcd there would remove all other members and split the cluster.")
                         .curedBy(wasLeftByBot(unit) ? adviseFinishRun() : adviseUnset(host, unit)));
     }
 
@@ -82,7 +82,7 @@ public final class RepairLeftoverDetector implements Detector {
             return Optional.empty();
         }
         return Optional.of(FILES_LEFT
-                .on(host.address(), "A repair has left settings on " + host.address() + ".")
+                .on(host.address(), "A repair has left temporary settings on " + host.address() + ".")
                 .shownBy(describeLeftFiles(host, unit))
                 .meaning("They were meant for one start. The next start of etcd reads them again.")
                 .curedBy(wasLeftByBot(unit) ? adviseFinishRun() : new Cure.ByHand(remove, "systemctl daemon-reload")));
@@ -108,8 +108,8 @@ public final class RepairLeftoverDetector implements Detector {
 
     private static Cure adviseFinishRun() {
         return new Cure.Command(
-                "A run of mine wrote that. If it is still open, resume or abort it. Otherwise my next plan for this"
-                        + " host removes it first.",
+                "One of my plans wrote these settings. If that plan is still open, resume or abort it."
+                        + " Otherwise my next plan for this host removes them first. Check for an open plan.",
                 BotCommand.STATUS);
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class RestartRiskDetector implements Detector {
     private static final Code LACKS_FILE = newCode(
             "restart-lacks-file",
-            "A certificate, a key, a file of settings, the program or its image is gone or unusable.",
+            "A certificate, a key, a settings file, the etcd binary or its image is gone or unusable.",
             "Put it back before anything restarts etcd.");
     private static final Code BAD_SETTING = newCode(
             "restart-bad-setting",
@@ -37,10 +37,11 @@ public final class RestartRiskDetector implements Detector {
     private static final Code UNFIT_VERSION = newCode(
             "restart-unfit-version",
             "The installed etcd is older than the cluster, skips a minor version, or refuses the data.",
-            "Install the version that runs, or the next minor one.");
+            "Install the version that is running, or the next minor one.");
     private static final Code LACKS_DATA = newCode(
             "restart-without-data",
-            "The data directory in the settings does not hold the member's log, or etcd may not write there.",
+            "The data directory in the settings does not hold the member's write-ahead log, or etcd"
+                    + " may not write there.",
             "Correct the setting, the mount or the owner.");
     private static final Code SMALL_QUOTA = newCode(
             "restart-small-quota",
@@ -51,8 +52,8 @@ public final class RestartRiskDetector implements Detector {
             Layer.HOST,
             Severity.WARNING,
             "etcd runs, and every new TLS connection to it fails.",
-            "A certificate's file is broken, or its key belongs to another.",
-            "Put both in place. etcd needs no restart.");
+            "A certificate file is damaged, or the key belongs to another certificate.",
+            "Install a matching certificate and key. etcd does not need a restart.");
 
     public static final Code UNIT_NOT_RELOADED = new Code(
             "unit-not-reloaded",
@@ -65,12 +66,12 @@ public final class RestartRiskDetector implements Detector {
             "other-version-installed",
             Layer.PROCESS,
             Severity.NOTE,
-            "None yet.",
-            "Another etcd is installed than the one that runs. Any restart changes the version.",
+            "No symptom yet.",
+            "The installed version of etcd differs from the running one. Any restart changes the" + " version.",
             "`restart members`, at a time of your choice.");
 
     private static Code newCode(String id, String cause, String cure) {
-        return new Code(id, Layer.PROCESS, Severity.WARNING, "Nothing, until etcd restarts.", cause, cure);
+        return new Code(id, Layer.PROCESS, Severity.WARNING, "No symptom until etcd restarts.", cause, cure);
     }
 
     @Override
@@ -104,8 +105,8 @@ public final class RestartRiskDetector implements Detector {
                 .filter(_ -> host.endpoints().allMatch(EndpointView.Silent.class::isInstance))
                 .flatMap(preflight -> preflight.lacks().stream().findFirst())
                 .map(lack -> UNUSABLE_CERTIFICATE
-                        .on(at, "etcd on " + at + " takes no new connection: " + lack.why() + ".")
-                        .meaning("That harms no data. Do not restart etcd: it would not come back.")
+                        .on(at, "etcd on " + at + " accepts no new connections: " + lack.why() + ".")
+                        .meaning("No data is harmed. Do not restart etcd: it would not come back.")
                         .curedBy(new Cure.ByHand(lack.cure())));
     }
 
@@ -133,7 +134,8 @@ public final class RestartRiskDetector implements Detector {
                 .filter(_ -> !unit.masked())
                 .map(lack -> SMALL_QUOTA
                         .on(host.address(), summary + lack.why() + ".")
-                        .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.")
+                        .meaning("The member is still working. Do not restart it or reboot its host until this is"
+                                + " fixed.")
                         .curedBy(new Cure.ByHand(lack.cure())));
     }
 
@@ -149,7 +151,7 @@ public final class RestartRiskDetector implements Detector {
     private static Finding restartRiskFinding(Code code, ObservedHost host, String why) {
         var summary = "etcd on " + host.address() + " would not come back from a restart: " + why + ".";
         return code.on(host.address(), summary)
-                .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.");
+                .meaning("The member is still working. Do not restart it or reboot its host until this is fixed.");
     }
 
     private static Optional<Finding> checkVersion(ObservedHost host, VersionStep step) {
@@ -159,8 +161,8 @@ public final class RestartRiskDetector implements Detector {
             case NONE, NEWER_PATCH, OLDER_PATCH, NEXT_MINOR, BACK -> Optional.empty();
             case TOO_OLD ->
                 Optional.of(restartRiskFinding(UNFIT_VERSION, host, installed)
-                        .curedBy(new Cure.ByHand(
-                                again + " A downgrade needs `etcdctl downgrade` first, and I do not carry one out.")));
+                        .curedBy(new Cure.ByHand(again
+                                + " A downgrade needs `etcdctl downgrade` first, and I do not perform downgrades.")));
             case TOO_NEW ->
                 Optional.of(restartRiskFinding(UNFIT_VERSION, host, installed)
                         .curedBy(new Cure.ByHand(
@@ -172,10 +174,11 @@ public final class RestartRiskDetector implements Detector {
         if (step.kind() == VersionStep.Kind.NONE) {
             return Optional.empty();
         }
-        var summary = host.address() + " runs etcd " + step.from() + ", and its next start runs " + step.to() + ".";
+        var summary = host.address() + " runs etcd " + step.from() + ", but " + step.to()
+                + " is installed there and will run after the next restart.";
         return Optional.of(OTHER_VERSION_INSTALLED
                 .on(host.address(), summary)
-                .meaning("A crash or a reboot changes the version too.")
+                .meaning("A crash or a reboot would also switch it to that version.")
                 .curedBy(new Cure.Command(
                         "Once that version is installed on all hosts, restart one member at a time.",
                         BotCommand.RESTART_MEMBERS)));
@@ -208,7 +211,7 @@ public final class RestartRiskDetector implements Detector {
         }
         if (data.wal().filter(log -> log.member().equals(member.id())).isEmpty()) {
             return Optional.of(restartRiskFinding(
-                            LACKS_DATA, host, data.path() + " does not hold the log of this member")
+                            LACKS_DATA, host, data.path() + " does not hold this member's write-ahead log")
                     .curedBy(new Cure.ByHand(
                             "On " + host.address() + ", see which files etcd has open. Correct the data directory in "
                                     + new HostCures(host).settingsFiles() + ", or the mount above it. If the files were"
@@ -222,7 +225,7 @@ public final class RestartRiskDetector implements Detector {
         var why = "files in " + data.path() + " belong to " + Amounts.list(List.copyOf(strangers));
         return Optional.of(restartRiskFinding(LACKS_DATA, host, why)
                 .curedBy(new Cure.ByHand(
-                        "On " + host.address() + ", give them back to " + host.etcdUser() + ".",
+                        "On " + host.address() + ", change their owner back to " + host.etcdUser() + ".",
                         "chown -hR " + Formats.quoteForShell(host.etcdUser()) + ": "
                                 + Formats.quoteForShell(data.path()))));
     }

@@ -47,8 +47,8 @@ public final class StartGate {
         if (unit.forcesNewCluster() && start.kind() != StartRequest.Kind.ALONE) {
             return refuseSettings(
                     "force-new-cluster is set on " + host.address()
-                            + ", so a start would throw every other member out.",
-                    "On " + host.address() + ", take that setting out, and run `systemctl daemon-reload`.");
+                            + ", so starting etcd would remove all other members.",
+                    "On " + host.address() + ", remove that setting, and run `systemctl daemon-reload`.");
         }
         var etcd = "etcd on " + host.address();
         return new StartSettingsCheck(host, unit)
@@ -57,7 +57,7 @@ public final class StartGate {
                 .or(() -> new StartQuotaCheck(host, unit)
                         .check(start)
                         .map(lack -> refuseSettings(
-                                "A start of " + etcd + " would stop all writes: " + lack.why() + ".", lack.cure())))
+                                "Starting " + etcd + " would stop all writes: " + lack.why() + ".", lack.cure())))
                 .orElseGet(() -> new StartVersionCheck(host.seen(), start).verdict());
     }
 

@@ -66,7 +66,7 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
             case OTHER_MEMBERS -> unread + "Another member has only ";
             case DEFAULT -> unread + "etcd's default is only ";
         };
-        return "the database has " + Amounts.bytes(bytes) + ", and " + source + Amounts.bytes(quota.bytes());
+        return "the database is " + Amounts.bytes(bytes) + ", but " + source + Amounts.bytes(quota.bytes());
     }
 
     private String adviseRaise(long bytes, MemberQuota quota) {

@@ -80,7 +80,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                                 + Formats.sanitizeName(flag),
                         RenamedFlag.of(flag)
                                 .map(renamed -> renamed.adviseReplacement(unit))
-                                .orElse("take that flag out")));
+                                .orElse("remove that flag")));
     }
 
     /// 3.6 ignores the variable, but not what 3.5 has written with it.
@@ -107,7 +107,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                         .findFirst())
                 .flatMap(flag -> problemFixedByEdit(
                         SettingNames.toVariable(flag) + " is set both as a variable and as a flag",
-                        "take out the one that was added last"));
+                        "remove the one that was added last"));
     }
 
     /// etcd reads these two only after it has opened its data, and the preflight check does not get that far.
@@ -144,7 +144,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                 .flatMap(member -> member.peerUrls().stream().findFirst())
                 .filter(listed -> own.stream().noneMatch(url -> url.port() == listed.port()))
                 .flatMap(listed -> problemFixedByEdit(
-                        "it would listen at " + own.getFirst() + ", and the other members call " + listed,
+                        "it would listen at " + own.getFirst() + ", but the other members connect to " + listed,
                         "correct listen-peer-urls"));
     }
 

@@ -102,8 +102,8 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
                 ? new StartVerdict.Safe()
                 : new StartVerdict.Unknown(
                         "I cannot tell " + missing + start.host()
-                                + ". If a newer minor version starts there, the old one no longer starts afterwards.",
-                        "Check the installed version. A new plan for this start lets you approve it.");
+                                + ". If a newer minor version starts there, you cannot go back to the old version.",
+                        "Check the installed version. Then ask for a new plan, whose approval accepts this risk.");
     }
 
     private boolean staysStopped(Address host) {
@@ -160,7 +160,7 @@ record StartVersionCheck(ClusterState seen, StartRequest start) {
 
     private StartVerdict refuseVersion(Version agreed, Version installed) {
         return StartGate.refuseSettings(
-                "etcd " + installed + " is installed on " + start.host() + ", and does not start in a cluster of "
+                "etcd " + installed + " is installed on " + start.host() + ", but cannot start in a cluster that runs "
                         + VersionStep.line(agreed) + ".",
                 "Install etcd " + VersionStep.line(agreed) + " on " + start.host() + ".");
     }

@@ -36,7 +36,7 @@ final class CertificateExpiryTest {
         var report = answer(Ward.secured().withoutSsh().showsPeers(1, "good").showsPeers(2, "expiring"));
 
         assertThat(report.text())
-                .containsPattern("^The first certificate of prod-eu that I can read expires in \\d\\d? days")
+                .containsPattern("^The next certificate of prod-eu that I can read expires in \\d\\d? days")
                 .containsPattern("10.0.1.2  peer port +\\d\\d? days")
                 .containsPattern("bot +authority .* /etc/quorate/ca.pem")
                 .containsPattern("bot +bot .* /etc/quorate/bot.pem")

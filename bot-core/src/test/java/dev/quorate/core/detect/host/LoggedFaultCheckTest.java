@@ -94,7 +94,7 @@ final class LoggedFaultCheckTest {
         var finding = failed(error, Access.ALLOWED, Scene.AT).finding(code);
 
         assertThat(finding.summary()).contains(words);
-        assertThat(finding.meaning()).startsWith("Only a start shows");
+        assertThat(finding.meaning()).startsWith("I cannot tell whether the problem still exists");
         assertThat(finding.commands()).containsExactly(START);
     }
 

@@ -130,7 +130,7 @@ final class LoadCausesTest {
 
         assertThat(ward.only("cpu-starved 10.0.1.1").summary()).contains("Either", "CPU", "disk is slow");
         assertThat(ward.syncs(1, 20, 0.002).only("cpu-starved 10.0.1.1").summary())
-                .contains("its disk is quick");
+                .contains("its disk is fast");
     }
 
     @Test

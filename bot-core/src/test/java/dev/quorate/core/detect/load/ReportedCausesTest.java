@@ -100,9 +100,9 @@ final class ReportedCausesTest {
     @Test
     void where_no_member_answers_the_logs_tell_the_scheme() {
         assertThat(schemes("https", Map.of(1, PLAIN_CALL)))
-                .containsExactly("10.0.1.1 listens for its peers with https, but they call it with http.");
+                .containsExactly("10.0.1.1 listens for its peers with https, but they connect to it with http.");
         assertThat(schemes("http", Map.of(2, probe("tls: first record does not look like a TLS handshake"))))
-                .containsExactly("10.0.1.1 listens for its peers with http, but they call it with https.");
+                .containsExactly("10.0.1.1 listens for its peers with http, but they connect to it with https.");
     }
 
     @Test
@@ -169,9 +169,9 @@ final class ReportedCausesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--data-dir=/srv/etcd, take out the variable ETCD_DATA_DIR",
+        "--data-dir=/srv/etcd, remove the variable ETCD_DATA_DIR",
         "--data-dir=${ETCD_DATA_DIR}/one, keep the value of --data-dir",
-        "--data-dir=${ETCD_DATA_DIR}, take out the flag --data-dir"
+        "--data-dir=${ETCD_DATA_DIR}, remove the flag --data-dir"
     })
     void of_a_setting_that_is_given_twice_the_value_of_the_flag_stays(String flag, String cure) {
         var finding = BrokenHost.failingWith(

@@ -24,11 +24,11 @@ final class ClientUrlDetectorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "http://localhost:2379, its own host",
-        "http://0.0.0.0:2379, its own host",
+        "http://localhost:2379, its own machine",
+        "http://0.0.0.0:2379, its own machine",
         "http://10.0.1.3:2379, another member",
         "http://10.0.9.2:2379, not have that address",
-        "https://10.0.1.2:2379, speaks http",
+        "https://10.0.1.2:2379, uses http",
         "http://10.0.1.2:2380, its peer URL",
         "http://10.0.1.2:2397, nothing listens",
         "http://gone.test:2379, cannot resolve",

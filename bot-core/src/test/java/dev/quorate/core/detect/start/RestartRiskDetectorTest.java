@@ -109,7 +109,7 @@ final class RestartRiskDetectorTest {
     void a_port_or_an_address_counts_only_if_etcd_does_not_listen_like_that_already() {
         assertThat(listening("http://10.0.1.2:2390", 2390, "etcd")).isEmpty();
         assertThat(listening("http://10.0.1.2:2390", 9, "etcd"))
-                .contains("the other members call http://10.0.1.2:2380");
+                .contains("the other members connect to http://10.0.1.2:2380");
         assertThat(listening("http://10.0.1.9:2380", 2380, "etcd")).contains("does not have that address");
         assertThat(listening("http://0.0.0.0:2380,http://0.0.0.0:80", 80, "nginx"))
                 .contains("which nginx holds");

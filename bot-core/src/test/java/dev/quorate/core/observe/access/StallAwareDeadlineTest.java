@@ -47,7 +47,7 @@ final class StallAwareDeadlineTest {
 
         assertThat(report.verdict()).isEqualTo(Report.Verdict.HEALTHY);
         assertThat(codes(report)).containsExactly("bot-slow");
-        assertThat(report.text()).startsWith("prod is healthy").contains("short of CPU and held me up for 12 s");
+        assertThat(report.text()).startsWith("prod is healthy").contains("short of CPU: I was stalled for 12 s");
     }
 
     @Test
