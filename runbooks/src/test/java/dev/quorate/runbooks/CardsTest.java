@@ -177,6 +177,7 @@ class CardsTest {
     }
 
     private void add(String name, Plan plan, String card) {
+        PlanText.assertRiskIsInItsPlace(plan);
         runbooks.add(plan.ask().runbook());
         cards.add("=== " + name + "\n" + card);
     }

@@ -1,8 +1,11 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import java.util.List;
 
 /// The buttons for each state, labeled with a verb and its object. There are none if there is nothing to decide.
@@ -78,8 +81,18 @@ public final class CardButtons {
                             card.now().abort().replace("`", "").replace('\n', ' '));
         }
         var planRiskText = new PlanRiskText(card.plan());
-        return planRiskText.describeLoss("will be").map(loss -> loss + " ").orElse("")
-                + planRiskText.describeIrreversible();
+        return pointToWarnings(card.plan().typedRemarks())
+                + planRiskText.describeLoss("will be").map(loss -> loss + " ").orElse("")
+                + planRiskText.describeIrreversible().replace("`", "");
+    }
+
+    /// A dialog is too small for the warnings themselves.
+    private static String pointToWarnings(Remarks remarks) {
+        var warnings = remarks.all().stream().filter(Remark::isWarning).count();
+        return warnings == 0
+                ? ""
+                : (remarks.has(Remark.Kind.DATA_RISK) ? "This plan can damage data. " : "") + "Read the "
+                        + Amounts.plural(warnings, "warning", warnings + " warnings") + " on the card first. ";
     }
 
     /// Returns the choices as commands to type, for a chat without buttons.

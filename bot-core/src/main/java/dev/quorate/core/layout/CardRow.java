@@ -2,10 +2,20 @@ package dev.quorate.core.layout;
 
 import java.util.List;
 /// A labeled line of a card. A phase has one part for each step; every other row has one part.
+///
+/// - `isWarning`: the row quotes a warning of the plan. It is never shortened: it is shown, or counted as not shown
 
-public record CardRow(String label, List<Line> parts) {
+public record CardRow(String label, List<Line> parts, boolean isWarning) {
     public CardRow {
         parts = List.copyOf(parts);
+    }
+
+    CardRow(String label, List<Line> parts) {
+        this(label, parts, false);
+    }
+
+    static CardRow ofWarning(String label, String words) {
+        return new CardRow(label, List.of(Line.fromProse(words)), true);
     }
 
     CardRow(String label, Line text) {
@@ -24,6 +34,8 @@ public record CardRow(String label, List<Line> parts) {
     }
 
     CardRow truncate(int most) {
-        return new CardRow(label, joinParts(CardSymbols.SEPARATOR).truncate(most));
+        return isWarning
+                ? this
+                : new CardRow(label, joinParts(CardSymbols.SEPARATOR).truncate(most));
     }
 }

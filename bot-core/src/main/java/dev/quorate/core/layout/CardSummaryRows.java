@@ -4,12 +4,17 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The rows at the top of a card, from which people decide.
@@ -20,6 +25,8 @@ record CardSummaryRows(Card card) {
     static final String MILDER_CURE_LABEL = "Milder cure";
     static final String DATA_LOSS_LABEL = "Data loss";
 
+    private static final String RISK_LABEL = "Risk";
+    private static final Set<Remark.Kind> KINDS_OF_LOSS = Set.of(Remark.Kind.LOSES_WRITES, Remark.Kind.DELETED_KEYS);
     private static final int MAX_VOTES = 6;
     private static final Pattern REPEATED_RISK_TEXT =
             Pattern.compile(" (After the last step|Step \\d+ cannot be undone): .{1,120}?\\.(?= |$)");
@@ -58,7 +65,7 @@ record CardSummaryRows(Card card) {
                 switch (card.state()) {
                     case DONE -> CardSymbols.DONE_ICON + " All " + steps + " steps are done.";
                     case FAILED -> "The plan did not finish.";
-                    case EXPIRED -> "The time to approve it is over. Nothing was changed.";
+                    case EXPIRED -> "The plan was not approved in time. Nothing was changed.";
                     case VOID -> "The plan is no longer valid. Nothing was changed.";
                     case WAITING, RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DENIED -> "Nothing was changed.";
                 });
@@ -82,8 +89,7 @@ record CardSummaryRows(Card card) {
 
     /// Returns what can be lost and the members now and after, as a form repeats them before a vote.
     List<CardRow> lossAndRiskRows() {
-        var rows = new ArrayList<CardRow>();
-        lossRow("will be").ifPresent(rows::add);
+        var rows = new ArrayList<>(announcedLossRows());
         rows.addAll(riskRows());
         return rows;
     }
@@ -97,7 +103,7 @@ record CardSummaryRows(Card card) {
         plan().denials().forEach(denial -> rows.add(new CardRow("Denied before", Line.of(denial))));
         findRemark(Remark.Kind.MILDER)
                 .ifPresent(cure -> rows.add(new CardRow(MILDER_CURE_LABEL, Line.fromProse(cure))));
-        lossRow("will be").ifPresent(rows::add);
+        rows.addAll(announcedLossRows());
         rows.add(reasonRow(findRemark(Remark.Kind.CAUSE)));
         rows.addAll(riskRows());
         describeReadiness().ifPresent(ready -> rows.add(new CardRow("Ready", Line.fromProse(ready))));
@@ -111,34 +117,68 @@ record CardSummaryRows(Card card) {
                 .reduce((first, second) -> first + " " + second);
     }
 
+    /// A loss that only a warning knows of is told in the words of that warning.
+    private List<CardRow> announcedLossRows() {
+        var rows = new ArrayList<CardRow>();
+        if (new PlanRiskText(plan()).losesDataBySteps()) {
+            lossRow("will be").ifPresent(rows::add);
+        }
+        rows.addAll(warningRows(DATA_LOSS_LABEL, KINDS_OF_LOSS::contains));
+        return rows;
+    }
+
     private List<CardRow> riskRows() {
         var after = plan().membersAfter(plan().steps().size());
-        return List.of(
-                new CardRow("Risk", Line.of(new PlanRiskText(plan()).describeRisk())),
-                new CardRow("Now", Line.of(CardSymbols.drawMembers(plan().start()))),
-                new CardRow("After", Line.of(CardSymbols.drawMembers(after))));
+        var rows = new ArrayList<>(riskRowsAround(new PlanRiskText(plan()).describeRisk()));
+        rows.add(new CardRow("Now", Line.of(CardSymbols.drawMembers(plan().start()))));
+        rows.add(new CardRow("After", Line.of(CardSymbols.drawMembers(after))));
+        return rows;
+    }
+
+    /// Returns what may damage data, then the summary, then the other warnings.
+    private List<CardRow> riskRowsAround(String summary) {
+        var rows = new ArrayList<>(warningRows(RISK_LABEL, kind -> kind == Remark.Kind.DATA_RISK));
+        rows.add(new CardRow(RISK_LABEL, Line.fromProse(summary)));
+        if (isBeforeFirstChange()) {
+            rows.addAll(
+                    warningRows(RISK_LABEL, kind -> kind != Remark.Kind.DATA_RISK && !KINDS_OF_LOSS.contains(kind)));
+        }
+        return rows;
+    }
+
+    private List<CardRow> warningRows(String label, Predicate<Remark.Kind> isWanted) {
+        return plan().typedRemarks().all().stream()
+                .filter(remark -> remark.isWarning() && isWanted.test(remark.kind()))
+                .map(remark -> CardRow.ofWarning(label, remark.words()))
+                .toList();
+    }
+
+    /// The remarks describe the cluster before the first change. Until then `resume` and `retry` count as approvals.
+    boolean isBeforeFirstChange() {
+        return plan().steps().stream().limit(card.verified()).allMatch(step -> step.risk() == Risk.READ_ONLY);
     }
 
     private List<CardRow> rowsWhileRunning() {
         var rows = new ArrayList<CardRow>();
-        if (isPastPointOfNoReturn() || !card.mark().isUndo()) {
+        if (isBeforeFirstChange() && !card.mark().isUndo()) {
+            rows.addAll(announcedLossRows());
+        } else if (isPastPointOfNoReturn() || !card.mark().isUndo()) {
             lossRow(isPastPointOfNoReturn() ? "are" : "will be").ifPresent(rows::add);
         }
         membersRow().ifPresent(rows::add);
         var isFragile =
                 card.now().quorum().filter(seen -> seen.failureTolerance() == 0).isPresent();
-        rows.add(new CardRow(
-                "Risk",
-                Line.of((isFragile ? "One more failure stops the cluster. " : "")
-                        + new PlanRiskText(plan()).describeIrreversible())));
+        rows.addAll(riskRowsAround((isFragile ? "One more failure stops the cluster. " : "")
+                + new PlanRiskText(plan()).describeIrreversible()));
         latestStatusRow().ifPresent(rows::add);
         if (card.state() == RunState.PAUSED) {
-            rows.add(new CardRow("Next", Line.of("I am shutting down. When I am started again, I go on by myself.")));
+            rows.add(new CardRow(
+                    "Next", Line.of("Quorate is shutting down. The run continues when Quorate starts again.")));
         }
         if (!card.now().abort().isEmpty()) {
             var onward = card.state() == RunState.STOPPED
-                    ? "`resume` goes on with the next step. "
-                    : "`retry` looks again and repeats the step if needed. ";
+                    ? "`resume` continues with the next step. "
+                    : "`retry` checks the step again, and repeats it if needed. ";
             rows.add(new CardRow("Choose", Line.fromProse(onward + card.now().abort())));
         }
         rows.add(reasonRow(Optional.empty()));
@@ -177,22 +217,26 @@ record CardSummaryRows(Card card) {
             return Optional.of(new CardRow(
                     WHO_LABEL,
                     Line.of("Anybody in " + approverGroups() + " may approve, except " + request.asker() + "."
-                            + (CardButtons.needsReason(card) ? " Give a reason." : "")
-                            + (request.rule().typeClusterName() ? " Type the cluster's name." : ""))));
+                            + (CardButtons.needsReason(card) ? " The approver must give a reason." : "")
+                            + (request.rule().typeClusterName()
+                                    ? " The approver must type the cluster's name."
+                                    : ""))));
         }
         if (card.state().isOver()
                 || (card.state() == RunState.RUNNING && card.now().stopping())) {
             return Optional.empty();
         }
         var goesOn = card.state() == RunState.RUNNING || card.state() == RunState.PAUSED;
-        var power = goesOn ? " can stop it." : " can decide how it goes on.";
+        var power = goesOn ? " can stop the run." : " can continue or abort the run.";
         return Optional.of(
                 new CardRow(WHO_LABEL, Line.of(request.asker() + " and anybody in " + approverGroups() + power)));
     }
 
     /// From here on an abort does not bring back what the plan gives up.
     private boolean isPastPointOfNoReturn() {
-        return plan().steps().stream().limit(card.verified()).anyMatch(PlanRiskText::isIrreversible);
+        return IntStream.rangeClosed(1, Math.min(card.verified(), plan().steps().size()))
+                .anyMatch(number -> plan().step(number).pointOfNoReturn()
+                        || plan().step(number).after() instanceof RecoveryCheck.MayServe);
     }
 
     private Optional<CardRow> lossRow(String verb) {

@@ -4,8 +4,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Remark;
-import dev.quorate.core.plan.Risk;
-import dev.quorate.core.plan.Step;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +12,13 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A card as every chat and the terminal show it, without markup.
 ///
-/// - `facts`: what people decide from; `details`: the warnings, all steps in phases, and the other remarks
-/// - `missing`: says which steps and remarks did not fit. Such a plan can be approved only after reading its file.
+/// - `facts`: what people decide from, with every warning; `details`: all steps in phases, and the other remarks
+/// - `missing`: says which warnings, steps and notes did not fit. Then only a reader of the plan's file can approve
 public record CardView(String title, Line status, List<CardRow> facts, List<CardRow> details, Optional<Line> missing) {
     /// Nobody reads more steps than these on a card.
     private static final int MAX_STEPS = 100;
@@ -40,6 +39,8 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
 
     /// Reserved for `missing`.
     private static final int HIDDEN_NOTE_CHARS = 250;
+    /// Reserved for the last line of a form.
+    private static final int HIDDEN_WARNINGS_CHARS = 100;
 
     /// What a chat has room for, besides the title.
     ///
@@ -52,8 +53,8 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         }
     }
 
-    /// A row below the facts, and the steps that it shows. A remark shows none.
-    private record DetailRow(CardRow row, List<Step> steps) {}
+    /// A row below the facts, and the numbers of the steps that it shows. A remark shows none.
+    private record DetailRow(CardRow row, List<Integer> steps) {}
 
     public CardView {
         facts = List.copyOf(facts);
@@ -69,7 +70,8 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         return new CardView(title(card), facts.statusLine(), rows, details, Optional.empty());
     }
 
-    /// The facts are shortened until they take half of the space at most. A detail is shown in full or not at all.
+    /// The facts other than warnings are shortened until they take half of the space at most. The rest of the space
+    /// goes to the warnings first. A warning or a detail is shown in full or not at all.
     public static CardView of(Card card, SizeLimits limits) {
         var about = new CardSummaryRows(card);
         var status = about.statusLine().truncate(LONGEST_STATUS);
@@ -77,27 +79,55 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
                 Stream.concat(about.rows().stream(), about.whoMayDecideRow().stream())
                         .toList(),
                 limits);
-        var remaining = limits.all() - limits.length().applyAsInt(status) - 1 - limits.totalLength(facts);
+        var room = limits.all() - limits.length().applyAsInt(status) - 1;
         var all = buildDetails(card, facts);
-        var shown = countFitting(all, limits, remaining) == all.size()
-                ? all.size()
-                : countFitting(all, limits, remaining - HIDDEN_NOTE_CHARS);
+        if (dropExcessWarnings(facts, limits, room).size() == facts.size()
+                && countFitting(all, limits, room - limits.totalLength(facts)) == all.size()) {
+            return new CardView(
+                    title(card), status, facts, all.stream().map(DetailRow::row).toList(), Optional.empty());
+        }
+        var kept = dropExcessWarnings(facts, limits, room - HIDDEN_NOTE_CHARS);
+        var shown = countFitting(all, limits, room - HIDDEN_NOTE_CHARS - limits.totalLength(kept));
         return new CardView(
                 title(card),
                 status,
-                facts,
+                kept,
                 all.stream().limit(shown).map(DetailRow::row).toList(),
-                shown == all.size()
-                        ? Optional.empty()
-                        : Optional.of(describeHiddenRows(card, all.subList(shown, all.size()))));
+                Optional.of(describeHiddenRows(card, facts.size() - kept.size(), all.subList(shown, all.size()))));
     }
 
-    /// Returns what can be lost and the members now and after, for the form of a vote.
-    public static List<Line> riskLines(Card card) {
-        return new CardSummaryRows(card)
-                .lossAndRiskRows().stream()
-                        .map(row -> row.truncate(LONGEST_FACT / 2).toLine())
-                        .toList();
+    /// Returns what can be lost, the warnings, and the members now and after, for the form of a vote. The last line
+    /// counts the warnings that do not fit.
+    public static List<Line> riskLines(Card card, SizeLimits limits) {
+        var rows = shortenToFit(new CardSummaryRows(card).lossAndRiskRows(), limits);
+        var kept = dropExcessWarnings(rows, limits, limits.all() - HIDDEN_WARNINGS_CHARS);
+        var lines = new ArrayList<>(kept.stream().map(CardRow::toLine).toList());
+        var hidden = rows.size() - kept.size();
+        if (hidden > 0) {
+            lines.add(Line.bold(Amounts.count(hidden, "warning") + Amounts.plural(hidden, " is", " are")
+                    + " not shown in this form. Read the whole plan before you decide."));
+        }
+        return lines;
+    }
+
+    /// Returns the rows without the warnings for which `room` has no space. Earlier warnings get theirs first.
+    private static List<CardRow> dropExcessWarnings(List<CardRow> rows, SizeLimits limits, int room) {
+        var left = room - limits.totalLength(withoutWarnings(rows));
+        var kept = new ArrayList<CardRow>();
+        for (var row : rows) {
+            var taken = limits.length().applyAsInt(row.toLine());
+            if (!row.isWarning()) {
+                kept.add(row);
+            } else if (taken < left && taken <= limits.line()) {
+                kept.add(row);
+                left -= taken + 1;
+            }
+        }
+        return kept;
+    }
+
+    private static List<CardRow> withoutWarnings(List<CardRow> rows) {
+        return rows.stream().filter(row -> !row.isWarning()).toList();
     }
 
     /// Returns the same card for a plan that nobody is asked to approve.
@@ -154,7 +184,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         for (var most = LONGEST_FACT; ; most = most * 3 / 4) {
             var each = most;
             var cut = facts.stream().map(row -> row.truncate(each)).toList();
-            if (limits.totalLength(cut) <= limits.all() / 2 || most <= SHORTEST_FACT) {
+            if (limits.totalLength(withoutWarnings(cut)) <= limits.all() / 2 || most <= SHORTEST_FACT) {
                 return cut;
             }
         }
@@ -165,18 +195,20 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
             return List.of();
         }
         var plan = card.plan();
-        var remarks = plan.typedRemarks().all().stream()
-                .filter(remark -> isBeforeFirstChange(card) && !isShownInFacts(facts, remark))
-                .toList();
         var details = new ArrayList<DetailRow>();
-        remarks.stream().filter(Remark::isWarning).forEach(remark -> details.add(remarkRow("Warning", remark.words())));
         var rows = new PhaseRows(card);
-        PlanPhase.of(plan)
-                .forEach(phase -> details.add(
-                        new DetailRow(rows.rowOf(phase), plan.steps().subList(phase.first() - 1, phase.last()))));
-        remarks.stream()
-                .filter(remark -> !remark.isWarning() && !repeatsCause(facts, remark.text()))
-                .forEach(remark -> details.add(remarkRow("Note", dropRepeatedLoss(facts, remark.text()))));
+        for (var phase : PlanPhase.of(plan)) {
+            var steps =
+                    IntStream.rangeClosed(phase.first(), phase.last()).boxed().toList();
+            details.add(new DetailRow(rows.rowOf(phase), steps));
+        }
+        if (new CardSummaryRows(card).isBeforeFirstChange()) {
+            plan.typedRemarks().all().stream()
+                    .filter(remark -> !remark.isWarning() && !isShownInFacts(facts, remark))
+                    .filter(remark -> !repeatsCause(facts, remark.text()))
+                    .map(remark -> new CardRow("Note", Line.fromProse(dropRepeatedLoss(facts, remark.text()))))
+                    .forEach(row -> details.add(new DetailRow(row, List.of())));
+        }
         return details;
     }
 
@@ -200,20 +232,11 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         return isSaid && parts.length > 1 ? parts[1] : remark;
     }
 
-    private static DetailRow remarkRow(String label, String text) {
-        return new DetailRow(new CardRow(label, Line.fromProse(text)), List.of());
-    }
-
     /// Whether a fact shows this remark in full. One that was cut there is repeated below.
     private static boolean isShownInFacts(List<CardRow> facts, Remark remark) {
         var words = Line.fromProse(remark.words()).toPlainText();
         return KINDS_IN_FACTS.contains(remark.kind())
                 && facts.stream().anyMatch(row -> row.toLine().toPlainText().contains(words));
-    }
-
-    /// The remarks describe the cluster before the first change. Until then `resume` and `retry` count as approvals.
-    private static boolean isBeforeFirstChange(Card card) {
-        return card.plan().steps().stream().limit(card.verified()).allMatch(step -> step.risk() == Risk.READ_ONLY);
     }
 
     /// Returns how many of the leading details fit.
@@ -231,19 +254,24 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
         return details.size();
     }
 
-    private static Line describeHiddenRows(Card card, List<DetailRow> hidden) {
+    private static Line describeHiddenRows(Card card, int warnings, List<DetailRow> hidden) {
         var steps = hidden.stream().flatMap(detail -> detail.steps().stream()).toList();
         var notes = hidden.stream().filter(detail -> detail.steps().isEmpty()).count();
         var what = new ArrayList<String>();
+        if (warnings > 0) {
+            what.add(Amounts.count(warnings, "warning"));
+        }
         if (!steps.isEmpty()) {
-            what.add(Amounts.count(steps.size(), "step") + " ("
-                    + steps.stream().filter(PlanRiskText::isIrreversible).count() + " without a way back)");
+            var irreversible =
+                    steps.stream().filter(card.plan()::isIrreversible).count();
+            what.add(Amounts.count(steps.size(), "step")
+                    + (irreversible == 0 ? "" : " (" + irreversible + " without a way back)"));
         }
         if (notes > 0) {
             what.add(Amounts.count(notes, "note"));
         }
         var isWaiting = card.state() == RunState.WAITING;
-        return Line.bold(String.join(" and ", what) + Amounts.plural(steps.size() + notes, " is", " are")
+        return Line.bold(Amounts.list(what) + Amounts.plural(warnings + steps.size() + notes, " is", " are")
                         + " not shown here. ")
                 .and("The whole plan is in ")
                 .andCode(FullPlanLayout.fileName(card))

@@ -103,9 +103,9 @@ public record PhaseRows(Card card) {
         return hosts.size() == 1 && plan.title().contains(hosts.getFirst().value());
     }
 
-    /// Whether there is no undo for this step.
+    /// Whether the step is marked as having no way back.
     public boolean isIrreversible(int number) {
-        return PlanRiskText.isIrreversible(card.plan().step(number));
+        return card.plan().isIrreversible(number);
     }
 
     public StepStatus statusOfStep(int number) {

@@ -6,10 +6,8 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
-import dev.quorate.core.plan.Step;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +27,11 @@ record PlanRiskText(Plan plan) {
     private static final DateTimeFormatter FILE_TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
 
+    /// Whether the steps show that data is given up. Any other loss is known only from a warning.
+    boolean losesDataBySteps() {
+        return plan.makesItAnew() || plan.survivor().isPresent();
+    }
+
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
     Optional<String> describeLoss(String verb) {
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
@@ -43,7 +46,8 @@ record PlanRiskText(Plan plan) {
                 .or(() -> plan.typedRemarks()
                         .wordsOfKind(Remark.Kind.DELETED_KEYS)
                         .findFirst()
-                        .map(_ -> "Most keys were deleted lately. Their values in etcd's history " + verb + " lost."));
+                        .map(_ ->
+                                "Most keys were deleted recently. Their values in etcd's history " + verb + " lost."));
     }
 
     private String describeRecoveryLoss(String host, String verb) {
@@ -61,9 +65,9 @@ record PlanRiskText(Plan plan) {
                 || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
         return "Writes that never reached " + host + " " + verb + " lost. That includes "
                 + (plan.start().quorum().holds()
-                        ? "all that clients wrote to the other members since those lost their data."
+                        ? "everything that clients wrote to the other members after those members lost their data."
                         : "acknowledged writes.")
-                + (keepsLog ? "" : " The last writes in its own log may be lost too.");
+                + (keepsLog ? "" : " The last writes in the write-ahead log of " + host + " may be lost too.");
     }
 
     /// No step shows that a member which leaves has more data than the others. Only the plan's warning does.
@@ -88,55 +92,70 @@ record PlanRiskText(Plan plan) {
                 .collect(Collectors.joining(" "));
     }
 
-    /// Says which steps cannot be undone, and what they do.
+    /// Says which steps cannot be undone, and after which other steps `abort` goes no further back.
     String describeIrreversible() {
-        var numbers = IntStream.rangeClosed(1, plan.steps().size())
-                .filter(number -> isIrreversible(plan.step(number)))
-                .boxed()
-                .toList();
-        if (numbers.isEmpty()) {
-            return "No step is a point of no return.";
-        }
-        var steps = numbers.stream()
-                .map(number -> number
-                        + describeAction(number, number.equals(numbers.getFirst()))
-                                .map(words -> " (" + words + ")")
-                                .orElse(""))
-                .toList();
-        return Amounts.plural(steps.size(), "Step ", "Steps ") + Amounts.list(steps) + " cannot be undone.";
+        var sentences = Stream.concat(describeIrreversibleSteps().stream(), describeAbortLimits().stream())
+                .collect(Collectors.joining(" "));
+        return sentences.isEmpty() ? "No step is a point of no return." : sentences;
     }
 
-    /// A later step that changes no membership only keeps the earlier ones from being undone, so its number is enough.
-    private Optional<String> describeAction(int number, boolean isFirst) {
-        var step = plan.step(number);
+    private Optional<String> describeIrreversibleSteps() {
+        var steps = stepNumbers()
+                .filter(plan::isIrreversible)
+                .mapToObj(number -> number + " (" + describeAction(number) + ")")
+                .toList();
+        return steps.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Amounts.plural(steps.size(), "Step ", "Steps ") + Amounts.list(steps) + " cannot be undone.");
+    }
+
+    /// A limit right after an irreversible step adds nothing to what is said of that step.
+    private Optional<String> describeAbortLimits() {
+        var numbers = stepNumbers()
+                .filter(number -> plan.onlyLimitsAbort(number) && (number == 1 || !plan.isIrreversible(number - 1)))
+                .mapToObj(Integer::toString)
+                .toList();
+        return numbers.isEmpty()
+                ? Optional.empty()
+                : Optional.of("After step " + joinWithOr(numbers) + ", `abort` no longer undoes the steps before it.");
+    }
+
+    private IntStream stepNumbers() {
+        return IntStream.rangeClosed(1, plan.steps().size());
+    }
+
+    private String describeAction(int number) {
         var host = StepLabel.of(plan, number).host().orElse("");
-        return switch (step.action()) {
-            case Action.RemoveMember _ -> Optional.of("remove member " + host);
-            case Action.Promote _, Action.AddVoter _ -> Optional.of("make " + host + " a voter");
-            case Action.Compact _ -> Optional.of("drop the history of the keys");
-            case Action.StartAlone _ -> Optional.of("start " + host + " as the only member");
-            default ->
-                Optional.of(plan.makesItAnew() ? "start the restored cluster" : step.title())
-                        .filter(_ -> isFirst);
+        return switch (plan.step(number).action()) {
+            case Action.RemoveMember _ -> "remove member " + host;
+            case Action.Promote _, Action.AddVoter _ -> "make " + host + " a voting member";
+            case Action.Compact _ -> "delete the old revisions of all keys";
+            case Action.StartAlone _ -> "start " + host + " as the only member";
+            case Action.Start _ ->
+                plan.makesItAnew() ? "start the restored cluster" : "start " + host + ", which completes the upgrade";
+            default -> plan.step(number).title();
         };
     }
 
-    /// A member that may have served alone is never rolled back, although its start has an undo.
-    static boolean isIrreversible(Step step) {
-        return step.pointOfNoReturn() || step.after() instanceof RecoveryCheck.MayServe;
-    }
-
+    /// Nothing is promised beside a warning that may say the opposite. Older plans do not tell which warnings are
+    /// about the data.
     private Optional<String> describeDataSafety() {
         if (describeLoss("").isEmpty()) {
-            var compacts = plan.actions(Action.Compact.class).findAny().isPresent();
-            return Optional.of(compacts ? "Every key keeps its value." : "The cluster keeps its data.");
+            var remarks = plan.typedRemarks();
+            if (remarks.has(Remark.Kind.DATA_RISK)) {
+                return Optional.empty();
+            }
+            return plan.actions(Action.Compact.class).findAny().isPresent()
+                    ? Optional.of("Every key keeps its current value.")
+                    : Optional.of("The cluster keeps its data.").filter(_ -> !remarks.has(Remark.Kind.WARNING));
         }
         if (plan.risk() != Risk.DISASTER || !plan.start().quorum().holds()) {
             return Optional.empty();
         }
         // The forecast counts these stops only for a restore, so `describeOutage` says nothing of those of a recovery.
-        return Optional.of("I stop the members that serve now."
-                + IntStream.rangeClosed(1, plan.steps().size())
+        return Optional.of("This plan stops the members that are serving clients now."
+                + stepNumbers()
                         .filter(number -> plan.step(number).action().change() instanceof Change.StandAlone)
                         .mapToObj(number -> " Clients then get no answer until step " + number + ".")
                         .findFirst()
@@ -168,7 +187,7 @@ record PlanRiskText(Plan plan) {
         return rows.stream()
                 .filter(row -> row.before().holds() && !row.during().holds())
                 .findFirst()
-                .map(lost -> "Nothing can be written from step " + lost.step()
+                .map(lost -> "Clients cannot write from step " + lost.step()
                         + rows.stream()
                                 .skip(lost.step() - 1L)
                                 .filter(row -> row.after().holds())
@@ -182,13 +201,12 @@ record PlanRiskText(Plan plan) {
     }
 
     private Optional<String> describePauses() {
-        var who = plan.actions(Action.Defragment.class).count() == 1
-                ? "The member answers"
-                : "One member at a time answers";
+        var who = plan.actions(Action.Defragment.class).count() == 1 ? "The member" : "One member at a time";
         return plan.actions(Action.Defragment.class)
                 .map(Action.Defragment::foretoldMillis)
                 .max(Long::compare)
-                .map(millis -> who + " no client for about " + Amounts.seconds(Duration.ofMillis(millis)) + ".");
+                .map(millis ->
+                        who + " stops answering clients for about " + Amounts.seconds(Duration.ofMillis(millis)) + ".");
     }
 
     private Optional<String> describeFragileSteps() {
@@ -219,7 +237,7 @@ record PlanRiskText(Plan plan) {
     private static String describeStepRange(Forecast forecast, int first, int last) {
         var isNow = first == 1 && forecast.first().failureTolerance() == 0;
         if (forecast.last().failureTolerance() == 0) {
-            return isNow ? "Now and afterwards" : "From step " + first + " on, and afterwards";
+            return isNow ? "Now, and also after the plan" : "From step " + first + " on, and also after the plan";
         }
         if (isNow) {
             return last == 1 ? "Until step 1 is done" : "Until step " + last;

@@ -144,9 +144,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
     }
 
     private static boolean endsSettingsRemoval(Plan plan, int number) {
-        return number > 1
-                && !plan.step(number).pointOfNoReturn()
-                && of(plan, number - 1).words().equals(REMOVE_SETTINGS_TEXT);
+        return number > 1 && of(plan, number - 1).words().equals(REMOVE_SETTINGS_TEXT);
     }
 
     /// Stopping kubelet hits more than etcd, so it must not be called etcd.

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Step;
 import java.util.Locale;
 import java.util.StringJoiner;
 
@@ -47,13 +46,21 @@ public final class PlanPlainText {
         lines.add("cluster " + plan.ask().cluster() + " (" + plan.clusterId() + "), etcd " + plan.versions()
                 + ", state " + Fingerprint.sha256(plan.fingerprint().hex()).substring(0, 8));
         for (var number = 1; number <= plan.steps().size(); number++) {
-            lines.add(formatStep(number, plan.step(number), forecast.row(number)));
+            lines.add(formatStep(plan, number, forecast.row(number)));
         }
         forecast.window().ifPresent(window -> lines.add("! " + window));
         plan.remarks().forEach(remark -> lines.add("! " + remark));
     }
 
-    private static String formatStep(int number, Step step, Forecast.Row row) {
+    private static String markLimit(Plan plan, int number) {
+        if (plan.isIrreversible(number)) {
+            return "   POINT OF NO RETURN" + (plan.step(number).pointOfNoReturn() ? "" : " once clients can write");
+        }
+        return plan.onlyLimitsAbort(number) ? "   After this step, `abort` no longer undoes the steps before it." : "";
+    }
+
+    private static String formatStep(Plan plan, int number, Forecast.Row row) {
+        var step = plan.step(number);
         var isSteady = row.before().equals(row.after()) && row.during().equals(row.before());
         var atEnds = Math.min(row.before().failureTolerance(), row.after().failureTolerance());
         var dip = row.during().failureTolerance() < atEnds ? row.during() + " -> " : "";
@@ -65,7 +72,7 @@ public final class PlanPlainText {
                         step.title(),
                         quorum,
                         step.undo().words(),
-                        step.pointOfNoReturn() ? "   POINT OF NO RETURN" : "")
+                        markLimit(plan, number))
                 .stripTrailing();
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
@@ -15,30 +16,38 @@ public record RestoreTestRemark(ClusterState seen) {
     public Plan addTo(Plan plan) {
         return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0
                 ? plan
-                : plan.withMoreRemarks(List.of(Remark.of(Remark.Kind.PROVEN, describeLastTest() + ".")));
+                : plan.withMoreRemarks(List.of(Remark.of(Remark.Kind.PROVEN, describeTests(plan))));
     }
 
-    private String describeLastTest() {
+    private String describeTests(Plan plan) {
         return seen.catalog()
                 .lastRestoreTested()
                 .map(this::describeLastTest)
-                .orElseGet(() -> seen.catalog()
-                        .undamaged()
-                        .filter(one -> one.is(Proof.Kind.READ))
-                        .findFirst()
-                        .map(one -> "never. A snapshot that is " + one.describeAge(seen.at()) + " was only read")
-                        .orElse("never"));
+                .orElseGet(() -> describeMissingTest(plan));
+    }
+
+    private String describeMissingTest(Plan plan) {
+        var read = seen.catalog()
+                .undamaged()
+                .filter(one -> one.is(Proof.Kind.READ))
+                .findFirst()
+                .map(one -> " One that is " + one.describeAge(seen.at()) + " passed an integrity check only.");
+        return "No snapshot of this cluster has passed a restore test yet."
+                + read.orElse("")
+                + (plan.actions(Action.SendSnapshot.class).findAny().isPresent()
+                        ? " So this plan restores an untested snapshot."
+                        : " This plan restores no snapshot, so it can run without that test.");
     }
 
     /// Also gives the snapshot's age, so that a recent restore test of an old one does not suggest recent data.
     private String describeLastTest(Snapshot restored) {
         var testedAt = restored.proof().orElseThrow().at();
+        var test = "The last successful restore test was " + Snapshot.since(testedAt, seen.at()) + " ago.";
         if (restored.isOfAnotherTool()) {
-            return Snapshot.since(testedAt, seen.at()) + " ago, of another tool's file, whose age I do not know";
+            return test + " It used a snapshot from another tool, whose age I do not know.";
         }
-        return Snapshot.since(testedAt, seen.at()) + " ago"
-                + (Duration.between(restored.at(), testedAt).toHours() < 1
-                        ? ""
-                        : ", of a snapshot that is " + restored.describeAge(seen.at()));
+        return Duration.between(restored.at(), testedAt).toHours() < 1
+                ? test
+                : test + " It used a snapshot that is now " + restored.describeAge(seen.at()) + ".";
     }
 }

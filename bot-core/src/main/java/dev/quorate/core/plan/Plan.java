@@ -226,6 +226,39 @@ public record Plan(
         return steps.get(number - 1);
     }
 
+    /// Whether the step's own action cannot be undone. Only such a step is shown as having no way back.
+    public boolean isIrreversible(int number) {
+        var step = step(number);
+        if (opensDataToClients(number)) {
+            return true;
+        }
+        var effects = step.effects();
+        return step.pointOfNoReturn()
+                && (effects.runsUnit()
+                        ? step.risk() == Risk.DESTRUCTIVE || typedRemarks.has(Remark.Kind.FINAL_UPGRADE)
+                        : step.changes() && effects.host().isEmpty());
+    }
+
+    /// Whether the step is a point of no return only to keep `abort` from undoing the steps before it, as a
+    /// comparison, a wait or a reload can be.
+    public boolean onlyLimitsAbort(int number) {
+        return step(number).pointOfNoReturn() && !isIrreversible(number);
+    }
+
+    /// Whether this start lets clients write to recovered or restored data: a lone start, or the start that completes
+    /// the majority of a restored cluster. Its undo is only for the case that etcd does not come up.
+    private boolean opensDataToClients(int number) {
+        var step = step(number);
+        if (step.action().change() instanceof Change.StandAlone) {
+            return step.after() instanceof RecoveryCheck.MayServe || step.pointOfNoReturn();
+        }
+        return step.effects().runsUnit()
+                && makesItAnew()
+                && number < steps.size()
+                && step(number + 1).pointOfNoReturn()
+                && !step(number + 1).changes();
+    }
+
     /// Whether this step unmasks or starts a member that was serving until the plan stopped it for a restart. That
     /// member's vote may be the one that the cluster lacks, so the step must not wait for the cluster.
     public boolean bringsBack(int number) {

@@ -46,7 +46,7 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
         if (isReady()) {
             return plan.withMoreRemarks(toRemark().stream().toList());
         }
-        var what = "I did not plan to " + plan.title() + ", because it could not finish.";
+        var what = "I did not plan to " + plan.title() + ", because a preflight check failed.";
         return new Refusal(what, causes(), Remedy.beforeAskingAgain(cures()));
     }
 
@@ -56,7 +56,7 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
                     ? Optional.empty()
                     : Optional.of(Remark.of(Remark.Kind.NOTE, String.join(" ", untried)));
         }
-        var words = "I tried " + Amounts.list(tried) + ". " + String.join(" ", untried);
+        var words = "The preflight checks passed: " + Amounts.list(tried) + ". " + String.join(" ", untried);
         return Optional.of(Remark.of(Remark.Kind.READY, words.strip()));
     }
 }

@@ -26,7 +26,7 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         /// The preflight checks that have passed.
         READY("Ready: "),
         /// The last restore test. It is shown and not hashed, because it says nothing of what runs.
-        PROVEN("Last proven restore: "),
+        PROVEN(""),
         /// The units that depend on etcd. It is shown under Risk.
         DEPENDENTS("Dependent units: "),
         /// The cluster's version changes for good. The gate allows that only with this remark.

@@ -16,6 +16,7 @@ public record Step(
         return action.effects();
     }
 
+    /// Whether a rollback ends at this step. People are told what [Plan#isIrreversible] and [Plan#onlyLimitsAbort] say.
     public boolean pointOfNoReturn() {
         return undo instanceof Undo.Impossible;
     }

@@ -90,7 +90,8 @@ public final class Trial {
                 case Probe.Result.Unmet(var why) ->
                     obstacles.add(new Obstacle("On " + host + ", " + why + ".", ProbeText.describeCure(probe)));
                 case Probe.Result.Untried(var why) ->
-                    untried.add("I could not try " + ProbeText.describeKind(probe) + " on " + host + ": " + why + ".");
+                    untried.add(
+                            "I could not check " + ProbeText.describeKind(probe) + " on " + host + ": " + why + ".");
                 case Probe.Result.Unreached(var why) ->
                     obstacles.add(new Obstacle(
                             "I cannot run commands on " + host + ": " + why + ".",
@@ -102,9 +103,9 @@ public final class Trial {
             tried.sort(null);
             rights.ifPresent(result -> {
                 if (result instanceof Probe.Result.Untried(var why)) {
-                    untried.add("I could not try my rights in etcd: " + why + ".");
+                    untried.add("I could not check my permissions in etcd: " + why + ".");
                 } else {
-                    tried.add("my rights in etcd");
+                    tried.add("my permissions in etcd");
                 }
             });
             paths.blocked(results).forEach(port -> obstacles.add(new Obstacle(port.words(), "Check " + port.cure())));
@@ -156,7 +157,7 @@ public final class Trial {
             when isBlockedByAlarm(kind) ->
                 Optional.of(new Obstacle(
                         "The cluster has a " + kind + " alarm, so it refuses writes.",
-                        "Ask `health` for the cause and the cure."));
+                        "Say `diagnose` to see the cause and how to fix it."));
             case Need.SnapshotFile(_, var path)
             when findSnapshot(path).isEmpty() ->
                 Optional.of(new Obstacle(

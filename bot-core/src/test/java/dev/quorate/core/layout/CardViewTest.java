@@ -30,15 +30,15 @@ final class CardViewTest {
                     Replace member 10.0.1.2 in prod-eu   Needs 1 approval, until 02:26:40 UTC
                     Milder cure  `restart member 10.0.1.2`
                     Why          Its data directory is empty. alice: "its disk is gone"
-                    Risk         The cluster keeps its data. Step 3 (remove member 10.0.1.2) cannot be undone. \
+                    Risk         Step 3 (remove member 10.0.1.2) cannot be undone. \
                     Until step 10, losing 10.0.1.1 or \
                     10.0.1.3 stops the cluster.
+                    Risk         it is old
                     Now          🟢🔴🟢 2 of 3 members up, can lose 0
                     After        🟢🟢🟢 3 of 3 members up, can lose 1
-                    Ready        I tried ports and disks.
+                    Ready        The preflight checks passed: ports and disks.
                     Who          Anybody in etcd-oncall may approve, except alice.
 
-                    Warning            it is old
                     Back up            1 Snapshot from 10.0.1.3
                     Take out 10.0.1.2  2 Stop etcd   3 Remove the member (no way back)   4 Move its data aside
                     Rejoin 10.0.1.2    5 Add a learner   6 Write its settings   7 Unmask   8 Start   9 Catch up   10 Promote
@@ -63,11 +63,56 @@ final class CardViewTest {
     @Test
     void writes_that_only_the_leaving_member_has_are_a_loss() {
         var plan = Scenes.replace()
-                .withMoreRemarks(List.of(Remark.aboutHost("10.0.1.2", Remark.Kind.LOSES_WRITES, "It has more.")));
+                .withMoreRemarks(
+                        List.of(Remark.aboutHost("10.0.1.2", Remark.Kind.LOSES_WRITES, "It has more writes.")));
 
         assertThat(CardView.unabridged(Scenes.waiting(plan, Scenes.ONE)).toPlainText())
-                .contains("Data loss  Writes that only 10.0.1.2 has will be missing from the cluster.")
-                .doesNotContain("keeps its data", "I stop the members");
+                .contains("Data loss  It has more writes.")
+                .containsOnlyOnce("It has more writes.")
+                .doesNotContain("keeps its data", "stops the members");
+        assertThat(CardView.unabridged(Scenes.running(plan, RunState.RUNNING, Mark.forward(8), 7, ""))
+                        .toPlainText())
+                .contains("Data loss  Writes that only 10.0.1.2 has are missing from the cluster.");
+    }
+
+    @Test
+    void a_risk_to_the_data_comes_first_under_risk_also_in_the_form_of_a_vote() {
+        var plan = Scenes.replace()
+                .withMoreRemarks(List.of(
+                        Remark.of(Remark.Kind.FINAL_UPGRADE, "It is final."),
+                        Remark.of(Remark.Kind.DATA_RISK, "It may corrupt.")));
+        var card = Scenes.waiting(plan, Scenes.ONE);
+
+        for (var lines : List.of(CardView.of(card, SMALL).summaryLines(), CardView.riskLines(card, SMALL))) {
+            assertThat(lines.stream().map(Line::toPlainText).filter(line -> line.startsWith("Risk: ")))
+                    .satisfiesExactly(
+                            first -> assertThat(first).isEqualTo("Risk: It may corrupt."),
+                            summary -> assertThat(summary).startsWith("Risk: Step 3 "),
+                            last -> assertThat(last).isEqualTo("Risk: It is final."));
+        }
+        assertThat(CardView.unabridged(card).toPlainText())
+                .containsOnlyOnce("It may corrupt.")
+                .doesNotContain("keeps its data");
+        assertThat(CardButtons.confirmationText(card, ButtonId.APPROVE))
+                .contains("This plan can damage data. Read the 2 warnings on the card first.");
+    }
+
+    @Test
+    void a_warning_is_shown_in_full_or_counted_as_missing() {
+        for (var words = 10; words < 1_000; words += 10) {
+            var warning = "risk ".repeat(words) + "end.";
+            var card = Scenes.waiting(Scenes.replace().remarking(List.of("WARNING: " + warning)), Scenes.ONE);
+            var view = CardView.of(card, SMALL);
+            var form = CardView.riskLines(card, SMALL);
+
+            assertThat(view.toPlainText()).containsAnyOf(warning, "1 warning").doesNotContain("[cut]");
+            assertThat(view.toPlainText().contains(warning) || !view.showsAll()).isTrue();
+            assertThat(form.stream().map(Line::toPlainText))
+                    .anyMatch(line -> line.contains(warning) || line.startsWith("1 warning is not shown"));
+            assertThat(Line.countCharacters(view.summaryLines()) + Line.countCharacters(view.detailLines()))
+                    .isLessThanOrEqualTo(SMALL.all());
+            assertThat(Line.countCharacters(form)).isLessThanOrEqualTo(SMALL.all());
+        }
     }
 
     @Test

@@ -39,7 +39,7 @@ final class UnreadCardsTest {
                         "Step 3 (remove member 10.0.1.2) cannot be undone.",
                         "2 of 3 members up",
                         "1 Snapshot from",
-                        plan.digest());
+                        plan.brief());
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -59,7 +59,7 @@ final class UnreadCardsTest {
                         .filter("card"::equals)
                         .isPresent());
         assertThat(discord.messages(plan.channel()).stream().map(FakeDiscord::readsWithoutEmbeds))
-                .anyMatch(text -> text.startsWith("**Replace member") && text.contains(plan.digest()));
+                .anyMatch(text -> text.startsWith("**Replace member") && text.contains(plan.brief()));
         approves(plan);
         trial.scene().awaits(plan, RunState.DONE);
         assertThat(discord.violations()).isEmpty();

@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What a card says of the last restore that a drill has proven.
+/// What a card says of the last restore test.
 final class ProvenRestoreTest {
     private static final String REPLACE = "replace member 10.0.1.2 because its disk was wiped";
+    private static final String UNTESTED = "No snapshot of this cluster has passed a restore test yet. This plan"
+            + " restores no snapshot, so it can run without that test.";
     private static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
 
     private final TestBot bot = new TestBot(3);
@@ -31,10 +33,10 @@ final class ProvenRestoreTest {
 
     @Test
     void a_destructive_card_says_it_and_a_mild_one_does_not() throws Exception {
-        assertThat(bot.answer("alice", "preview restart member 10.0.1.2")).doesNotContain("Last proven restore: ");
-        assertThat(bot.answer("alice", "preview remove member 10.0.1.2")).contains("Last proven restore: never.");
+        assertThat(bot.answer("alice", "preview restart member 10.0.1.2")).doesNotContain("restore test");
+        assertThat(bot.answer("alice", "preview remove member 10.0.1.2")).contains(UNTESTED);
         bot.cluster.wipeMemberData(2);
-        assertThat(bot.answer("alice", REPLACE)).contains("Last proven restore: never.");
+        assertThat(bot.answer("alice", REPLACE)).contains(UNTESTED);
     }
 
     @Test
@@ -53,22 +55,22 @@ final class ProvenRestoreTest {
                         drilled(Proof.Kind.DAMAGED, 3, 3),
                         drilled(Proof.Kind.READ, 4, 4),
                         drilled(Proof.Kind.RESTORED, 5, 5)))
-                .isEqualTo("5 h ago.");
+                .isEqualTo("The last successful restore test was 5 h ago.");
         var copiedHereToday = drilled(Proof.Kind.RESTORED, 3, 3);
         assertThat(said(
                         plan,
                         copiedHereToday.with(Provenance.by(Provenance.Maker.OTHER_TOOL)
                                 .with(copiedHereToday.proof().orElseThrow()))))
-                .isEqualTo("3 h ago, of another tool's file, whose age I do not know.");
+                .endsWith("was 3 h ago. It used a snapshot from another tool, whose age I do not know.");
         assertThat(said(plan, drilled(Proof.Kind.RESTORED, 72, 3)))
-                .isEqualTo("3 h ago, of a snapshot that is 3 days old.");
+                .endsWith("was 3 h ago. It used a snapshot that is now 3 days old.");
         assertThat(said(plan, drilled(Proof.Kind.READ, 4, 4)))
-                .isEqualTo("never. A snapshot that is 4 h old was only read.");
+                .contains("passed a restore test yet. One that is 4 h old passed an integrity check only.");
     }
 
     private static String said(Plan plan, Snapshot... snapshots) {
         var seen = new ClusterState(plan.ask().cluster(), NOW, List.of(), List.of(), List.of(snapshots));
-        return new RestoreTestRemark(seen).addTo(plan).remarks().getLast().substring("Last proven restore: ".length());
+        return new RestoreTestRemark(seen).addTo(plan).remarks().getLast();
     }
 
     private static Snapshot drilled(Proof.Kind kind, int hoursOld, int hoursAgo) {

@@ -41,9 +41,9 @@ final class TrialsTest {
     void the_card_says_in_one_line_what_was_tried() throws Exception {
         bot.cluster.wipeMemberData(2);
 
-        assertThat(bot.answer("alice", REPLACE).lines().filter(line -> line.contains("tried")))
-                .containsExactly("! Ready: I tried directories, disk space, tools, my rights in etcd and the peer port"
-                        + " in both directions.");
+        assertThat(bot.answer("alice", REPLACE).lines().filter(line -> line.contains("Ready: ")))
+                .containsExactly("! Ready: The preflight checks passed: directories, disk space, tools, my permissions"
+                        + " in etcd and the peer port in both directions.");
         assertThat(hosts.asked().stream().filter(Probe.Connection.class::isInstance))
                 .hasSize(4);
     }
@@ -182,8 +182,8 @@ final class TrialsTest {
         bot.interceptor.rights = new Probe.Result.Untried("it did not answer");
 
         assertThat(bot.answer("alice", REPLACE))
-                .contains("I could not try my rights in etcd: it did not answer.")
-                .containsOnlyOnce("my rights");
+                .contains("I could not check my permissions in etcd: it did not answer.")
+                .containsOnlyOnce("my permissions");
     }
 
     /// The first step of this plan is skipped, because the member does not lead.

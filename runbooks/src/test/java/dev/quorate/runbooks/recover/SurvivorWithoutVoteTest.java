@@ -91,7 +91,7 @@ class SurvivorWithoutVoteTest {
     void the_card_counts_the_writes_that_are_only_in_its_log() {
         assertThat(PlanText.card(plan(scene(end(315, 314), 313))))
                 .contains(
-                        "The last writes in its own log may be lost too.",
+                        "The last writes in the write-ahead log of 10.0.1.2 may be lost too.",
                         "It lacks up to 3 committed writes and 1 possibly acknowledged write after log index 310")
                 .doesNotContain("are kept");
     }

@@ -1,12 +1,18 @@
 package dev.quorate.runbooks.stage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.layout.CardRow;
 import dev.quorate.core.layout.CardView;
+import dev.quorate.core.layout.PhaseRows;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.PlanPlainText;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -20,12 +26,50 @@ public final class PlanText {
     private PlanText() {}
 
     public static String of(Plan plan) {
+        assertRiskIsInItsPlace(plan);
         return PlanPlainText.of(plan) + "\n\n" + PlanPlainText.listCommands(waiting(plan));
     }
 
     /// Returns the card as a terminal shows it.
     public static String card(Plan plan) {
+        assertRiskIsInItsPlace(plan);
         return CardView.unabridged(waiting(plan)).toPlainText();
+    }
+
+    /// Every golden plan passes through here. Only an action that cannot be undone has no way back, every other point
+    /// of no return is told as a limit of `abort`, and every warning stands once, under Risk or Data loss.
+    public static void assertRiskIsInItsPlace(Plan plan) {
+        var phases = new PhaseRows(waiting(plan));
+        var lines = PlanPlainText.of(plan).lines().skip(3).toList();
+        for (var number = 1; number <= plan.steps().size(); number++) {
+            var step = plan.step(number);
+            var isMarked = phases.isIrreversible(number);
+            switch (step.action()) {
+                case Action.RemoveMember _, Action.Promote _, Action.AddVoter _, Action.Compact _ ->
+                    assertThat(isMarked).as(step.title()).isEqualTo(step.pointOfNoReturn());
+                case Action.StartAlone _ ->
+                    assertThat(isMarked).as(step.title()).isTrue();
+                case Action.Start _ ->
+                    assertThat(!isMarked || plan.makesItAnew() || plan.finishesUpgrade())
+                            .as(step.title())
+                            .isTrue();
+                default -> assertThat(isMarked).as(step.title()).isFalse();
+            }
+            var line = lines.get(number - 1);
+            assertThat(line.contains("POINT OF NO RETURN")).as(line).isEqualTo(isMarked);
+            assertThat(line.contains("no longer undoes")).as(line).isEqualTo(step.pointOfNoReturn() && !isMarked);
+        }
+        var view = CardView.unabridged(waiting(plan));
+        if (plan.makesItAnew()) {
+            assertThat(view.toPlainText()).contains("(start the restored cluster)");
+        }
+        assertThat(view.facts().stream().filter(CardRow::isWarning))
+                .hasSize((int) plan.typedRemarks().all().stream()
+                        .filter(Remark::isWarning)
+                        .count())
+                .allSatisfy(row -> assertThat(row.label()).isIn("Risk", "Data loss"))
+                .allSatisfy(row -> assertThat(view.details())
+                        .noneMatch(below -> below.parts().equals(row.parts())));
     }
 
     private static Card waiting(Plan plan) {

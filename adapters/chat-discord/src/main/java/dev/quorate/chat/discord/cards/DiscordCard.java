@@ -37,7 +37,7 @@ public final class DiscordCard {
 
     /// Renders the card without buttons, to be shown above the file with the whole plan.
     static MessageCreateData renderPreview(Card card) {
-        var file = Line.of("Every command of it is in ")
+        var file = Line.of("All commands of this plan are in ")
                 .andCode(FullPlanLayout.fileName(card))
                 .and(".");
         var preview = buildContainer(card, layOut(card).asPreview(), false);
@@ -67,7 +67,7 @@ public final class DiscordCard {
             parts.add(Separator.createDivider(Separator.Spacing.SMALL));
             parts.add(toTextDisplay(view.detailLines()));
         }
-        var small = Line.of(TextEscaper.escapeLabel(footerText(card, view.showsAll(), acceptsTypedReply)));
+        var small = Line.of(TextEscaper.escapeLabel(CardFooter.of(card, view.showsAll() && acceptsTypedReply)));
         parts.add(TextDisplay.of(DiscordMarkdown.SMALL_PRINT_PREFIX
                 + DiscordMarkdown.of(
                         small, DiscordLimits.SMALL_PRINT_CHARS - DiscordMarkdown.SMALL_PRINT_PREFIX.length())));
@@ -76,14 +76,6 @@ public final class DiscordCard {
 
     private static TextDisplay toTextDisplay(List<Line> lines) {
         return TextDisplay.of(lines.stream().map(DiscordMarkdown::of).collect(Collectors.joining("\n")));
-    }
-
-    /// Omits the end of the digest if the card is incomplete: knowing it proves that the user read the whole plan.
-    private static String footerText(Card card, boolean whole, boolean acceptsTypedReply) {
-        var brief = card.request().plan().digest().brief();
-        return whole
-                ? CardFooter.of(card, acceptsTypedReply)
-                : "Run " + card.run() + ". Plan " + brief + "; its full digest is at the end of the whole plan.";
     }
 
     private static int colorOf(RunState state) {

@@ -8,6 +8,7 @@ import dev.quorate.core.layout.Line;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import net.dv8tion.jda.api.components.ModalTopLevelComponent;
 import net.dv8tion.jda.api.components.label.Label;
 import net.dv8tion.jda.api.components.textdisplay.TextDisplay;
@@ -48,7 +49,8 @@ public final class DiscordModals {
         if (card.request().rule().typeClusterName()) {
             parts.add(clusterInput());
         }
-        parts.add(reasonInput("Why do you approve?", "It goes on record.", CardButtons.needsReason(card)));
+        parts.add(
+                reasonInput("Why do you approve?", "This goes into the audit record.", CardButtons.needsReason(card)));
         return buildModal(card, button, "Approve plan", parts);
     }
 
@@ -82,14 +84,17 @@ public final class DiscordModals {
 
     private static List<Line> introLines(Card card, boolean whole) {
         var lines = new ArrayList<Line>();
-        lines.add(Line.bold(CardButtons.dialogHeading(card)));
-        lines.addAll(CardView.riskLines(card));
+        lines.add(Line.bold(CardButtons.dialogHeading(card)).truncate(DiscordLimits.TITLE_CHARS));
         if (!whole) {
-            lines.add(Line.bold("The card does not show all of it.")
+            lines.add(Line.bold("The card does not show the whole plan.")
                     .and(" Close this form, and read ")
                     .andCode(FullPlanLayout.toAttachment(card).fileName())
                     .and(" below the card to its end. Then click Approve again."));
         }
+        ToIntFunction<Line> length = line -> DiscordMarkdown.of(line).length();
+        var room = DiscordLimits.MODAL_CHARS
+                - lines.stream().mapToInt(line -> length.applyAsInt(line) + 1).sum();
+        lines.addAll(1, CardView.riskLines(card, new CardView.SizeLimits(room, room, length)));
         return lines;
     }
 

@@ -59,7 +59,7 @@ final class DiscordCardTest {
 
     /// Some people have embeds switched off, and Discord hides them in some rooms. It shows the buttons all the same.
     @Test
-    void who_sees_no_embeds_reads_the_steps_the_risk_the_arithmetic_and_the_digest() {
+    void who_sees_no_embeds_reads_the_steps_the_risk_the_arithmetic_and_the_short_id() {
         for (var card : cards().values()) {
             var json = RenderedJson.of(DiscordCard.of(card, Optional.empty()));
             assertThat(json.path("embeds")).isEmpty();
@@ -72,7 +72,8 @@ final class DiscordCardTest {
                         "Step 3 (remove member 10.0.1.2) cannot be undone.",
                         "2 of 3 members up, can lose 0",
                         "14 Verify that 10.0.1.2 will rejoin after a restart",
-                        Scenes.replace().digest().hex());
+                        Scenes.replace().digest().brief())
+                .doesNotContain(Scenes.replace().digest().hex());
     }
 
     @Test
@@ -124,7 +125,7 @@ final class DiscordCardTest {
             CardView.unabridged(card)
                     .detailLines()
                     .forEach(line -> assertThat(shown).contains(line.toPlainText()));
-            assertThat(shown).contains(plan.digest().hex());
+            assertThat(shown).contains(plan.digest().brief());
         }
     }
 
@@ -141,7 +142,7 @@ final class DiscordCardTest {
         assertThat(rows(card)).containsExactly("approve-after-reading deny", "plan recheck");
         assertThat(read(message))
                 .containsPattern("\\d+ steps \\(1 without a way back\\) are not shown here")
-                .doesNotContain("To type instead");
+                .doesNotContain("you can type");
     }
 
     @Test
@@ -164,7 +165,7 @@ final class DiscordCardTest {
         RenderedJson.matches("preview", List.of(rendered.message()));
         assertThat(rows(RenderedJson.of(rendered.message()))).isEmpty();
         assertThat(rendered.file()).contains(FullPlanLayout.toAttachment(card));
-        assertThat(read(rendered.message())).doesNotContain("To type instead");
+        assertThat(read(rendered.message())).doesNotContain("you can type");
     }
 
     @Test

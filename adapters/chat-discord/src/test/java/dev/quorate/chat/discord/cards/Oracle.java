@@ -14,7 +14,7 @@ final class Oracle {
     private static final Set<String> NEVER =
             Set.of("url", "author", "image", "thumbnail", "video", "emoji", "sticker_ids", "poll");
     /// The start of the small print below a card.
-    private static final String SMALL_PRINT = "-# Run ";
+    private static final String SMALL_PRINT = "-# Plan ";
 
     /// Matches timestamps on the days of the scenes. No hostile line uses those days.
     private static final String OUR_TIME = "<t:1795\\d{6}:[TR]>";

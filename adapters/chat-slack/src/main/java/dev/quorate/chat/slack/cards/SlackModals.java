@@ -38,7 +38,7 @@ public final class SlackModals {
             blocks.addAll(PlanInModal.toBlocks(card));
         }
         if (CardButtons.needsReason(card)) {
-            blocks.add(reasonInput("Why do you approve? It goes on record."));
+            blocks.add(reasonInput("Why do you approve? This goes into the audit record."));
         }
         if (card.request().rule().typeClusterName()) {
             blocks.add(inputBlock(
@@ -61,9 +61,10 @@ public final class SlackModals {
         var lines = new ArrayList<Line>();
         lines.add(Line.bold(plan.title())
                 .and(". Plan ")
-                .andCode(plan.digest().hex())
+                .andCode(plan.digest().brief())
                 .and("."));
-        lines.addAll(CardView.riskLines(card));
+        lines.addAll(CardView.riskLines(
+                card, new CardView.SizeLimits(SlackLimits.MESSAGE_CHARS, SlackLimits.BLOCK_CHARS - 1, Line::length)));
         return BlockWriter.textBlocks(lines);
     }
 
