@@ -52,7 +52,9 @@ $(tail -n +2 "$scripts/postinst")
 $(tail -n +2 "$scripts/prerm")
 
 %postun
-[ \$1 != 0 ] || echo "The record and the etcd snapshots stay in /var/lib/quorate, and the keys in /etc/quorate."
+$(sed -n '/^warn_of_access()/,/^}/p' "$scripts/postrm")
+[ \$1 != 0 ] || echo "The audit record and the etcd snapshots stay in /var/lib/quorate, and the keys in /etc/quorate."
+[ \$1 != 0 ] || warn_of_access
 [ ! -d /run/systemd/system ] || systemctl daemon-reload
 
 %files

@@ -43,7 +43,7 @@ try_rpm() {
   expect_a_working_bot sudo -u quorate quorate
   [[ $(on_bot systemctl show --value -p MainPID quorate) != "$before" ]] || stop 1 "the update did not restart the bot."
 
-  on_bot sudo rpm --erase quorate
+  expect "$(on_bot sudo rpm --erase quorate)" 'until you revoke them'
   on_bot '! pgrep -u quorate && sudo test -s /var/lib/quorate/quorate.db -a -s /etc/quorate/quorate.yaml.rpmsave -a ! -e /usr/lib/quorate'
 }
 

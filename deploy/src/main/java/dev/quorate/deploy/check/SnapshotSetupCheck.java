@@ -22,8 +22,11 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
 
     List<CheckLine> run() throws InterruptedException {
         var lines = new ArrayList<CheckLine>();
-        lines.add(CheckLine.ok(withPrefix(
-                describeSchedule(wiring.cluster().snapshots().orElseThrow().schedule()))));
+        var settings = wiring.cluster().snapshots().orElseThrow();
+        var schedule = withPrefix(describeSchedule(settings.schedule()));
+        lines.add(settings.ambiguity()
+                .map(why -> CheckLine.warn(schedule, "`every`: " + why))
+                .orElseGet(() -> CheckLine.ok(schedule)));
         checkRestoreTools().ifPresent(lines::add);
         try {
             var storage = wiring.createOffSiteStorage();

@@ -29,7 +29,11 @@ public record DiagnoseCommand(ObservationOptions call, Optional<String> member, 
             .withOptions(ObservationOptions.ALL)
             .withOptions(CLUSTER)
             .withOperands(MEMBER)
-            .withExamples("diagnose", "diagnose 10.0.1.2", "diagnose --endpoints 10.0.1.1:2379");
+            .withExamples(
+                    "diagnose",
+                    "diagnose 10.0.1.2",
+                    "diagnose --endpoints 10.0.1.1:2379",
+                    "diagnose --endpoints 10.0.1.1:2379 --jump alice@bastion.example.com");
 
     private static DiagnoseCommand of(Arguments given, Clock clock, CommandOutput commandOutput) {
         return new DiagnoseCommand(

@@ -15,7 +15,6 @@ import dev.quorate.deploy.setup.SetupException;
 import dev.quorate.deploy.setup.SetupWizard;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,18 +30,25 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
             Option.text("--ssh-user", "USER", "An existing login on the hosts. Default: a new user, quorate-bot.");
     private static final Option<String> TRUST =
             Option.text("--trust", "FINGERPRINTS", "The host keys to pin, as SHA256:..., separated by commas.");
-    private static final Option<Boolean> NO_SSH =
-            Option.flag("--no-ssh", "Use only etcd's API. Never log in to a host.");
-    private static final Option<String> TUNNEL =
-            Option.text("--tunnel", "END", "Reach etcd through SSH, from: jump, host or loopback.");
+    private static final Option<Boolean> NO_SSH = Option.flag(
+            "--no-ssh", "Use only etcd's API: watch, diagnose and save snapshots, without a login on the hosts.");
+    private static final Option<Boolean> ADD_SSH =
+            Option.flag("--add-ssh", "Prepare a login on the hosts for a cluster that is configured without one.");
+    private static final Option<String> TUNNEL = Option.text(
+            "--tunnel",
+            "END",
+            "Reach etcd's port through SSH: from the jump host (jump), from the member's host (host), or at"
+                    + " 127.0.0.1 on that host (loopback).");
     private static final Operand ENDPOINT = Operand.optional("ENDPOINT", "One member. Quorate finds the others.");
 
     static final Usage USAGE = Usage.of(
                     "init", "Finds your cluster and writes the configuration. Changes no host.", InitCommand::new)
             .withOptions(EtcdOptions.ALL)
-            .withOptions(CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH, TUNNEL)
+            .withOptions(CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH, ADD_SSH, TUNNEL)
             .withOperands(ENDPOINT)
             .withExamples(
+                    "init --no-ssh 10.0.1.1:2379",
+                    "init --add-ssh",
                     "init 10.0.1.1:2379",
                     "init --certs /etc/kubernetes/pki/etcd",
                     "init --inventory hosts.ini --people alice,bob,carol");
@@ -53,6 +59,9 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         var config = given.get(CONFIG).orElse(SetupWizard.isRoot() ? Usage.DEFAULT_CONFIG : Path.of("quorate.yaml"));
         var setup = new SetupWizard(
                 config, config.equals(Usage.DEFAULT_CONFIG), setupChoices(), System.getenv(), streams.dialog());
+        if (given.has(ADD_SSH)) {
+            return addSsh(setup, config);
+        }
         streams.print(List.of("Looking for etcd ..."));
         var result = setup.write(connectionOptions(), clock);
         var read = ConfigurationFile.read(config);
@@ -63,8 +72,34 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                 .filter(finding -> !finding.what().startsWith("host ")
                         && !(result.forService() && finding.what().startsWith("console ")))
                 .toList());
+        return streams.print(new InitNextSteps(config).describeNewConfiguration(result));
+    }
+
+    private int addSsh(SetupWizard setup, Path config) throws InterruptedException, SetupException {
+        if (given.has(NO_SSH)
+                || given.get(PEOPLE).isPresent()
+                || connectionOptions().endpoints().isPresent()) {
+            throw given.usageError(
+                    "--add-ssh takes the cluster from the configuration. Leave out the endpoint, --people and"
+                            + " --no-ssh.");
+        }
+        var candidates = ConfigurationFile.read(config).clusters().stream()
+                .filter(cluster -> cluster.ssh().isEmpty())
+                .map(ClusterSettings::inventory)
+                .filter(cluster ->
+                        given.get(NAME).map(cluster.name().value()::equals).orElse(true))
+                .toList();
+        if (candidates.size() != 1) {
+            throw given.usageError(
+                    candidates.isEmpty()
+                            ? config + " has no cluster "
+                                    + given.get(NAME).map(name -> name + " ").orElse("") + "without `ssh`."
+                            : "Several clusters in " + config + " have no `ssh`. Choose one with --name.");
+        }
+        var cluster = candidates.getFirst();
+        var access = setup.addSsh(cluster.endpoints(), connectionOptions());
         return streams.print(
-                describeNextSteps(result, config, given.get(SSH_USER).isPresent()));
+                new InitNextSteps(config).describeAddedSsh(cluster.name().value(), access));
     }
 
     private ConnectionOptions connectionOptions() {
@@ -100,28 +135,5 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                 read.http(),
                 read.watch(),
                 read.paging());
-    }
-
-    private static List<String> describeNextSteps(SetupWizard.Result result, Path config, boolean hasUser) {
-        var lines = new ArrayList<String>();
-        result.grant().ifPresent(command -> lines.addAll(List.of("", describeGrant(result, hasUser), "  " + command)));
-        var chat = result.forService() ? "quorate chat" : Usage.commandLineFor("chat", config);
-        var start = result.forService()
-                ? "sudo systemctl enable --now quorate && for login in " + String.join(" ", result.people())
-                        + "; do sudo usermod -aG quorate $login; done   # they must log in again"
-                : Usage.commandLineFor("serve", config);
-        lines.addAll(List.of("", "This starts the bot; `" + chat + "` talks to it:", "  " + start));
-        lines.addAll(List.of("", "next: " + Usage.commandLineFor("health", config)));
-        return lines;
-    }
-
-    private static String describeGrant(SetupWizard.Result result, boolean hasUser) {
-        var adds = hasUser
-                ? "it adds the bot's key to these logins, and allows them"
-                : "it adds the user quorate-bot, and allows it";
-        var jumpHosts = " A jump host gets the user quorate-jump, who can only forward to these hosts.";
-        return "I have changed no host. Run the next command on this machine. It gives the bot root on the hosts: "
-                + adds + " sudo without a password. The key works only from the address that each host sees now."
-                + (result.hasJumpHosts() ? jumpHosts : "");
     }
 }

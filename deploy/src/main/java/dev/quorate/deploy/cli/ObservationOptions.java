@@ -10,11 +10,22 @@ import java.util.stream.Stream;
 
 /// What `health` and `diagnose` observe, and how they print it. `config` is empty where none was named.
 public record ObservationOptions(
-        Optional<Path> config, Optional<String> cluster, ConnectionOptions hints, boolean watch, boolean json) {
+        Optional<Path> config,
+        Optional<String> cluster,
+        ConnectionOptions hints,
+        Optional<String> jump,
+        boolean watch,
+        boolean json) {
     private static final Option<Boolean> WATCH = Option.flag("--watch", "Repeat every 2 s, and print each change.");
 
+    private static final Option<String> JUMP = Option.text(
+            "--jump",
+            "BASTION",
+            "Reach the endpoints through this SSH jump host, written as for ssh -J. Default: the ProxyJump in"
+                    + " ~/.ssh/config, if etcd's port is not reachable directly.");
+
     static final List<Option<?>> ALL = Stream.concat(
-                    EtcdOptions.ALL.stream(), Stream.<Option<?>>of(Option.CONFIG, Option.JSON, WATCH))
+                    EtcdOptions.ALL.stream(), Stream.<Option<?>>of(JUMP, Option.CONFIG, Option.JSON, WATCH))
             .toList();
 
     static ObservationOptions of(Arguments given, Optional<String> cluster) {
@@ -22,6 +33,7 @@ public record ObservationOptions(
                 given.get(Option.CONFIG),
                 cluster.filter(word -> !word.isEmpty()),
                 EtcdOptions.parse(given),
+                given.get(JUMP),
                 given.isOn(WATCH),
                 given.wantsJson());
     }

@@ -69,7 +69,13 @@ record StandaloneQuestionRunner(
         if (hints.namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
             var named = hints.endpoints().or(() -> endpoint);
             var connectionOptions = named.map(hints::withEndpoint).orElse(hints);
-            return run(new ClusterDiscovery(connectionOptions, System.getenv(), streams.dialog(), clock).find());
+            return run(new ClusterDiscovery(connectionOptions, System.getenv(), streams.dialog(), clock)
+                    .find(call.jump()));
+        }
+        if (call.jump().isPresent()) {
+            return streams.usageError(
+                    "quorate: --jump needs --endpoints. For a configured cluster, set `ssh.jump` in the"
+                            + " configuration.");
         }
         var config = call.config().orElse(Usage.DEFAULT_CONFIG);
         try {
@@ -88,10 +94,17 @@ record StandaloneQuestionRunner(
 
     private int run(ClusterDiscovery.FoundCluster found) throws InterruptedException {
         try (var etcd = new EtcdApiRouter(found.access(), clock)) {
-            return answerForClusters(List.of(new ConnectedCluster(
+            var connected = new ConnectedCluster(
                     new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
                     new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),
-                    new HostsWithoutSsh(clock))));
+                    new HostsWithoutSsh(clock));
+            if (found.access().tunnel().isPresent()) {
+                // Opens the connections first. The time of an SSH login must not be mistaken for a silent member.
+                try (var _ = streams.showProgress("connecting through SSH")) {
+                    connected.testEndpoints(clock, ClusterDiscovery.TUNNEL_DEADLINE);
+                }
+            }
+            return answerForClusters(List.of(connected));
         }
     }
 
@@ -100,7 +113,7 @@ record StandaloneQuestionRunner(
             var wanted = connections.selectByName(call.cluster(), call.config().orElse(Usage.DEFAULT_CONFIG));
             // Warms up: a process's first observation waits for class loading, which must not be mistaken for a
             // silent member.
-            try (var _ = streams.showProgress("looking")) {
+            try (var _ = streams.showProgress("checking")) {
                 wanted.getFirst().testEndpoints(clock, WATCH_INTERVAL);
             }
             return answerForClusters(wanted);
@@ -130,7 +143,7 @@ record StandaloneQuestionRunner(
 
     private List<ClusterAnswer> observeAndAnswer(Observer observer, List<ClusterPorts> clusters)
             throws InterruptedException {
-        try (var _ = streams.showProgress("looking")) {
+        try (var _ = streams.showProgress("checking")) {
             return BatchRunner.mapThrottled(clusters, cluster -> {
                 var seen = observer.observe(
                         cluster, new Purpose.ForAnswer(List.of(), UnaryOperator.identity()), question.details());
@@ -179,7 +192,7 @@ record StandaloneQuestionRunner(
         if (call.watch()) {
             text = now.truncatedTo(ChronoUnit.SECONDS) + " " + text;
         } else if (report.file().isPresent()) {
-            text += "\nFor all that I saw, add --json and read the field `file`.";
+            text += "\nTo see all the collected details, add --json and read the field `file`.";
         }
         var lines = text.lines().map(TextEscaper::escapeLine).toList();
         streams.print(call.json(), List.of(FindingsJson.add(json, report)), lines);

@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 /// `snapshots` of one cluster.
 ///
 /// - `programs`: the folders in which a restore test finds etcd; empty for the PATH
-public record SnapshotSettings(SnapshotSchedule schedule, List<Path> programs, Optional<OffSiteCopy> copyTo) {
+/// - `ambiguity`: why `every` may not mean what its author meant. It is only a warning, because such files must load
+public record SnapshotSettings(
+        SnapshotSchedule schedule, List<Path> programs, Optional<OffSiteCopy> copyTo, Optional<String> ambiguity) {
 
     public SnapshotSettings {
         programs = List.copyOf(programs);

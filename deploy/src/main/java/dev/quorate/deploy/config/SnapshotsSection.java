@@ -1,5 +1,6 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.core.command.DurationParser;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -41,9 +42,13 @@ final class SnapshotsSection {
         var keep = section.read("keep", SnapshotsSection::readKeepPolicy, RetentionPolicy.keepLast(DEFAULT_KEEP));
         var programs = section.read("drill-with", SnapshotsSection::readFolders, List.<Path>of());
         var copyTo = section.readOptional("copy-to", SnapshotsSection::readCopyTo);
-        var every = section.require("every", "6h")
-                .asDuration(MIN_INTERVAL, MAX_INTERVAL, "a time such as 30m, 6h or 1d, from 5s to 7d");
-        return new SnapshotSettings(new SnapshotSchedule(every, keep), programs, copyTo);
+        var everyField = section.require("every", "6h");
+        var every = everyField.asDuration(MIN_INTERVAL, MAX_INTERVAL, "a time such as 30m, 6h or 1d, from 5s to 7d");
+        return new SnapshotSettings(
+                new SnapshotSchedule(every, keep),
+                programs,
+                copyTo,
+                DurationParser.findAmbiguity(everyField.asText("6h")));
     }
 
     private static RetentionPolicy readKeepPolicy(YamlField field) {

@@ -2,6 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.chat.console.ListenException;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.Engine;
@@ -178,6 +179,16 @@ final class Bot {
             engine.announce(
                     "Whoever can write my database can speak and vote as anybody: there is no store-key-file. Give all"
                             + " my bots the same one.");
+        }
+        for (var cluster : configuration.clusters()) {
+            cluster.snapshots()
+                    .ifPresent(snapshots -> snapshots
+                            .ambiguity()
+                            .ifPresent(why -> LOG.warn(
+                                    "I save a snapshot of {} every {}. In `snapshots.every`, {}",
+                                    cluster.inventory().name(),
+                                    Amounts.inWords(snapshots.schedule().every()),
+                                    why)));
         }
         engine.watch().start();
         closeOnStop(web.processHealth().markLeading(createLeaderResources(heartbeat)));

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// settings.
 public final class ClusterDiscovery {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
-    private static final Duration TUNNEL_DEADLINE = Duration.ofSeconds(12);
+    public static final Duration TUNNEL_DEADLINE = Duration.ofSeconds(12);
     static final int MAX_ENDPOINTS = 20;
     private static final Map<String, String> V2_VARIABLE_NAMES = Map.of(
             "ETCDCTL_ENDPOINT",
@@ -48,6 +48,7 @@ public final class ClusterDiscovery {
 
     private final ConnectionOptions connectionOptions;
     private final Map<String, String> variables = new HashMap<>();
+    private final Map<String, String> environment;
     private final SetupDialog dialog;
     private final Clock clock;
 
@@ -56,6 +57,7 @@ public final class ClusterDiscovery {
     public ClusterDiscovery(
             ConnectionOptions connectionOptions, Map<String, String> environment, SetupDialog dialog, Clock clock) {
         this.connectionOptions = connectionOptions;
+        this.environment = environment;
         this.dialog = dialog;
         this.clock = clock;
         if (connectionOptions.endpoints().isEmpty()
@@ -72,13 +74,33 @@ public final class ClusterDiscovery {
         variables.putAll(environment);
     }
 
-    /// Connects only directly.
-    public FoundCluster find() throws SetupException {
-        var tls = findTlsFiles();
+    /// For a command that only reads. It passes `jump`, or else the jump hosts of the person's own `ssh`.
+    public FoundCluster find(Optional<String> jump) throws SetupException, InterruptedException {
+        var inventory = InventoryImporter.read(connectionOptions, dialog);
+        var urls = candidateUrls(inventory);
+        var ssh = new OpenSsh(environment);
+        // Its remarks are about the bot's own login, and would spoil the output of --json.
+        var routes = new SshRouteFinder(
+                ssh, new InventoryImporter(inventory, dialog.muted()), Optional.empty(), dialog.muted());
+        var chooser = new TunnelChooser(ssh, routes);
+        if (jump.isPresent()) {
+            routes.useJumpHosts(jump.get());
+        }
+        var tunnels = jump.isPresent() ? chooser.throughAnyExit() : chooseOrGoDirect(chooser, urls);
         return find(
-                candidateUrls(tls.isPresent(), InventoryImporter.read(connectionOptions, dialog)),
-                tls,
-                List.of(Optional.empty()));
+                urls,
+                tunnels,
+                "If the cluster is behind a bastion, add `--jump USER@BASTION`, or run this command there.");
+    }
+
+    /// A login that cannot be read must not stop a command that may need none.
+    private static List<Optional<SshTunnelPort>> chooseOrGoDirect(TunnelChooser chooser, List<Url> urls)
+            throws InterruptedException {
+        try {
+            return chooser.choose(urls);
+        } catch (SetupException _) {
+            return TunnelChooser.DIRECT;
+        }
     }
 
     /// Returns the URLs to try, for callers that choose a tunnel.
@@ -86,12 +108,10 @@ public final class ClusterDiscovery {
         return candidateUrls(findTlsFiles().isPresent(), inventory);
     }
 
-    FoundCluster find(List<Url> urls, List<Optional<SshTunnelPort>> tunnels) throws SetupException {
-        return find(urls, findTlsFiles(), tunnels);
-    }
-
-    private FoundCluster find(List<Url> urls, Optional<EtcdAccess.Tls> tls, List<Optional<SshTunnelPort>> tunnels)
+    /// `bastionAdvice` says how this command passes a bastion.
+    FoundCluster find(List<Url> urls, List<Optional<SshTunnelPort>> tunnels, String bastionAdvice)
             throws SetupException {
+        var tls = findTlsFiles();
         var login = findLogin();
         var failures = new ArrayList<EndpointView.Silent>();
         for (var tunnel : tunnels) {
@@ -126,7 +146,8 @@ public final class ClusterDiscovery {
                 break;
             }
         }
-        throw new SetupException(explainFailure(failures, tls.isPresent()), false);
+        var wayAdvice = tunnels.equals(TunnelChooser.DIRECT) ? bastionAdvice : "I tried to reach it through SSH.";
+        throw new SetupException(explainFailure(failures, tls.isPresent(), wayAdvice), false);
     }
 
     private static boolean isDenied(EndpointView view) {
@@ -151,7 +172,7 @@ public final class ClusterDiscovery {
         }
     }
 
-    private static String explainFailure(List<EndpointView.Silent> failures, boolean secure) {
+    private static String explainFailure(List<EndpointView.Silent> failures, boolean secure, String wayAdvice) {
         var lastOfTls = failures.reversed().stream().filter(one -> one.kind() == EndpointView.Silence.TLS);
         var telling = failures.stream()
                 .filter(ClusterDiscovery::isDenied)
@@ -161,19 +182,28 @@ public final class ClusterDiscovery {
                         .findFirst())
                 .or(lastOfTls::findFirst)
                 .orElse(failures.getFirst());
-        var why = telling.kind() == EndpointView.Silence.TLS && !secure ? "it speaks TLS" : telling.why();
-        return telling.endpoint() + ": " + why + "; "
-                + switch (telling.kind()) {
-                    case TLS -> "give --cacert, --cert and --key, or --certs /etc/kubernetes/pki/etcd";
-                    case DENIED -> "give --user and --password-file for an etcd user with the role root";
-                    case TUNNEL ->
-                        "your own ssh must get through without asking. Log in once by hand, use ssh-add, and run sudo"
-                                + " with --preserve-env=SSH_AUTH_SOCK";
-                    case BOT_LATE -> "give this command more CPU, or run it on another machine. etcd may be well";
-                    case REFUSED, TIMEOUT, OTHER ->
-                        "name a running member, as in --endpoints 10.0.1.1:2379. If its port is closed, `init --tunnel"
-                                + " host` or `--tunnel loopback` goes through SSH";
-                };
+        var endpoint = SshRoute.hostAndPort(
+                telling.endpoint().address(), telling.endpoint().port());
+        var why = " (" + telling.why() + "). ";
+        return switch (telling.kind()) {
+            case TLS ->
+                (secure ? "The TLS handshake with " + endpoint + " failed" + why : endpoint + " requires TLS. ")
+                        + "Name the certificates with --cacert, --cert and --key, or with --certs"
+                        + " /etc/kubernetes/pki/etcd.";
+            case DENIED ->
+                endpoint + " denied access" + why
+                        + "Name an etcd user that has the role root with --user and --password-file.";
+            case TUNNEL ->
+                "I cannot reach " + endpoint + " through SSH" + why
+                        + "Your own ssh must be able to log in without a prompt. Log in once by hand to confirm the"
+                        + " host key, and load your key with ssh-add. With sudo, add --preserve-env=SSH_AUTH_SOCK.";
+            case BOT_LATE ->
+                "I could not check " + endpoint + why
+                        + "etcd may be healthy. Give this command more CPU, or run it on another machine.";
+            case REFUSED, TIMEOUT, OTHER ->
+                endpoint + " does not answer from here" + why + "If etcd is down on that host, name another member. "
+                        + wayAdvice;
+        };
     }
 
     /// Each member at an address that it advertises. What was typed counts where there is no list, or where those
@@ -206,9 +236,10 @@ public final class ClusterDiscovery {
         }
         if (typed.size() < members.size()) {
             throw new SetupException(
-                    sampleUrl + " answers, but not at its own address " + unreached.get() + "; name all "
+                    sampleUrl + " answers, but the address that it advertises, " + unreached.get()
+                            + ", does not. Name all "
                             + members.size()
-                            + " members by addresses that work from this machine, with --endpoints A,B,C",
+                            + " members by addresses that work from this machine, with --endpoints A,B,C.",
                     false);
         }
         return typed;
@@ -236,7 +267,7 @@ public final class ClusterDiscovery {
                         usable.isEmpty() ? sampleUrl.port() : usable.getFirst().port()));
     }
 
-    private static boolean isLoopback(Url url) {
+    static boolean isLoopback(Url url) {
         return url.host().matches("localhost|127\\..*|::1");
     }
 
@@ -248,7 +279,7 @@ public final class ClusterDiscovery {
                 ? new InventoryImporter(inventory, dialog).listEndpoints()
                 : List.of(typed.orElse("127.0.0.1").strip().split("[,\\s]+", 0));
         if (words.isEmpty() || words.size() > MAX_ENDPOINTS) {
-            throw new SetupException("name 1 to " + MAX_ENDPOINTS + " endpoints; one is enough");
+            throw new SetupException("Name 1 to " + MAX_ENDPOINTS + " endpoints. One is enough.");
         }
         var urls = new LinkedHashSet<Url>();
         for (var word : words) {

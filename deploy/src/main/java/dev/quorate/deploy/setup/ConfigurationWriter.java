@@ -16,7 +16,9 @@ import java.util.Optional;
 final class ConfigurationWriter {
     private final Path config;
     private final Optional<UserPrincipal> owner;
-    private final Map<Path, String> secrets = new LinkedHashMap<>();
+    private final Map<Path, NewFile> files = new LinkedHashMap<>();
+
+    private record NewFile(String content, boolean isSecret) {}
 
     /// `owner` will own the secrets, if the bot runs as a different user than this command.
     ConfigurationWriter(Path config, Optional<UserPrincipal> owner) {
@@ -46,37 +48,56 @@ final class ConfigurationWriter {
 
     /// Adds a file to write, and returns its name, chosen so that no existing file has it.
     String addSecret(String name, String content) {
+        return addFile(name, new NewFile(content, true));
+    }
+
+    /// Adds a file that everybody may read. People run it with their own rights, so the bot's user does not own it.
+    Path addScript(String name, String content) {
+        return config.resolveSibling(addFile(name, new NewFile(content, false)));
+    }
+
+    private String addFile(String name, NewFile file) {
         var free = name;
         for (var number = 2; Files.exists(config.resolveSibling(free), LinkOption.NOFOLLOW_LINKS); number++) {
             free = number + "-" + name;
         }
-        secrets.put(config.resolveSibling(free), content);
+        files.put(config.resolveSibling(free), file);
         return free;
     }
 
-    void write(String text) throws IOException {
+    /// Without a text, the configuration itself is not touched.
+    void write(Optional<String> text) throws IOException {
         var made = new ArrayList<Path>();
         try {
             Files.createDirectories(config.resolveSibling(".").normalize());
-            for (var secret : secrets.entrySet()) {
+            for (var file : files.entrySet()) {
                 made.add(Files.createFile(
-                        secret.getKey(),
+                        file.getKey(),
                         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
-                Files.writeString(secret.getKey(), secret.getValue());
-                if (owner.isPresent()) {
-                    Files.setOwner(secret.getKey(), owner.get());
+                Files.writeString(file.getKey(), file.getValue().content());
+                if (!file.getValue().isSecret()) {
+                    makeReadable(file.getKey());
+                } else if (owner.isPresent()) {
+                    Files.setOwner(file.getKey(), owner.get());
                 }
+            }
+            if (text.isEmpty()) {
+                return;
             }
             if (Files.notExists(config)) {
                 made.add(Files.createFile(config));
-                Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-r--r--"));
+                makeReadable(config);
             }
-            Files.writeString(config, (Files.size(config) > 0 ? "\n" : "") + text, StandardOpenOption.APPEND);
+            Files.writeString(config, (Files.size(config) > 0 ? "\n" : "") + text.get(), StandardOpenOption.APPEND);
         } catch (IOException e) {
             for (var file : made) {
                 Files.deleteIfExists(file);
             }
             throw e;
         }
+    }
+
+    private static void makeReadable(Path file) throws IOException {
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     }
 }

@@ -60,8 +60,9 @@ final class HostKeyPinner {
     private void confirm(String role, SshRoute route, Optional<OpenSsh.HostKey> key) {
         var through = route.jump().map(jump -> ", through " + jump.address()).orElse("");
         var whyNoKey = route.jump()
-                .map(jump -> "it shows no key. Does `ssh " + jump.login().name() + "` work without asking?")
-                .orElse("ssh-keyscan gets no key");
+                .map(jump -> "no host key was received. Check that `ssh "
+                        + jump.login().name() + "` works without a prompt.")
+                .orElse("ssh-keyscan received no host key. Check that sshd listens on that port.");
         dialog.say("  " + role + route.login().user() + "@" + route.address() + ", port "
                 + route.login().port() + through + ": "
                 + key.map(OpenSsh.HostKey::fingerprint).orElse(whyNoKey));

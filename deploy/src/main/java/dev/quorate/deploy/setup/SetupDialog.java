@@ -1,6 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.notice.TextEscaper;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.Optional;
 import java.util.function.Function;
@@ -11,6 +12,10 @@ public record SetupDialog(PrintStream out, Optional<java.io.Console> terminal, F
     public interface Progress extends AutoCloseable {
         @Override
         void close();
+    }
+
+    SetupDialog muted() {
+        return new SetupDialog(new PrintStream(OutputStream.nullOutputStream()), terminal, progress);
     }
 
     Progress showProgress(String what) {

@@ -1,13 +1,17 @@
 package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +22,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Writes the configuration for a cluster that was found, with a comment at every key.
 public final class SetupWizard {
     static final String USER_NAME_REGEX = "[A-Za-z_][A-Za-z0-9._-]{0,31}";
+
+    private static final String BASTION_ADVICE =
+            "If the cluster is behind a bastion, set ProxyJump for its hosts in ~/.ssh/config. If etcd's port is"
+                    + " closed, add `--tunnel host` or `--tunnel loopback`.";
+    private static final String BASTION_ADVICE_WITHOUT_SSH =
+            "With --no-ssh, this machine must reach etcd's port directly. If the cluster is behind a bastion, run"
+                    + " Quorate there.";
+    private static final int FIRST_PAGE_PORT = 9390;
+    private static final int MAX_PAGE_PORTS = 100;
+    private static final Path SERVICE_FOLDER = Path.of("/var/lib/quorate");
 
     /// The values given as flags. Missing ones are asked for on the terminal.
     public record Choices(
@@ -32,14 +48,17 @@ public final class SetupWizard {
             boolean noSsh,
             Optional<String> tunnel) {}
 
-    /// `grant` is the command that gives the bot its login on the hosts. If `tunneled`, it cannot see etcd before
-    /// that.
-    public record Result(List<String> people, Optional<String> grant, boolean forService, boolean tunneled) {
-        public boolean hasJumpHosts() {
-            return grant.filter(line -> line.contains(AccessGrantScript.JUMP_USER))
-                    .isPresent();
-        }
-    }
+    /// The bot's logins on the hosts, which exist once the grant script has run. `yaml` is their configuration.
+    public record HostAccess(String user, Path grantScript, Path revokeScript, boolean hasJumpHosts, String yaml) {}
+
+    /// If `tunneled`, the bot cannot see etcd before it has its `access`.
+    public record Result(
+            List<String> people,
+            Optional<HostAccess> access,
+            Optional<Path> snapshotFolder,
+            int pagePort,
+            boolean forService,
+            boolean tunneled) {}
 
     private final Path config;
     private final Choices choices;
@@ -54,10 +73,6 @@ public final class SetupWizard {
     public SetupWizard(
             Path config, boolean packaged, Choices choices, Map<String, String> environment, SetupDialog dialog)
             throws SetupException {
-        if (!isConfigBlank(config)) {
-            throw new SetupException(
-                    config + " already exists, so I wrote nothing. Name a new file with --config FILE.");
-        }
         if (!ConfigurationWriter.isWritable(config)) {
             throw new SetupException(
                     config + " is not writable for you. Use sudo, or name another file with --config FILE.");
@@ -70,7 +85,7 @@ public final class SetupWizard {
         if (choices.tunnel()
                 .filter(end -> choices.noSsh() || !end.matches("jump|host|loopback"))
                 .isPresent()) {
-            throw new SetupException("--tunnel takes jump, host or loopback, and does not go with --no-ssh.");
+            throw new SetupException("--tunnel takes jump, host or loopback, and cannot be combined with --no-ssh.");
         }
         this.config = config;
         this.choices = choices;
@@ -100,11 +115,53 @@ public final class SetupWizard {
 
     /// Finds the cluster, through SSH if need be, and writes its configuration.
     public Result write(ConnectionOptions connectionOptions, Clock clock) throws SetupException, InterruptedException {
+        if (!isConfigBlank(config)) {
+            throw new SetupException(
+                    config + " already exists, so I wrote nothing. To give the bot a login on the hosts, use"
+                            + " --add-ssh. To write a second configuration, use --config FILE.");
+        }
         var inventory = InventoryImporter.read(connectionOptions, dialog);
         var routes = newRouteFinder(inventory);
         var discovery = new ClusterDiscovery(connectionOptions, environment, dialog, clock);
         var urls = discovery.candidateUrls(inventory);
-        return write(discovery.find(urls, TunnelChooser.choose(urls, choices, ssh, routes)), routes);
+        return write(
+                discovery.find(
+                        urls,
+                        chooseTunnels(urls, routes),
+                        choices.noSsh() ? BASTION_ADVICE_WITHOUT_SSH : BASTION_ADVICE),
+                routes);
+    }
+
+    private List<Optional<SshTunnelPort>> chooseTunnels(List<Url> urls, SshRouteFinder routes)
+            throws SetupException, InterruptedException {
+        var chooser = new TunnelChooser(ssh, routes);
+        if (choices.noSsh()) {
+            return TunnelChooser.DIRECT;
+        }
+        return namedTunnel().isPresent() ? chooser.through(List.of(namedTunnel().get())) : chooser.choose(urls);
+    }
+
+    private Optional<SshTunnel.ExitPoint> namedTunnel() {
+        return Stream.of(SshTunnel.ExitPoint.values())
+                .filter(end -> choices.tunnel().equals(Optional.of(end.configValue())))
+                .findFirst();
+    }
+
+    /// Writes the key, the host keys and the scripts for a configured cluster that has no `ssh` yet. The person edits
+    /// the configuration.
+    public HostAccess addSsh(List<Url> endpoints, ConnectionOptions connectionOptions)
+            throws SetupException, InterruptedException {
+        try {
+            var routes = newRouteFinder(InventoryImporter.read(connectionOptions, dialog));
+            var access = setUpSsh(endpoints, namedTunnel(), routes)
+                    .orElseThrow(() ->
+                            new SetupException("No host key was confirmed, so I wrote nothing. Run this again on a"
+                                    + " terminal, or pass the fingerprints with --trust."));
+            writer.write(Optional.empty());
+            return access;
+        } catch (IOException e) {
+            throw new SetupException("I cannot write the files next to " + config + " (" + e.getMessage() + ").");
+        }
     }
 
     SshRouteFinder newRouteFinder(AnsibleInventory inventory) {
@@ -117,11 +174,22 @@ public final class SetupWizard {
                 + found.endpoints().stream().map(Url::toString).collect(Collectors.joining(", ")));
         var people = askForPeople();
         try {
+            var folder = serviceUser.isPresent() ? SERVICE_FOLDER : Path.of("state");
             appendYamlKey(
-                    "store: sqlite:" + (serviceUser.isPresent() ? "/var/lib/quorate" : "state") + "/quorate.db",
-                    "The record of all plans and runs. Snapshots are saved beside it.");
+                    "store: sqlite:" + folder + "/quorate.db",
+                    "The audit record of all plans and runs. Snapshots are saved in the same directory.");
             writeCluster(found);
-            var grant = setUpSsh(found, routes);
+            var snapshotFolder = Optional.of(config.toAbsolutePath().resolveSibling(folder))
+                    .filter(_ -> found.version().generation() != Generation.V2);
+            snapshotFolder.ifPresent(_ -> appendYamlKey(
+                    "    snapshots: {every: 6h, keep: 8}",
+                    "Scheduled snapshots. Each is as large as etcd's database, and contains all its keys."));
+            var access = choices.noSsh()
+                    ? Optional.<HostAccess>empty()
+                    : setUpSsh(found.endpoints(), tunnelOf(found), routes);
+            if (access.isEmpty()) {
+                continueWithoutSsh(found);
+            }
             appendYamlKey(
                     "people:",
                     "Who may ask and approve. A repair takes two people. Recovering a lost cluster takes three.");
@@ -131,13 +199,43 @@ public final class SetupWizard {
             appendYamlKey("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
             appendYamlKey(
                     "  console: {socket: " + (serviceUser.isPresent() ? "/run/quorate" : "run") + "/chat.sock}",
-                    "For `quorate chat`; open to the group of the socket's folder.");
-            writer.write(yaml.toString());
+                    "For `quorate chat`. The group that owns the socket's directory can use it.");
+            var pagePort = writePage();
+            writer.write(Optional.of(yaml.toString()));
             dialog.say("Wrote " + config + ".");
             return new Result(
-                    people, grant, serviceUser.isPresent(), tunnelOf(found).isPresent());
+                    people,
+                    access,
+                    snapshotFolder,
+                    pagePort,
+                    serviceUser.isPresent(),
+                    tunnelOf(found).isPresent());
         } catch (IOException e) {
-            throw new SetupException(config + " was not written (" + e.getMessage() + "); use sudo, or --config FILE");
+            throw new SetupException(config + " was not written (" + e.getMessage()
+                    + "). Use sudo, or name another file with --config FILE.");
+        }
+    }
+
+    private int writePage() {
+        var port = IntStream.range(FIRST_PAGE_PORT, FIRST_PAGE_PORT + MAX_PAGE_PORTS)
+                .filter(SetupWizard::isPortFree)
+                .findFirst()
+                .orElse(FIRST_PAGE_PORT);
+        appendYamlKey("http:", "The web page and /metrics. To sign in to the page, say `page` in the chat.");
+        appendYamlKey(
+                "  listen: 127.0.0.1:" + port,
+                "Only on this machine. From your own, use: ssh -L " + port + ":127.0.0.1:" + port + " THIS-MACHINE");
+        appendYamlKey(
+                "  # url: https://quorate.example.com",
+                "To publish the page, put a TLS proxy in front of that port, and write its address here.");
+        return port;
+    }
+
+    private static boolean isPortFree(int port) {
+        try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return true;
+        } catch (IOException _) {
+            return false;
         }
     }
 
@@ -173,7 +271,8 @@ public final class SetupWizard {
         appendYamlKey(
                 "    cluster-id: \"" + found.id().hex() + "\"",
                 "Quorate refuses to plan for any other cluster. A restore changes the id.");
-        appendYamlKey("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
+        appendYamlKey(
+                "    rooms: [\"console:ops\"]", "The chat rooms in which its repairs are requested and approved.");
         appendYamlKey("    watch: true", "Watch it all the time, and tell its rooms what changes. This only reads.");
         if (found.endpoints().getFirst().scheme().equals("https")) {
             var tls = found.access()
@@ -200,39 +299,47 @@ public final class SetupWizard {
         appendYamlKey("      " + key + ": " + copy, "A copy of " + from + ".");
     }
 
-    private Optional<String> setUpSsh(ClusterDiscovery.FoundCluster found, SshRouteFinder routes)
+    /// Empty if no host key is pinned.
+    private Optional<HostAccess> setUpSsh(
+            List<Url> endpoints, Optional<SshTunnel.ExitPoint> tunnel, SshRouteFinder routes)
             throws IOException, SetupException, InterruptedException {
         var pinning = new HostKeyPinner(ssh, dialog, choices.trusted());
         var hosts = new ArrayList<SshRoute>();
-        if (!choices.noSsh()) {
-            dialog.say(
-                    "Repairs need a login on the hosts. On a host, `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`"
-                            + " shows its key.");
-            for (var host :
-                    found.endpoints().stream().map(Url::address).distinct().toList()) {
-                hosts.add(pinning.pin(routes.findRoute(host)));
-            }
+        dialog.say("For repairs, the bot logs in to the hosts. It trusts only the host keys that you confirm now.");
+        dialog.say("To see the fingerprint on a host, run there: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub");
+        for (var host : endpoints.stream().map(Url::address).distinct().toList()) {
+            hosts.add(pinning.pin(routes.findRoute(host)));
         }
         var pinned = hosts.stream().filter(pinning::isPinned).toList();
+        if (pinned.isEmpty() && choices.trusted().isPresent()) {
+            throw new SetupException(
+                    "No host key matches --trust, so I wrote nothing. Compare the fingerprints above with those on the"
+                            + " hosts. A jump host needs its own fingerprint in --trust.");
+        }
         if (pinned.isEmpty()) {
-            continueWithoutSsh(found);
             return Optional.empty();
         }
         for (var host : hosts) {
             if (!pinned.contains(host)) {
-                dialog.say(host.address() + (host.jump().isPresent() ? " or its jump host" : "")
-                        + " is not pinned, so I cannot repair it. To add it later, verify its fingerprint. Then add"
-                        + " its `ssh-keyscan` line to known_hosts, and give the bot a login there.");
+                dialog.say("The host key of " + host.address() + (host.jump().isPresent() ? " or of its jump host" : "")
+                        + " was not confirmed, so the bot cannot repair that host. To add it later, verify its"
+                        + " fingerprint, add its `ssh-keyscan` line to known_hosts, and run the grant script there.");
             }
         }
         var pair = ssh.generateKeyPair();
+        var sectionStart = yaml.length();
         writeSshSection(
                 hosts,
-                tunnelOf(found),
+                tunnel,
                 writer.addSecret("id_ed25519", pair.getFirst()),
                 writer.addSecret("known_hosts", pinning.knownHosts()));
-        return Optional.of(new AccessGrantScript(pair.getLast(), choices.sshUser(), found.endpoints(), tunnelOf(found))
-                .build(pinned));
+        var scripts = new AccessScripts(pair.getLast(), choices.sshUser(), endpoints, tunnel, pinned);
+        return Optional.of(new HostAccess(
+                choices.sshUser().orElse(AccessScripts.HOST_USER),
+                writer.addScript(AccessScripts.GRANT, scripts.renderGrant()),
+                writer.addScript(AccessScripts.REVOKE, scripts.renderRevoke()),
+                pinned.stream().anyMatch(host -> host.jump().isPresent()),
+                yaml.substring(sectionStart)));
     }
 
     private static Optional<SshTunnel.ExitPoint> tunnelOf(ClusterDiscovery.FoundCluster found) {
@@ -242,24 +349,17 @@ public final class SetupWizard {
     }
 
     private void continueWithoutSsh(ClusterDiscovery.FoundCluster found) throws SetupException {
-        if (!choices.noSsh() && choices.trusted().isPresent()) {
-            throw new SetupException(
-                    "No host key matches --trust, so I wrote nothing. Compare the fingerprints above with those on the"
-                            + " hosts. A jump host needs its own.");
-        }
         if (tunnelOf(found).isPresent()) {
             throw new SetupException(
-                    "I reach etcd only through SSH, and no host key is pinned, so I wrote nothing. Run this"
-                            + " again on a terminal, or with --trust.");
+                    "etcd is reachable only through SSH, and no host key was confirmed, so I wrote nothing. Run this"
+                            + " again on a terminal, or pass the fingerprints with --trust.");
         }
-        dialog.say("No host key is pinned, so I cannot log in to the hosts. For a repair I will print commands for"
-                + " you to run.");
         if (!choices.noSsh()) {
-            dialog.say("For repairs, move " + config + " away and run this again, on a terminal or with --trust.");
+            dialog.say("No host key was confirmed, so this configuration uses only etcd's API.");
         }
         appendYamlKey(
-                "    # ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}",
-                "With a login that may use sudo I repair the hosts myself.");
+                "    # ssh: {user: quorate-bot, key: id_ed25519, known-hosts: known_hosts}",
+                "Without `ssh`, the bot uses only etcd's API. `quorate init --add-ssh` prepares a login on the hosts.");
     }
 
     private void writeSshSection(
@@ -269,7 +369,7 @@ public final class SetupWizard {
                 .findFirst()
                 .orElse(hosts.getFirst());
         appendYamlKey("    ssh:", "The login on the hosts. It is root there, through sudo.");
-        appendYamlKey("      user: \"" + choices.sshUser().orElse(AccessGrantScript.HOST_USER) + "\"", "Who logs in.");
+        appendYamlKey("      user: \"" + choices.sshUser().orElse(AccessScripts.HOST_USER) + "\"", "Who logs in.");
         appendYamlKey("      port: " + usual.login().port(), "Where sshd listens.");
         appendYamlKey("      key: " + key, "The bot's own key.");
         appendYamlKey("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
@@ -281,7 +381,7 @@ public final class SetupWizard {
         var overrides = hosts.stream().flatMap(host -> formatOverrides(host, usual).stream());
         appendYamlKey(
                 overrides.collect(Collectors.joining(", ", "    hosts: {", "}")),
-                "Hosts with another login, and spare ones that may join.");
+                "Hosts that need other SSH settings, and spare hosts that may join.");
     }
 
     private static Optional<String> formatOverrides(SshRoute host, SshRoute usual) {
@@ -300,8 +400,7 @@ public final class SetupWizard {
     }
 
     private static String formatJumps(SshRoute host) {
-        var jumps =
-                host.jumps().stream().map(jump -> "\"" + AccessGrantScript.JUMP_USER + "@" + jump.hostAndPort() + "\"");
+        var jumps = host.jumps().stream().map(jump -> "\"" + AccessScripts.JUMP_USER + "@" + jump.hostAndPort() + "\"");
         return host.jump().isEmpty() ? "none" : jumps.toList().toString();
     }
 

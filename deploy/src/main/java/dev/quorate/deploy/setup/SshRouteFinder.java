@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Finds the way to each member's host in the inventory and in ~/.ssh/config, and says what the bot cannot use.
 final class SshRouteFinder {
@@ -23,6 +24,7 @@ final class SshRouteFinder {
     private final InventoryImporter inventory;
     private final Optional<String> user;
     private final SetupDialog dialog;
+    private Optional<JumpSpec> namedJump = Optional.empty();
     private final Map<Address, SshRoute> routeByHost = new HashMap<>();
     private final Set<String> printedLines = new HashSet<>();
 
@@ -32,6 +34,15 @@ final class SshRouteFinder {
         this.inventory = inventory;
         this.user = user;
         this.dialog = dialog;
+    }
+
+    /// Reaches every member through these jump hosts, written as for `ssh -J`, whatever the configuration says.
+    synchronized void useJumpHosts(String list) throws SetupException {
+        if (!Stream.of(list.split(",", -1))
+                .allMatch(word -> parseJump(word, List.of()).isPresent())) {
+            throw new SetupException("--jump takes [USER@]HOST[:PORT], or several of them separated by commas.");
+        }
+        namedJump = parseLastJump(list);
     }
 
     synchronized SshRoute findRoute(Address member) throws SetupException, InterruptedException {
@@ -47,20 +58,24 @@ final class SshRouteFinder {
         var settings = ssh.readConfig(login.name(), login.options());
         var command = OpenSsh.findValue(settings, "proxycommand .+");
         var listed = OpenSsh.findValue(settings, "proxyjump .+");
-        var jump =
-                listed.isPresent() ? parseLastJump(listed.get()) : command.flatMap(SshRouteFinder::parseProxyCommand);
+        var jump = namedJump
+                .filter(_ -> depth == 0)
+                .or(() -> listed.isPresent()
+                        ? parseLastJump(listed.get())
+                        : command.flatMap(SshRouteFinder::parseProxyCommand));
         var unusable = new ArrayList<String>();
         if (jump.isEmpty() && (command.isPresent() || listed.isPresent())) {
             unusable.add(SshRoute.PROXY_COMMAND);
             sayOnce("The bot cannot use the " + (listed.isPresent() ? "ProxyJump" : SshRoute.PROXY_COMMAND) + " of "
-                    + login.name() + ", so I try without it. It takes a ProxyJump, or `ssh -W %h:%p HOST`.");
+                    + login.name() + ", so I connect without it. The bot supports ProxyJump, and a ProxyCommand of"
+                    + " the form `ssh -W %h:%p HOST`.");
         }
         for (var option : List.of("BindAddress", "BindInterface")) {
             if (OpenSsh.findValue(settings, option.toLowerCase(Locale.ROOT) + " .+")
                     .isPresent()) {
                 unusable.add(option);
                 sayOnce("The bot cannot use the " + option + " of " + login.name() + ". It connects from this machine's"
-                        + " usual address, so check from= in its authorized_keys there.");
+                        + " default address, so check that from= in authorized_keys on that host allows it.");
             }
         }
         if (jump.isPresent() && depth == MAX_JUMPS) {

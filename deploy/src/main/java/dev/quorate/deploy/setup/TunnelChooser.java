@@ -10,30 +10,32 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 
-/// The ways to etcd's API that `init` tries, the simplest first. An empty one is the direct way. It logs in somewhere
-/// only if `--tunnel` says so, or if the person's `ssh` has a jump host and the direct way is closed.
-final class TunnelChooser {
+/// The ways to etcd's API to try without a configuration, the simplest first. An empty one is the direct way.
+record TunnelChooser(OpenSsh ssh, SshRouteFinder routes) {
+
+    static final List<Optional<SshTunnelPort>> DIRECT = List.of(Optional.empty());
+
     private static final int CONNECT_MILLIS = 1000;
 
-    private TunnelChooser() {}
+    /// Uses SSH only if the person's `ssh` has a jump host and the direct way is closed. A loopback address means
+    /// this machine, whatever `Host *` says.
+    List<Optional<SshTunnelPort>> choose(List<Url> urls) throws SetupException, InterruptedException {
+        var first = urls.getFirst();
+        return ClusterDiscovery.isLoopback(first)
+                        || routes.findRoute(first.address()).jump().isEmpty()
+                        || isAnyPortOpen(urls)
+                ? DIRECT
+                : throughAnyExit();
+    }
 
-    static List<Optional<SshTunnelPort>> choose(
-            List<Url> urls, SetupWizard.Choices choices, OpenSsh ssh, SshRouteFinder routes)
-            throws SetupException, InterruptedException {
-        var ends = List.of(SshTunnel.ExitPoint.values());
-        if (choices.tunnel().isPresent()) {
-            var wanted = choices.tunnel().get();
-            ends = ends.stream().filter(end -> end.configValue().equals(wanted)).toList();
-        } else if (choices.noSsh()
-                || routes.findRoute(urls.getFirst().address()).jump().isEmpty()
-                || isAnyPortOpen(urls)) {
-            ends = List.of();
-        }
-        return ends.isEmpty()
-                ? List.of(Optional.empty())
-                : ends.stream()
-                        .map(exitPoint -> Optional.<SshTunnelPort>of(new OpenSshTunnel(ssh, routes, exitPoint)))
-                        .toList();
+    List<Optional<SshTunnelPort>> throughAnyExit() {
+        return through(List.of(SshTunnel.ExitPoint.values()));
+    }
+
+    List<Optional<SshTunnelPort>> through(List<SshTunnel.ExitPoint> exitPoints) {
+        return exitPoints.stream()
+                .map(exitPoint -> Optional.<SshTunnelPort>of(new OpenSshTunnel(ssh, routes, exitPoint)))
+                .toList();
     }
 
     private static boolean isAnyPortOpen(List<Url> urls) {

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.yaml;
 
 import dev.quorate.core.command.DurationParser;
+import dev.quorate.core.command.TypoMatcher;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -62,7 +63,9 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
         written.forEach((key, value) -> {
             var meant = key.toLowerCase(Locale.ROOT);
             if (!allowed.contains(meant)) {
-                value.recordError("unknown key; write one of " + String.join(", ", allowed));
+                value.recordError(TypoMatcher.findNearest(key, allowed)
+                        .map(near -> "unknown key; did you mean `" + near + "`?")
+                        .orElseGet(() -> "unknown key; write one of " + String.join(", ", allowed)));
             } else if (known.putIfAbsent(meant, value) != null) {
                 value.recordError("the key " + meant + " is here twice; keep one");
             }
@@ -162,13 +165,7 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
 
     /// `wanted` describes the bounds for the error message.
     public Duration asDuration(Duration min, Duration max, String wanted) {
-        var text = asText(wanted);
-        // Nobody means months for a setting that ends at a day.
-        var ambiguity = DurationParser.findAmbiguity(text).filter(_ -> max.toDays() > 1);
-        if (ambiguity.isPresent()) {
-            throw error(ambiguity.get());
-        }
-        var time = DurationParser.parse(text).orElseThrow(() -> error("not a duration; write " + wanted));
+        var time = DurationParser.parse(asText(wanted)).orElseThrow(() -> error("not a duration; write " + wanted));
         if (time.compareTo(min) < 0 || time.compareTo(max) > 0) {
             throw error("too short or too long; write " + wanted);
         }

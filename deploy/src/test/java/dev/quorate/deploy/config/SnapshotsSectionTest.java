@@ -31,6 +31,18 @@ final class SnapshotsSectionTest {
                 .contains(new SnapshotSchedule(Duration.ofHours(6), 4));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1M,PT1M,true", "1m,PT1M,false", "6 hours,PT6H,false", "1d,PT24H,false"})
+    void a_capital_m_still_means_minutes_and_gets_a_warning(String every, Duration meant, boolean warns) {
+        var file = ConfigurationFolder.in(temporary).write(with("{every: " + every + "}"));
+
+        var settings =
+                ConfigurationFile.read(file).clusters().getFirst().snapshots().orElseThrow();
+
+        assertThat(settings.schedule().every()).isEqualTo(meant);
+        assertThat(settings.ambiguity().isPresent()).isEqualTo(warns);
+    }
+
     @Test
     void tiers_stand_in_place_of_the_number() {
         var file = ConfigurationFolder.in(temporary)
@@ -50,7 +62,6 @@ final class SnapshotsSectionTest {
             value = {
                 "{keep: 4} | every",
                 "{every: 1s} | from 5s to 7d",
-                "{every: 1M} | minutes or months",
                 "{every: 1d, keep: {daily: 0}} | add up to 0",
                 "{every: 1d, keep: {daily: 400, hourly: 101}} | add up to 501",
                 "{every: 1d, keep: {dayly: 7}} | unknown key",

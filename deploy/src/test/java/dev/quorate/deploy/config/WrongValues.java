@@ -155,8 +155,7 @@ final class WrongValues {
                 wrong(
                         "{port: 2222}",
                         "{prot: 2222}",
-                        "8: clusters.prod-eu.hosts.10.0.1.5.prot: unknown key; write one of user, port, address, key,"
-                                + " passphrase-file, agent, jump"),
+                        "8: clusters.prod-eu.hosts.10.0.1.5.prot: unknown key; did you mean `port`?"),
                 wrong(
                         "    rooms:",
                         "    cluster-id: prod\n    rooms:",
@@ -189,7 +188,7 @@ final class WrongValues {
                 wrong(
                         "unix: alice, groups",
                         "unix: alice, groupz",
-                        "11: people.alice.groupz: unknown key; write one of slack, discord, mattermost, unix, groups"),
+                        "11: people.alice.groupz: unknown key; did you mean `groups`?"),
                 wrong(
                         "U024BE7LJ",
                         "U024BE7LH",
@@ -342,12 +341,7 @@ final class WrongValues {
                         "allow-as: false",
                         "allow-as: sometimes",
                         "20: chats.console.allow-as: not a boolean; write true or false"),
-                wrong(
-                        "chats:",
-                        "chats: {}\nchat:",
-                        "18: chat: unknown key; write one of store, store-password-file, store-key-file, store-folder,"
-                            + " store-lease, defaults, clusters, people, policy, chats, witness, http, alertmanager,"
-                            + " heartbeat"));
+                wrong("chats:", "chats: {}\nchat:", "18: chat: unknown key; did you mean `chats`?"));
     }
 
     static Stream<Case> ofWitnesses() {

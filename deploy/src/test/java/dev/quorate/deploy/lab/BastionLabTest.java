@@ -108,8 +108,10 @@ final class BastionLabTest {
             cd
             "$quorate" init 10.0.1.1 --config quorate.yaml --people alice,bob --cacert "$lab/ca.pem" --cert "$lab/bot.pem" \\
               --key "$lab/bot.key" --trust "$(ssh-keygen -lf "$lab/known_hosts" | cut -d' ' -f2 | paste -sd,)" | tee said
-            ssh() { command ssh -nF ~/.ssh/config "$@"; }
-            eval "$(grep '^  for host' said)"
+            mkdir bin
+            printf '#!/bin/sh\\nexec %s -nF ~/.ssh/config "$@"' "$(command -v ssh)" >bin/ssh && chmod +x bin/ssh
+            PATH=~/bin:$PATH sh grant-access.sh
+            "$quorate" diagnose --endpoints 10.0.1.1 --cacert "$lab/ca.pem" --cert "$lab/bot.pem" --key "$lab/bot.key"
             """;
         try (var person = Program.start(
                 Map.of("HOME", folder.toString()),

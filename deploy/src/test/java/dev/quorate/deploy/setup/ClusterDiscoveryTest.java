@@ -68,27 +68,28 @@ final class ClusterDiscoveryTest {
     }
 
     @Test
-    void one_member_and_the_folder_of_kubeadm_give_all_members() throws SetupException {
+    void one_member_and_the_folder_of_kubeadm_give_all_members() throws SetupException, InterruptedException {
         assertThat(found(hints(pki).withEndpoint(first.replace("https://", "")), Map.of()))
                 .containsExactly(NOWHERE, first);
     }
 
     @Test
-    void addresses_that_do_not_work_from_here_are_not_taken_for_dead_members() throws SetupException {
+    void addresses_that_do_not_work_from_here_are_not_taken_for_dead_members()
+            throws SetupException, InterruptedException {
         assertThat(found(hints(pki).withEndpoint(second + "," + first), Map.of()))
                 .containsExactly(second, first);
         assertThatThrownBy(() -> found(hints(pki).withEndpoint(second), Map.of()))
-                .hasMessageContaining("name all 2 members");
+                .hasMessageContaining("Name all 2 members");
     }
 
     @Test
     void without_certificates_it_says_which_to_give() {
         assertThatThrownBy(() -> found(none().withEndpoint(first), Map.of()))
-                .hasMessageContaining("it speaks TLS; give --cacert");
+                .hasMessageContaining("requires TLS. Name the certificates with --cacert");
     }
 
     @Test
-    void the_variables_of_both_generations_of_etcdctl_are_read() throws SetupException {
+    void the_variables_of_both_generations_of_etcdctl_are_read() throws SetupException, InterruptedException {
         var old = Map.of(
                 "ETCDCTL_ENDPOINT",
                 first,
@@ -104,25 +105,32 @@ final class ClusterDiscoveryTest {
     }
 
     @Test
+    void an_endpoint_that_does_not_answer_leads_to_the_way_through_a_bastion() {
+        assertThatThrownBy(() -> found(none().withEndpoint("127.0.0.1:1"), Map.of()))
+                .hasMessageStartingWith("127.0.0.1:1 does not answer from here")
+                .hasMessageContaining("--jump USER@BASTION");
+    }
+
+    @Test
     void without_a_terminal_nobody_is_asked_for_a_password() {
         assertThatThrownBy(() -> found(none().withEndpoint(guarded), Map.of()))
                 .hasMessageContaining("etcd requires a password");
     }
 
     @Test
-    void the_configuration_file_of_a_running_etcd_tells_the_way_to_it() throws SetupException {
+    void the_configuration_file_of_a_running_etcd_tells_the_way_to_it() throws SetupException, InterruptedException {
         var variables = LocalEtcdReader.readVariables(members.getFirst().toHandle());
         assertThat(variables).containsEntry("ETCDCTL_ENDPOINTS", first);
         assertThat(found(none(), variables)).contains(first);
     }
 
     private static List<String> found(ConnectionOptions connectionOptions, Map<String, String> environment)
-            throws SetupException {
+            throws SetupException, InterruptedException {
         return new ClusterDiscovery(connectionOptions, environment, SetupWizardTest.silent(), new WallClock())
-                .find().endpoints().stream().map(Url::toString).toList();
+                .find(Optional.empty()).endpoints().stream().map(Url::toString).toList();
     }
 
-    private static ConnectionOptions none() {
+    static ConnectionOptions none() {
         return hints(Optional.empty());
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.etcd.connection.EtcdAccess;
@@ -46,9 +47,8 @@ final class SetupWizardTest {
         assertThat(logins.stream().map(login -> login.user() + "@" + login.name() + ":" + login.port()))
                 .containsExactly("ubuntu@10.0.1.1:22", "admin@public2:2202", "core@10.0.1.3:22");
         var routes = new SshRouteFinder(ssh, inventory, Optional.empty(), silent());
-        assertThat(new AccessGrantScript("KEY", Optional.empty(), List.of(), Optional.empty())
-                        .build(List.of(routes.findRoute(new Address("10.0.1.2")))))
-                .startsWith("for host in admin@public2:2202; do ssh '-oIdentityFile=\"~/keys/it'\\''s mine\"' -t");
+        assertThat(SshRouteFinderTest.grantFor(routes.findRoute(new Address("10.0.1.2"))))
+                .endsWith("on_host member '' '-oIdentityFile=\"~/keys/it'\\''s mine\"' ssh://admin@public2:2202\n");
     }
 
     @Test
@@ -106,7 +106,11 @@ final class SetupWizardTest {
         assertThat(Files.readString(config).replaceAll("(?m)^ *#.*\n.*\n", "")).isEmpty();
         assertThat(other).hasContent("of somebody else");
         assertThat(folder.resolve("2-etcd-password")).hasContent("secret");
-        assertThatThrownBy(() -> setup(config)).hasMessageContaining("already exists");
+        assertThat(ConfigurationFile.read(config).page()).isPresent();
+        assertThat(ConfigurationFile.read(config).clusters().getFirst().snapshots())
+                .isPresent();
+        assertThatThrownBy(() -> setup(config).write(ClusterDiscoveryTest.none(), new WallClock()))
+                .hasMessageContaining("already exists");
     }
 
     private static SetupWizard setup(Path config) throws SetupException {

@@ -44,15 +44,12 @@ final class SshRouteFinderTest {
     void jump_hosts_come_in_their_order_also_if_one_has_its_own() throws Exception {
         var route = route("User me\nHost 10.0.1.*\n  ProxyJump second,third\nHost second\n  ProxyJump first\n");
         assertThat(hops(route)).containsExactly("me@first:22", "me@second:22", "me@third:22");
-        assertThat(new AccessGrantScript("KEY", Optional.empty(), List.of(), Optional.empty()).build(List.of(route)))
-                .containsSubsequence(
-                        "me@10.0.1.1:22",
-                        "me@first:22",
-                        "permitopen=\\\"second:22",
-                        "me@second:22",
-                        "permitopen=\\\"third:22",
-                        "me@third:22",
-                        "permitopen=\\\"10.0.1.1:22");
+        assertThat(grantFor(route)).endsWith("""
+            on_host member '' ssh://me@10.0.1.1:22
+            on_host jump second:22 ssh://me@first:22
+            on_host jump third:22 ssh://me@second:22
+            on_host jump 10.0.1.1:22 -oProxyJump=second ssh://me@third:22
+            """);
     }
 
     @Test
@@ -60,8 +57,7 @@ final class SshRouteFinderTest {
         var route = route("ProxyCommand tsh proxy ssh %r@%h:%p\n");
         assertThat(route.jump()).isEmpty();
         assertThat(said.toString(StandardCharsets.UTF_8)).contains("cannot use the ProxyCommand of 10.0.1.1");
-        assertThat(new AccessGrantScript("KEY", Optional.empty(), List.of(), Optional.empty()).build(List.of(route)))
-                .contains("ssh -oProxyCommand=none");
+        assertThat(grantFor(route)).contains("on_host member '' -oProxyCommand=none ssh://");
     }
 
     @Test
@@ -70,13 +66,34 @@ final class SshRouteFinderTest {
                 .hasMessageContaining("a loop");
     }
 
+    @Test
+    void named_jump_hosts_replace_those_of_the_ssh_config() throws Exception {
+        var routes = routes("User me\nHost 10.0.1.*\n  ProxyJump other\n");
+        routes.useJumpHosts("first,hop@second:2200");
+
+        assertThat(hops(routes.findRoute(new Address("10.0.1.1")))).containsExactly("me@first:22", "hop@second:2200");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-oProxyCommand=id", "a b,gate", "gate,"})
+    void a_jump_host_that_is_no_host_is_refused(String typed) {
+        assertThatThrownBy(() -> routes("").useJumpHosts(typed)).hasMessageContaining("--jump takes");
+    }
+
+    static String grantFor(SshRoute route) throws IOException {
+        return new AccessScripts("KEY", Optional.empty(), List.of(), Optional.empty(), List.of(route)).renderGrant();
+    }
+
     private SshRoute route(String config) throws IOException, SetupException, InterruptedException {
+        return routes(config).findRoute(new Address("10.0.1.1"));
+    }
+
+    private SshRouteFinder routes(String config) throws IOException {
         Files.writeString(Files.createDirectory(home.resolve(".ssh")).resolve("config"), config);
         var dialog =
                 new SetupDialog(new PrintStream(said, true, StandardCharsets.UTF_8), Optional.empty(), _ -> () -> {});
         var ssh = new OpenSsh(Map.of("HOME", home.toString()));
-        return new SshRouteFinder(ssh, new InventoryImporter(AnsibleInventory.NONE, dialog), Optional.empty(), dialog)
-                .findRoute(new Address("10.0.1.1"));
+        return new SshRouteFinder(ssh, new InventoryImporter(AnsibleInventory.NONE, dialog), Optional.empty(), dialog);
     }
 
     private static List<String> hops(SshRoute route) {

@@ -95,9 +95,13 @@ public record Usage(
 
     /// What somebody types to run this command on the same configuration, as the same user.
     public static String commandLineFor(String command, Path config) {
-        var name = config.toString();
-        var word = name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
         return (System.getenv("SUDO_USER") != null && SetupWizard.isRoot() ? "sudo " : "") + "quorate " + command
-                + (config.equals(DEFAULT_CONFIG) ? "" : " --config " + word);
+                + (config.equals(DEFAULT_CONFIG) ? "" : " --config " + quotePath(config));
+    }
+
+    /// Returns the path as one word for a shell.
+    public static String quotePath(Path path) {
+        var name = path.toString();
+        return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 }

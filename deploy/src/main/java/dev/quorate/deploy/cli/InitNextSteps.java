@@ -1,0 +1,91 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.deploy.cli.io.Usage;
+import dev.quorate.deploy.setup.SetupWizard;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The last screen of `quorate init`: what the bot will be able to do, and the commands to run next.
+record InitNextSteps(Path config) {
+
+    List<String> describeNewConfiguration(SetupWizard.Result result) {
+        var lines = new ArrayList<>(List.of("", "No host was changed. Once it runs, the bot:"));
+        lines.add("  - watches the cluster, reports failures, and answers `health` and `diagnose`");
+        result.snapshotFolder()
+                .ifPresent(folder -> lines.add("  - saves a snapshot of etcd every 6 hours under " + folder));
+        lines.add("  - serves its web page at http://127.0.0.1:" + result.pagePort()
+                + " (say `page` in the chat to get a sign-in link)");
+        lines.add(
+                result.access().isPresent()
+                        ? "  - repairs the cluster, after a second person has approved the plan"
+                        : "It has no login on the etcd hosts. So it cannot read their logs or disks, and for most"
+                                + " repairs it\nprints commands that you run yourself.");
+        result.access().ifPresent(access -> lines.addAll(describeAccess(access)));
+        lines.addAll(describeStart(result));
+        if (result.access().isEmpty()) {
+            lines.addAll(List.of(
+                    "",
+                    "Later, to give it a login on the hosts so that it can run repairs itself:",
+                    "  " + Usage.commandLineFor("init --add-ssh", config)));
+        }
+        var when = result.tunneled() ? "After the script has run, this shows" : "This shows";
+        lines.addAll(List.of(
+                "",
+                when + " the cluster's health, also without a running bot.",
+                "next: " + Usage.commandLineFor("health", config)));
+        return lines;
+    }
+
+    List<String> describeAddedSsh(String cluster, SetupWizard.HostAccess access) {
+        var lines = new ArrayList<>(List.of(
+                "",
+                "No host was changed, and neither was " + config + ".",
+                "Add these lines to that file, below the line `endpoints:` of the cluster " + cluster + ":",
+                ""));
+        lines.addAll(access.yaml().lines().toList());
+        lines.addAll(describeAccess(access));
+        lines.addAll(List.of(
+                "",
+                "If the bot is running, make it read the changed file:",
+                "  " + Usage.commandLineFor("reload", config),
+                "",
+                "next: " + Usage.commandLineFor("check", config)));
+        return lines;
+    }
+
+    private static List<String> describeAccess(SetupWizard.HostAccess access) {
+        var lines = new ArrayList<>(List.of(
+                "",
+                "The bot needs root on the etcd hosts for repairs. The script below adds its SSH key to the user "
+                        + access.user() + ",",
+                "creates that user if it is missing, and allows it sudo without a password."));
+        if (access.hasJumpHosts()) {
+            lines.add("On each jump host it creates the user quorate-jump, who can only forward connections.");
+        }
+        lines.addAll(List.of(
+                "Read the script. Then run it on this machine, as the user whose ssh reaches the hosts:",
+                "  sh " + Usage.quotePath(access.grantScript()),
+                "The access stays on the hosts, even if you uninstall Quorate, until you run "
+                        + Usage.quotePath(access.revokeScript()) + "."));
+        return lines;
+    }
+
+    private List<String> describeStart(SetupWizard.Result result) {
+        if (!result.forService()) {
+            return List.of(
+                    "",
+                    "Start the bot:",
+                    "  " + Usage.commandLineFor("serve", config),
+                    "Talk to it from another terminal:",
+                    "  " + Usage.commandLineFor("chat", config));
+        }
+        return List.of(
+                "",
+                "Start the bot, and allow these people to talk to it:",
+                "  sudo systemctl enable --now quorate && for login in " + String.join(" ", result.people())
+                        + "; do sudo usermod -aG quorate $login; done",
+                "After their next login, they can talk to it:",
+                "  quorate chat");
+    }
+}
