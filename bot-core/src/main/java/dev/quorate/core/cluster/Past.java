@@ -36,12 +36,18 @@ public record Past(Map<Address, Course> members, List<Event> events, Optional<De
     /// One reading of a member. Thousands are kept, so a figure that was not read is NOT_READ and no Optional.
     ///
     /// - `second`: since 1970
-    /// - `answerMillis`: how long it took to give its status and to read through the quorum
+    /// - `answerMillis`: how long it took to give its status and to read through the quorum. NOT_READ if it
+    ///   could not read
     /// - `fsyncMillis`: the time within which 99 of 100 syncs of its log ended, since the reading before
     public record Point(
             long second, boolean up, boolean leader, int answerMillis, int fsyncMillis, long dbBytes, long inUseBytes) {
 
         public static final int NOT_READ = -1;
+
+        /// Whether the member answered and could read through the quorum.
+        public boolean serves() {
+            return up && answerMillis != NOT_READ;
+        }
 
         public Instant at() {
             return Instant.ofEpochSecond(second);

@@ -8,7 +8,7 @@ import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.http.page.RunFormatter;
+import dev.quorate.http.page.RecordReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,11 +79,12 @@ public final class RunHistory {
     }
 
     /// For the web page, without the bracketed evidence of each verified step, which its timeline shows.
-    List<RunFormatter.EventLine> linesForPage() {
+    List<RecordReader.EventLine> linesForPage() {
         return events.stream()
                 .flatMap(event -> event.lines().stream()
-                        .map(line -> new RunFormatter.EventLine(
+                        .map(line -> new RecordReader.EventLine(
                                 event.entry(),
+                                findStep(event.entry().event()),
                                 event.entry().event() instanceof RunEvent.Verified proof
                                         ? line.replace(EventText.describeEvidence(proof), "")
                                         : line)))

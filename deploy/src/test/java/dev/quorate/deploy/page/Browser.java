@@ -27,6 +27,9 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
     record Screen(String name, int width, int height) {
         static final Screen PHONE = new Screen("phone", 360, 740);
         static final Screen DESK = new Screen("desk", 1280, 800);
+
+        /// So narrow that its picture can be read at the width of the README.
+        static final Screen MANUAL = new Screen("manual", 860, 800);
     }
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -103,6 +106,16 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
     }
 
+    void setOffline(boolean offline) {
+        call(
+                "Network.emulateNetworkConditions",
+                Map.of("offline", offline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
+    }
+
+    void allowScripts(boolean allowed) {
+        call("Emulation.setScriptExecutionDisabled", Map.of("value", !allowed));
+    }
+
     void open(String url) {
         loading(() -> call("Page.navigate", Map.of("url", url)));
     }
@@ -119,7 +132,7 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
         loading(() -> press("Enter", 13, "\r"));
     }
 
-    /// Evaluates a script of the test. The pages have none of their own.
+    /// Evaluates a script of the test.
     JsonNode ask(String script) {
         var answer = call("Runtime.evaluate", Map.of("expression", script, "returnByValue", true));
         if (answer.has("exceptionDetails")) {
@@ -142,14 +155,14 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
     }
 
     /// The whole page, as far as `most` pixels go.
-    byte[] picture(int most) {
+    byte[] picture(int most, double scale) {
         var clip = Map.of(
                 "x",
                 0,
                 "y",
                 0,
                 "scale",
-                1,
+                scale,
                 "width",
                 ask("innerWidth").asInt(),
                 "height",

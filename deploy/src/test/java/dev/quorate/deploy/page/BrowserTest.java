@@ -18,6 +18,7 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.run.RunEvent;
@@ -29,6 +30,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,6 +88,14 @@ final class BrowserTest {
                     "/",
                     "cluster",
                     "/clusters/prod-eu",
+                    "outage",
+                    "/clusters/k8s-lab",
+                    "healthy",
+                    "/clusters/registry",
+                    "incident",
+                    "/incidents/" + night.incident(),
+                    "waiting",
+                    "/runs/" + night.waiting(),
                     "running",
                     "/runs/" + night.running(),
                     "done",
@@ -97,8 +107,13 @@ final class BrowserTest {
             for (var page : pages.entrySet()) {
                 check(stage, page.getKey(), page.getValue() + "?paused=1");
             }
+            browser.use(Browser.Screen.PHONE, false);
+            browser.open(stage.base() + "/clusters/k8s-lab?paused=1");
+            assertThat(browser.ask("document.body.scrollHeight").asInt()).isLessThan(2000);
+
+            browser.use(Browser.Screen.MANUAL, false);
             browser.open(stage.base());
-            keep("wall");
+            keep("wall", 1.5);
 
             var healthy = stage.look("registry");
             IntStream.range(18, 1000).forEach(number -> stage.twin(healthy, "edge-" + number));
@@ -117,6 +132,9 @@ final class BrowserTest {
             stage.await(real, RunState.DONE);
             var run = new RunId("hostile");
             stage.copy(real, run, BrowserTest::hostile);
+            var incident = stage.openIncident("prod", OPS, HOSTILE, HOSTILE);
+            stage.record(incident, new IncidentEvent.Acknowledged(HOSTILE, HOSTILE, HOSTILE));
+            stage.recordPlan(incident, run);
             stage.configure(
                     new MemoryPeople(Map.of(new People.Account("unix", "alice"), new Person(HOSTILE, Set.of()))),
                     Optional.empty());
@@ -134,6 +152,8 @@ final class BrowserTest {
                     "/clusters/prod?",
                     "run",
                     "/runs/" + run + "?",
+                    "incident",
+                    "/incidents/" + incident + "?",
                     "record",
                     "/record?",
                     "search",
@@ -154,31 +174,64 @@ final class BrowserTest {
             var run = stage.ask("prod", "save snapshot", "of a test");
             browser.use(Browser.Screen.PHONE, false);
             signIn(stage);
-            browser.choose("Record");
-            browser.choose("Save");
-            // A refresh keeps the place.
-            browser.await("scrollTo(0, 200), window.old = scrollY === 200");
-            browser.await("!window.old && scrollY === 200");
-
-            browser.open(stage.base() + "/clusters/prod");
             browser.choose("Pause");
-            assertThat(browser.ask("document.querySelectorAll('meta[http-equiv]').length")
+            assertThat(browser.ask("document.querySelectorAll('script, noscript').length")
                             .asInt())
                     .isZero();
-            browser.choose("waiting for approval");
+            browser.choose("Audit record");
+            browser.choose("Save");
+
+            // A refresh keeps the place, the selection and what the reader has folded.
+            browser.await("""
+                scrollTo(0, 200), document.querySelector('details').open = false,
+                getSelection().selectAllChildren(document.querySelector('.say code')), window.old = scrollY === 200
+                """);
+            var kept = "window.old && !document.querySelector('details').open";
+            stage.clock.advance(Duration.ofMinutes(1));
+            browser.await("document.querySelector('.live').textContent.startsWith('03:05')");
+            assertThat(browser.ask(kept + " && scrollY === 200 && String(getSelection()).startsWith('approve ')")
+                            .asBoolean())
+                    .isTrue();
+
+            // A page that cannot be refreshed says so, and recovers.
+            browser.setOffline(true);
+            browser.await("!document.getElementById('offline').hidden");
+            browser.setOffline(false);
             stage.decide("bob", run, "approve %s");
             stage.await(run, RunState.DONE);
-            browser.await("document.readyState === 'complete' && document.body.innerText.includes('Took')");
+            browser.await(kept + " && document.body.innerText.includes('The run took')");
+            var patched = browser.ask("document.body.textContent").asText();
+            assertThat(browser.text()).doesNotContain("out of date");
+            browser.open(stage.base() + "/runs/" + run);
+            assertThat(patched)
+                    .isEqualTo(browser.ask("document.body.textContent").asText());
+
             browser.choose("Sign out");
             browser.await("document.body.innerText.includes('Sign in from your chat')");
         }
     }
 
-    private void keep(String name) throws IOException {
+    @Test
+    void without_javascript_a_page_reloads() {
+        try (var stage = new PageStage(Map.of("prod", OPS))) {
+            var run = stage.ask("prod", "save snapshot", "of a test");
+            signIn(stage);
+            browser.allowScripts(false);
+            browser.open(stage.base() + "/runs/" + run);
+
+            browser.loading(() -> stage.clock.advance(Duration.ofMinutes(1)));
+
+            browser.await("document.querySelector('.live').textContent.startsWith('03:05')");
+        } finally {
+            browser.allowScripts(true);
+        }
+    }
+
+    private void keep(String name, double scale) throws IOException {
         if (Boolean.getBoolean("pictures")) {
             Files.write(
                     Files.createDirectories(Path.of("target/pictures/page")).resolve(name + ".png"),
-                    browser.picture(2600));
+                    browser.picture(2600, scale));
         }
     }
 
@@ -195,7 +248,7 @@ final class BrowserTest {
             for (var dark : List.of(false, true)) {
                 var shown = name + "-" + screen.name() + (dark ? "-dark" : "");
                 browser.use(screen, dark);
-                keep(shown);
+                keep(shown, 1);
                 assertThat(browser.ask("document.documentElement.scrollWidth").asInt())
                         .as(shown)
                         .isEqualTo(screen.width());
@@ -206,7 +259,8 @@ final class BrowserTest {
                         .startsWith(dark ? "rgb(13," : "rgb(244,");
             }
         }
-        assertThat(browser.ask("document.querySelectorAll('script, #hostile, [onerror]').length")
+        assertThat(browser.ask("document.querySelectorAll('script:not([src^=\"/refresh.js\"]), #hostile,"
+                                + " [onerror]').length")
                         .asInt())
                 .as(name)
                 .isZero();

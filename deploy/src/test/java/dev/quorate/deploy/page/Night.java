@@ -6,6 +6,8 @@ import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Past;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -21,7 +23,7 @@ import java.util.Random;
 import java.util.Set;
 
 /// A bad night in a small fleet, for the browser and for the manual's pictures. The members' figures are made up.
-record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
+record Night(PageStage stage, RunId done, RunId running, RunId waiting, RunId quiet, IncidentId incident) {
 
     private static final List<String> CALM = List.of(
             "prod-us",
@@ -42,9 +44,19 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
     static Night begun() {
         var stage = new PageStage(Map.of("prod-eu", OPS, "patroni-search", OPS, "k8s-lab", OPS, "registry", OPS));
         stage.cluster("registry").wipeMemberData(3);
+        var broken = stage.look("registry");
+        var incident = stage.openIncident(
+                "registry", OPS, broken.headline(), broken.findings().getFirst().summary());
+        stage.clock.advance(Duration.ofSeconds(50));
+        stage.record(incident, new IncidentEvent.Acknowledged("alice", "unix:alice", ""));
         var done = replaced(stage, "registry", "10.0.1.3", "the VM was rebuilt (INC-2041)");
+        stage.recordPlan(incident, done);
         stage.held("registry").replaceSlowly(stage.clock::advance, () -> {});
         stage.await(done, RunState.DONE);
+        stage.record(
+                incident,
+                new IncidentEvent.Closed(
+                        stage.clock.now(), stage.look("registry").headline()));
         var denied = stage.ask("prod-eu", "restart member 10.0.1.1", "it feels slow");
         stage.decide("bob", denied, "deny %s because its disk is fine");
         stage.await(denied, RunState.DENIED);
@@ -62,24 +74,19 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
                     && stage.progress(running).phase() == RunProgress.StepPhase.INTENDED);
             stage.clock.advance(Duration.ofSeconds(4));
         }
-        stage.cluster("prod-eu").unmount(2);
-        stage.cluster("k8s-lab").kill(1);
-        stage.cluster("k8s-lab").kill(3);
-        stage.look("k8s-lab");
+        stage.cluster("prod-eu").wipeMemberData(2);
+        var waiting = stage.ask("prod-eu", "replace member 10.0.1.2", "its disk failed");
+        stage.cluster("k8s-lab").unmount(1);
+        stage.cluster("k8s-lab").unmount(3);
+        var down = stage.showWithPast(stage.look("k8s-lab"), outage(stage.clock.now()));
+        stage.openIncident(
+                "k8s-lab", OPS, down.headline(), down.findings().getFirst().summary());
         stage.show(repairing(stage.look("patroni-search"), stage.progress(running)));
         var healthy = stage.look("registry");
         CALM.forEach(name -> stage.twin(healthy, name));
-        var sick = stage.look("prod-eu");
-        stage.show(new ClusterStatus(
-                sick.inventory(),
-                true,
-                sick.seen(),
-                sick.headline(),
-                sick.advice(),
-                past(stage.clock.now()),
-                Optional.empty()));
+        stage.showWithPast(stage.look("prod-eu"), past(stage.clock.now()));
         stage.configure(PageStage.people("alice", "bob"), Optional.empty());
-        return new Night(stage, done, running, quiet);
+        return new Night(stage, done, running, waiting, quiet, incident);
     }
 
     private static RunId replaced(PageStage stage, String cluster, String host, String reason) {
@@ -110,7 +117,29 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
                 Optional.empty());
     }
 
-    /// The second member's disk gets slow, it loses the lead, and then it dies.
+    /// Two members die five minutes ago, and the second one is left without a quorum.
+    static Past outage(Instant now) {
+        var none = Past.Point.NOT_READ;
+        var members = new HashMap<Address, Past.Course>();
+        for (var member = 1; member <= 3; member++) {
+            var recent = new ArrayList<Past.Point>();
+            for (var ago = 3600; ago >= 0; ago -= 30) {
+                var serves = ago > 300;
+                recent.add(new Past.Point(
+                        now.getEpochSecond() - ago,
+                        serves || member == 2,
+                        serves && member == 1,
+                        serves ? 3 + member : none,
+                        serves ? 6 + member : none,
+                        1_400_000,
+                        none));
+            }
+            members.put(new Address("10.0.1." + member), new Past.Course(recent, List.of()));
+        }
+        return new Past(members, List.of(new Past.Event(now.minusSeconds(300), "The quorum was lost.")));
+    }
+
+    /// The second member's disk gets slow, it loses leadership, and then it dies.
     private static Past past(Instant now) {
         var noise = new Random(7);
         var members = new HashMap<Address, Past.Course>();

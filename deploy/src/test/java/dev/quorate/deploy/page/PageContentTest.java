@@ -64,13 +64,13 @@ final class PageContentTest {
     @Test
     void an_old_look_is_not_passed_off_as_a_new_one() {
         assertThat(alice.get("/").body() + alice.get("/clusters/prod").body())
-                .doesNotContain("behind", "This look is old");
+                .doesNotContain("behind", "may be out of date");
 
         stage.clock.advance(Duration.ofMinutes(3));
         stage.lag = Duration.ofMinutes(3);
 
-        assertThat(alice.get("/").body()).contains("The watch is 3 minutes behind");
-        assertThat(alice.get("/clusters/prod").body()).contains("This look is old");
+        assertThat(alice.get("/").body()).contains("3 minutes behind schedule");
+        assertThat(alice.get("/clusters/prod").body()).contains("This state may be out of date");
     }
 
     @Test
@@ -143,6 +143,83 @@ final class PageContentTest {
     }
 
     @Test
+    void a_lost_quorum_leads_both_pages_and_has_a_row_in_the_history() {
+        stage.cluster("prod").kill(2);
+        stage.look("prod");
+        stage.cluster("zulu").kill(1);
+        stage.cluster("zulu").kill(2);
+        var view = stage.showWithPast(stage.look("zulu"), Night.outage(stage.clock.now()));
+
+        for (var path : List.of("/", "/clusters/zulu")) {
+            assertThat(alice.get(path).body())
+                    .as(path)
+                    .containsOnlyOnce("<h1>")
+                    .containsSubsequence("<h1>" + view.headline(), "Next step");
+        }
+        var page = alice.get("/clusters/zulu").body();
+        assertThat(page)
+                .containsSubsequence(
+                        "<span>Quorum</span>",
+                        "<title>has quorum<",
+                        "<title>no quorum from 02:59:00",
+                        "<span>10.0.1.2</span>",
+                        "<title>up, no quorum from 02:59:00");
+        assertThat(Pattern.compile("class=\"finding[^>]*>\\s*<summary>.*?title=\"([^\"]+)")
+                        .matcher(page)
+                        .results()
+                        .map(found -> found.group(1)))
+                .startsWith("no-quorum");
+    }
+
+    @Test
+    void a_range_limits_the_history_and_an_axis_has_round_values() {
+        var now = stage.clock.now().getEpochSecond();
+        var points = List.of(
+                new Past.Point(now - 1800, true, true, 900, 5, 1_400_000, 0),
+                new Past.Point(now, true, true, 7, 5, 1_400_000, 0));
+        stage.showWithPast(
+                stage.look("prod"),
+                new Past(Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of())), List.of()));
+
+        assertThat(alice.get("/clusters/prod?range=odd").body())
+                .contains("peak 900 ms", "<span>2 MiB</span><span>1 MiB</span>");
+        assertThat(alice.get("/clusters/prod?range=10m").body())
+                .contains("peak 7 ms", "paused&#x3D;1&amp;range&#x3D;10m");
+    }
+
+    @Test
+    void while_a_plan_is_open_it_is_the_next_step() {
+        stage.cluster("prod").wipeMemberData(2);
+        stage.look("prod");
+        var advice = "<code>replace member 10.0.1.2 on prod";
+        var other = stage.ask("prod", "save snapshot", "of a test");
+        assertThat(alice.get("/").body())
+                .containsSubsequence("<code>approve ", "not the step that I recommend", advice);
+        stage.decide("bob", other, "deny %s because no");
+        stage.await(other, RunState.DENIED);
+
+        var run = stage.ask("prod", "replace member 10.0.1.2", "its disk was wiped");
+        for (var path : List.of("/", "/clusters/prod", "/runs/" + run)) {
+            assertThat(alice.get(path).body())
+                    .as(path)
+                    .contains(
+                            "<code>approve " + stage.progress(run).digest().brief(),
+                            "<p>bob (group etcd-oncall) can approve it until 03:19")
+                    .doesNotContain(advice);
+        }
+        assertThat(alice.get("/runs/" + run).body())
+                .contains("member remove", "systemctl stop", "shown only in the chat")
+                .doesNotContain("ETCD_INITIAL_CLUSTER", "[Service]");
+
+        stage.held("prod").holdAfterFirstChange();
+        stage.decide("bob", run, "approve %s");
+        stage.await(run, RunState.RUNNING);
+        assertThat(alice.get("/clusters/prod").body())
+                .contains("Follow the run")
+                .doesNotContain(advice, "<code>approve ");
+    }
+
+    @Test
     void a_run_is_followed_from_its_plan_to_its_end() {
         stage.cluster("prod").wipeMemberData(2);
         stage.look("prod");
@@ -166,6 +243,9 @@ final class PageContentTest {
         stage.await(run, RunState.DONE);
         assertThat(alice.get("/runs/" + run).body())
                 .contains("steps are done", "can lose 1")
+                .containsPattern("<dt>Why</dt><dd>[^<]*10.0.1.2[^<]*its disk was wiped")
+                .containsPattern("(?s)<details id=\"step-1\" class=\"good\">((?!</details>).)*<ul class=\"log\">")
+                .doesNotContainPattern(">\\d+-\\d+<")
                 .doesNotContain("http-equiv");
         assertThat(alice.get("/record?state=done").body()).contains(run.value());
     }
@@ -216,8 +296,8 @@ final class PageContentTest {
         assertThat(alice.get("/record").body())
                 .contains("Keep quiet about prod until 2026-11-22 05:04", "noted", "the rack is moved");
         assertThat(alice.get("/runs/" + run).body())
-                .contains("Keep quiet about prod", "alice, 2026-11-22", "the rack is moved")
-                .doesNotContain("step", "Phases", "http-equiv");
+                .contains("Keep quiet about prod", "alice at 2026-11-22", "the rack is moved")
+                .doesNotContain("step", "Steps", "http-equiv");
     }
 
     @Test

@@ -6,6 +6,10 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.incident.IncidentEntry;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -191,6 +195,11 @@ final class PageStage implements WatchStatus, AutoCloseable {
         return view;
     }
 
+    ClusterStatus showWithPast(ClusterStatus view, Past past) {
+        return show(new ClusterStatus(
+                view.inventory(), true, view.seen(), view.headline(), view.advice(), past, Optional.empty()));
+    }
+
     /// Shows one more cluster that is like this one, from the next `configure` on.
     void twin(ClusterStatus of, String name) {
         var like = of.inventory();
@@ -236,6 +245,31 @@ final class PageStage implements WatchStatus, AutoCloseable {
 
     RunProgress progress(RunId run) {
         return RunProgress.of(store.auditRecord().entries(run));
+    }
+
+    /// Records an incident for which people were called. An empty `cluster` stands for the bot's own network.
+    IncidentId openIncident(String cluster, String room, String headline, String cause) {
+        var id = IncidentId.of(clock.now(), cluster + headline);
+        record(id, new IncidentEvent.Opened(cluster, "members", List.of(room), clock.now()));
+        record(id, new IncidentEvent.Diagnosed(headline, cause, "", headline));
+        record(id, new IncidentEvent.Called("message", Urgency.CRITICAL, List.of("alice", "bob")));
+        return id;
+    }
+
+    void record(IncidentId id, IncidentEvent event) {
+        store.incidents()
+                .append(new IncidentEntry(id, store.incidents().entries(id).size() + 1L, clock.now(), event));
+    }
+
+    void recordPlan(IncidentId id, RunId run) {
+        var asked = progress(run);
+        record(
+                id,
+                new IncidentEvent.PlanAsked(
+                        run,
+                        asked.digest().brief(),
+                        asked.plan().title(),
+                        asked.request().asker()));
     }
 
     /// Records the events of this run once more, under another id.

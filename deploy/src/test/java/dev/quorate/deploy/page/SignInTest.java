@@ -5,20 +5,27 @@ import static dev.quorate.deploy.page.PageStage.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.http.page.ProxyLogin;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SignInTest {
     private final PageStage stage = new PageStage(Map.of("prod", OPS, "hidden", LAB));
@@ -208,6 +215,31 @@ final class SignInTest {
 
         assertThat(visitor.get("/", "X-User", "a@example.com").body()).contains("Signed in as alice");
         assertThat(visitor.get("/", "X-User", "bob").statusCode()).isEqualTo(403);
+    }
+
+    /// With its defaults, oauth2-proxy sends the claim `sub` as the user, and the address in a header of its own.
+    @Test
+    void the_manuals_example_signs_in_a_person_as_oauth2_proxy_names_them(@TempDir Path folder) throws IOException {
+        var example = Pattern.compile("(?s)```yaml\n([^`]*proxy:[^`]*)```")
+                .matcher(Files.readString(Path.of("../docs/operating/page.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        var file = ConfigurationFolder.in(folder).write(ConfigurationFolder.WHOLE + example);
+        var proxy = ConfigurationFile.read(file).http().flatMap(HttpSettings::proxy);
+        try (var inSlack = new PageStage(Map.of("prod", "slack:C024BE91L"))) {
+            inSlack.configure(PageStage.people("alice", "bob"), proxy);
+            var browser = new Visitor(inSlack.base());
+            var subject = "00u1a2b3c4d5e6f7g8h9";
+
+            assertThat(browser.get("/", "X-Forwarded-User", subject, "X-Forwarded-Email", "alice@example.com")
+                            .body())
+                    .contains("Signed in as alice", "/clusters/prod");
+            assertThat(browser.get("/", "X-Forwarded-User", "alice", "X-Forwarded-Email", "eve@example.com")
+                            .statusCode())
+                    .isEqualTo(403);
+        }
     }
 
     @Test

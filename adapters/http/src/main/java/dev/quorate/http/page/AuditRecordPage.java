@@ -1,5 +1,6 @@
 package dev.quorate.http.page;
 
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunId;
@@ -11,13 +12,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The runs of a viewer's clusters, the newest first.
+/// The incidents and runs of a viewer's clusters, the newest first.
 ///
-/// - `newest`, `older`: links to other pages of the same search, where there are any
+/// - `newest`, `older`, `olderIncidents`: links to other pages of the same search, where there are any
 record AuditRecordPage(
         String query,
         String cluster,
         List<StateOption> states,
+        List<IncidentIndex.IncidentRow> incidents,
+        String olderIncidents,
         List<RunIndex.RunRow> runs,
         boolean filtered,
         boolean unreadable,
@@ -26,6 +29,7 @@ record AuditRecordPage(
         String export) {
 
     static final int RUNS_PER_PAGE = 50;
+    private static final int INCIDENTS_PER_PAGE = 10;
     static final String CSV_PATH = "/record.csv";
 
     /// A long record is read in several requests, so that none outlasts its connection.
@@ -49,6 +53,12 @@ record AuditRecordPage(
             return cluster.isEmpty() || named.isPresent() ? index.listIds(named) : List.of();
         }
 
+        /// Incidents have none of the states of a run.
+        List<IncidentId> candidateIds(IncidentIndex index) {
+            var named = viewer.findCluster(cluster);
+            return state.isEmpty() && (cluster.isEmpty() || named.isPresent()) ? index.listIds(named) : List.of();
+        }
+
         boolean matches(RunIndex.RunRow run) {
             return viewer.canSee(run.cluster())
                     && (state.isEmpty() || run.state().label().equals(state))
@@ -64,12 +74,19 @@ record AuditRecordPage(
     }
 
     /// `oldest=N` limits the page to the N oldest runs. Unlike a page's number, that stays the same as runs are added.
-    static AuditRecordPage of(RunIndex index, Viewer viewer, HttpCall call) {
+    /// `incidents=N` does the same for the incidents.
+    static AuditRecordPage of(RunIndex index, IncidentIndex incidentIndex, Viewer viewer, HttpCall call) {
         var runQuery = RunQuery.of(viewer, call);
         var ids = runQuery.candidateIds(index);
         int oldest = SearchQuery.intParameter(call, "oldest").orElse(ids.size());
         var skipped = Math.max(0, ids.size() - oldest);
         var found = index.find(ids.subList(skipped, ids.size()), runQuery::matches, RUNS_PER_PAGE, READ_TIME_LIMIT);
+        var incidentIds = runQuery.candidateIds(incidentIndex);
+        var newerIncidents = Math.max(
+                0,
+                incidentIds.size() - SearchQuery.intParameter(call, "incidents").orElse(incidentIds.size()));
+        var incidents = incidentIndex.find(
+                incidentIds.subList(newerIncidents, incidentIds.size()), viewer, runQuery.search(), INCIDENTS_PER_PAGE);
         var first = runQuery.linkTo(SiteLink.RECORD_PATH);
         var chosen = runQuery.state();
         var states = Stream.of(RunState.values())
@@ -78,10 +95,14 @@ record AuditRecordPage(
                 runQuery.search().text(),
                 runQuery.cluster(),
                 states.toList(),
+                incidents.rows(),
+                incidents.left() == 0
+                        ? ""
+                        : first.withParam("incidents", incidents.left()).toString(),
                 found.runs(),
                 !first.toString().equals(SiteLink.RECORD_PATH),
-                found.unreadable(),
-                skipped == 0 ? "" : first.toString(),
+                found.unreadable() || incidents.unreadable(),
+                skipped + newerIncidents == 0 ? "" : first.toString(),
                 found.left() == 0 ? "" : first.withParam("oldest", found.left()).toString(),
                 runQuery.linkTo(CSV_PATH).toString());
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// One figure of all members over time, as SVG paths. The scale begins at zero.
 ///
@@ -49,7 +50,10 @@ record Chart(String title, String top, String middle, List<Series> series, List<
                     LongStream.iterate(10, ten -> ten * 10)
                             .limit(12)
                             .flatMap(ten -> LongStream.of(ten, 2 * ten, 4 * ten, 6 * ten));
-                case BYTES -> LongStream.range(14, 62).flatMap(power -> LongStream.of(1L << power, 3L << (power - 1)));
+                case BYTES ->
+                    LongStream.of(1L << 10, 1L << 20, 1L << 30, 1L << 40)
+                            .flatMap(unit -> LongStream.of(2, 4, 6, 10, 20, 40, 60, 100, 200, 400, 600, 1024)
+                                    .map(count -> count * unit));
             };
             return steps.filter(step -> step > value + value / 20).findFirst().orElse(value);
         }
@@ -58,6 +62,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
     /// From the first reading until now, in seconds since 1970.
     record TimeWindow(long from, long to) {
         private static final long MIN_SECONDS = 60;
+        private static final long DAY_SECONDS = 86_400;
 
         static Optional<TimeWindow> of(Map<String, List<Past.Point>> members, Instant now) {
             var to = now.getEpochSecond();
@@ -72,13 +77,21 @@ record Chart(String title, String top, String middle, List<Series> series, List<
             return Math.clamp((double) (second - from) / (to - from), 0, 1);
         }
 
+        /// At most three round times, and `now`. None is so near an end that its label would not fit.
         List<TimelineView.Tick> ticks() {
-            var pattern = to - from < 600 ? "HH:mm:ss" : to - from < 86_400 ? "HH:mm" : "MMM d, HH:mm";
+            var step = LongStream.of(30, 60, 120, 180, 300, 600, 900, 1200, 1800, 3600, 7200, 10_800, 21_600, 43_200)
+                    .filter(seconds -> 4 * seconds > to - from)
+                    .findFirst()
+                    .orElse(DAY_SECONDS);
+            var pattern = step < 60 ? "HH:mm:ss" : step < DAY_SECONDS ? "HH:mm" : "MMM d";
             var format = DateTimeFormatter.ofPattern(pattern, Locale.US).withZone(ZoneOffset.UTC);
-            return List.of(
-                    TimelineView.Tick.of(0, format.format(Instant.ofEpochSecond(from))),
-                    TimelineView.Tick.of(0.5, format.format(Instant.ofEpochSecond((from + to) / 2))),
-                    TimelineView.Tick.of(1, "now"));
+            var round = LongStream.iterate(
+                            Math.ceilDiv(from, step) * step, second -> second < to, second -> second + step)
+                    .filter(second -> fractionAt(second) > 0.06 && fractionAt(second) < 0.8)
+                    .mapToObj(second ->
+                            TimelineView.Tick.of(fractionAt(second), format.format(Instant.ofEpochSecond(second))));
+            return Stream.concat(round, Stream.of(TimelineView.Tick.of(1, "now")))
+                    .toList();
         }
     }
 
@@ -112,15 +125,18 @@ record Chart(String title, String top, String middle, List<Series> series, List<
         if (!points.isEmpty() && !points.getLast().up()) {
             return "no answer";
         }
+        if (!points.isEmpty() && !points.getLast().serves() && read.applyAsLong(points.getLast()) < 0) {
+            return "not serving";
+        }
         return points.reversed().stream()
                 .map(read::applyAsLong)
                 .filter(value -> value >= 0)
                 .findFirst()
                 .map(unit::format)
-                .orElse("not read");
+                .orElse("no data");
     }
 
-    /// The line breaks where the member was down, and goes on over a reading without this figure.
+    /// The line breaks where the member did not serve, and goes on over a reading without this figure.
     private static String svgPath(
             List<Past.Point> points, ToLongFunction<Past.Point> read, TimeWindow window, long top) {
         var path = new StringBuilder();
@@ -133,7 +149,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
                 // A line of no length makes a lone reading a dot.
                 path.append(isDrawing ? "L" + at : "M" + at + "h0");
             }
-            isDrawing = point.up() && (isDrawing || value >= 0);
+            isDrawing = value >= 0 || (isDrawing && point.serves());
         }
         return path.toString();
     }

@@ -3,18 +3,20 @@ package dev.quorate.http.page;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Subject;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.ClusterStatus;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,18 +24,15 @@ import java.util.stream.Stream;
 
 /// One cluster, as the watch has last seen it. A list stands for a part that may be missing.
 ///
-/// - `seen`: when that was; empty before the first observation
-/// - `next`: the one thing to do. Of the findings, only notes show cures of their own
-/// - `stale`: whether that is too long ago to act on
+/// - `findings`: a lost quorum first. Only notes show cures of their own, since the verdict has the next step
+/// - `waiting`: the open runs that the verdict does not show
 record ClusterPage(
         String name,
-        Badge badge,
-        String headline,
-        String seen,
-        boolean stale,
+        Verdict verdict,
+        boolean observed,
+        boolean recordUnreadable,
         List<String> remarks,
-        List<RunIndex.RunRow> open,
-        List<Advice> next,
+        List<RunIndex.RunRow> waiting,
         List<FindingRow> findings,
         List<MemberRow> members,
         ClusterHistoryView history,
@@ -42,56 +41,65 @@ record ClusterPage(
         String olderSnapshots,
         List<CertificateRow> certificates,
         boolean usesTls,
+        List<IncidentIndex.IncidentRow> incidents,
         List<RunIndex.RunRow> runs,
         String record) {
     private static final int MAX_FINDINGS = 30;
     private static final int MAX_EVIDENCE = 5;
     private static final int MAX_SNAPSHOTS = 6;
     private static final int EXPIRY_WARNING_DAYS = 30;
-    private static final Duration STALE_AFTER = Duration.ofMinutes(1);
 
+    /// The cluster's part of the audit record. `open` is as in [RunIndex#listOpen].
+    record Activity(
+            List<RunProgress> open,
+            List<RunIndex.RunRow> runs,
+            List<IncidentIndex.IncidentRow> incidents,
+            boolean unreadable) {}
+
+    /// `key` finds the row again after a refresh, so that it stays open.
     record FindingRow(
+            String key,
             Badge badge,
             String code,
             RichText summary,
             List<EvidenceRow> evidence,
             List<RichText> meaning,
-            List<Advice> cures) {}
+            List<NextStep> steps) {
+        boolean bare() {
+            return evidence.isEmpty() && meaning.isEmpty() && steps.isEmpty();
+        }
+    }
 
     record EvidenceRow(String at, String text) {}
-
-    /// Shell commands are shown only in the chat: they can hold a unit's settings, and masking would change them.
-    record Advice(RichText words, String command, boolean hasShellLines) {}
 
     record SnapshotRow(
             String file, String age, String size, String revision, Badge badge, String facts, List<String> remarks) {}
 
-    record CertificateRow(String where, String what, String name, String until, Badge badge) {}
+    record CertificateRow(String owner, String what, String name, String until, Badge badge) {}
 
-    static ClusterPage of(ClusterStatus view, List<RunIndex.RunRow> runs, Instant now) {
+    static ClusterPage of(ClusterStatus view, Activity activity, People people, HistoryRange range, Instant now) {
         var name = view.inventory().name();
         var catalog = view.seen().map(ClusterState::catalog);
         var snapshots = catalog.map(all -> snapshotRows(all, now)).orElse(List.of());
         var older = catalog.map(all -> all.all().size()).orElse(0) - snapshots.size();
+        var verdict = Verdict.of(view, activity.open(), people, now);
+        var otherRuns = activity.open().stream().skip(1).map(RunProgress::run).toList();
         return new ClusterPage(
                 name.value(),
-                Badge.of(view.state()),
-                view.headline(),
-                view.seen()
-                        .map(seen -> Utc.clock(seen.at()) + ", " + RichText.formatTimeBetween(seen.at(), now) + " ago")
-                        .orElse(""),
-                view.seen()
-                        .filter(seen -> seen.at().plus(STALE_AFTER).isBefore(now))
-                        .isPresent(),
+                verdict,
+                view.seen().isPresent(),
+                activity.unreadable(),
                 remarks(view, now),
-                runs.stream().filter(run -> !run.state().isOver()).toList(),
-                view.advice().first().map(finding -> adviceFor(finding, name)).orElse(List.of()),
+                activity.runs().stream()
+                        .filter(run -> otherRuns.contains(run.id()))
+                        .toList(),
                 view.findings().stream()
+                        .sorted(Comparator.comparing(finding -> !Findings.isLostQuorum(finding)))
                         .limit(MAX_FINDINGS)
                         .map(finding -> toFindingRow(finding.matters() ? finding.withCures(List.of()) : finding, name))
                         .toList(),
-                view.seen().map(MemberRow::of).orElse(List.of()),
-                ClusterHistoryView.of(view.past(), now),
+                verdict.members(),
+                ClusterHistoryView.of(view.past(), range, SiteLink.to(SiteLink.to(name)), now),
                 snapshots,
                 catalog.flatMap(SnapshotCatalog::lastRestoreTested)
                         .flatMap(Snapshot::proof)
@@ -103,19 +111,26 @@ record ClusterPage(
                         .toList(),
                 view.inventory().endpoints().stream()
                         .anyMatch(url -> url.scheme().equals("https")),
-                runs,
+                activity.incidents(),
+                activity.runs(),
                 SiteLink.to(SiteLink.RECORD_PATH).withParam("cluster", name).toString());
     }
 
     private static List<String> remarks(ClusterStatus view, Instant now) {
         return view.speaks()
-                ? view.quietUntil().filter(now::isBefore).map(until -> "Quiet until " + Utc.day(until) + ".").stream()
+                ? view
+                        .quietUntil()
+                        .filter(now::isBefore)
+                        .map(until -> "I call nobody about this cluster until " + Utc.day(until) + ".")
+                        .stream()
                         .toList()
-                : List.of("Its findings are not posted in its rooms.");
+                : List.of("The watch is off for this cluster, so findings are not posted in its rooms.");
     }
 
     private static FindingRow toFindingRow(Finding finding, ClusterName cluster) {
         return new FindingRow(
+                Fingerprint.sha256(finding.code().id() + " " + finding.subject())
+                        .substring(0, 8),
                 Badge.of(finding.severity()),
                 finding.code().id(),
                 RichText.of(finding.summary()),
@@ -124,30 +139,7 @@ record ClusterPage(
                         .map(item -> new EvidenceRow(Utc.clock(item.at()), item.text()))
                         .toList(),
                 finding.meaning().isEmpty() ? List.of() : List.of(RichText.of(finding.meaning())),
-                adviceFor(finding, cluster));
-    }
-
-    private static List<Advice> adviceFor(Finding finding, ClusterName cluster) {
-        return finding.plainCures().stream()
-                .map(cure -> toAdvice(cure, cluster))
-                .toList();
-    }
-
-    /// A command names its cluster, because the room in which it is pasted may have several.
-    private static Advice toAdvice(Cure cure, ClusterName cluster) {
-        var richText = RichText.of(cure.words().replaceFirst(":$", "."));
-        return switch (cure) {
-            case Cure.Command command -> new Advice(richText, addClusterName(cluster, command.command()), false);
-            case Cure.ByHand _, Cure.Choice _ ->
-                new Advice(richText, "", !cure.lines().isEmpty());
-        };
-    }
-
-    private static String addClusterName(ClusterName cluster, String command) {
-        var parts = command.split("(?= because )", 2);
-        return parts[0].endsWith(" on " + cluster)
-                ? command
-                : parts[0] + " on " + cluster + (parts.length == 2 ? parts[1] : "");
+                NextStep.forFinding(finding, cluster));
     }
 
     /// The newest, and the older ones that somebody would restore.
@@ -171,8 +163,10 @@ record ClusterPage(
                 .map(_ -> isOnDisk ? ", has an off-site copy" : ", only off-site")
                 .orElse("");
         var remarks = Stream.of(
-                        snapshot.provenance().held().map(why -> "I keep it, because afterwards " + why + "."),
-                        catalog.findFlaw(snapshot).map(flaw -> "Take care: " + flaw.clause() + "."),
+                        snapshot.provenance()
+                                .held()
+                                .map(why -> "I keep this snapshot, because after it was taken, " + why + "."),
+                        catalog.findFlaw(snapshot).map(flaw -> "Warning: " + flaw.clause() + "."),
                         snapshot.login().describe())
                 .flatMap(Optional::stream)
                 .toList();
@@ -188,7 +182,7 @@ record ClusterPage(
                         : RichText.formatTimeBetween(snapshot.at(), now) + " old",
                 Amounts.bytes(snapshot.bytes()),
                 String.format(Locale.ROOT, "%,d", snapshot.revision()),
-                testResult.orElse(new Badge(Badge.IDLE, "not tested")),
+                testResult.orElse(new Badge(Badge.IDLE, "no restore test")),
                 keys + location,
                 remarks);
     }
@@ -198,8 +192,14 @@ record ClusterPage(
         var tone = days < EXPIRY_WARNING_DAYS ? Badge.WARN : Badge.GOOD;
         var badge = days < 0
                 ? new Badge(Badge.BAD, "expired")
-                : new Badge(tone, RichText.formatTimeBetween(now, one.notAfter()));
-        var until = LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC).toString();
-        return new CertificateRow(one.where().word(), one.what().words(), one.name(), until, badge);
+                : new Badge(tone, RichText.formatTimeBetween(now, one.notAfter()) + " left");
+        var owner = one.where() instanceof Subject.Bot ? "Quorate" : one.where().word();
+        var what = switch (one.what()) {
+            case CLIENT_PORT -> "server certificate";
+            case PEER_PORT -> "peer certificate";
+            case AUTHORITY -> "CA certificate";
+            case CLIENT, BOT -> "client certificate";
+        };
+        return new CertificateRow(owner, what, one.name(), Utc.date(one.notAfter()), badge);
     }
 }

@@ -32,7 +32,7 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
                         : new Badge(Badge.BAD, "down"),
                 member.endpoint(),
                 member.name(),
-                member.learner() ? "learner" : member.id().equals(clear.leader()) ? "leader" : "voter",
+                member.learner() ? "learner" : member.id().equals(clear.leader()) ? "leader" : "follower",
                 answer.map(view -> view.status().version().toString()).orElse(""),
                 answer.map(view -> describeDbSize(seen, view)).orElse(""),
                 why);
@@ -43,7 +43,9 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
         return switch (view) {
             case EndpointView.Answered answer ->
                 new MemberRow(
-                        new Badge(Badge.WARN, "answers"),
+                        new Badge(
+                                Badge.WARN,
+                                answer.reading() instanceof EndpointView.NotCurrent ? "not serving" : "answers"),
                         where,
                         "",
                         "",

@@ -2,10 +2,12 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.finding.Finding;
+import dev.quorate.core.layout.CardHeadline;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.http.HttpCall;
@@ -15,15 +17,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// All clusters of a viewer, the worst first.
 ///
+/// - `verdict`: of the cluster that needs a person most, which then has no tile; none in a search or on a later page
 /// - `unhealthy`, `healthy`: the clusters on this page that are not healthy, and those that are
 /// - `late`: how far the watch is behind, if that matters
 record OverviewPage(
         String title,
+        List<Verdict> verdict,
         String summaryTone,
         List<StateFilter> filters,
         String query,
@@ -56,13 +61,13 @@ record OverviewPage(
             String run) {}
 
     /// Keeps the state, so that sorting does not derive it from the observation again.
-    private record RankedCluster(ClusterStatus view, ClusterStatus.State state, String order) {
+    private record RankedCluster(ClusterStatus view, ClusterStatus.State state, String order, List<RunProgress> open) {
         /// Numbers get one length, so that edge-9 comes before edge-10.
-        static RankedCluster of(ClusterStatus view) {
+        static RankedCluster of(ClusterStatus view, List<RunProgress> open) {
             var order = DIGITS.matcher(nameOf(view))
                     .replaceAll(digits ->
                             "0".repeat(Math.max(0, 9 - digits.group().length())) + digits.group());
-            return new RankedCluster(view, view.state(), order);
+            return new RankedCluster(view, view.state(), order, open);
         }
 
         boolean isHealthy() {
@@ -74,11 +79,20 @@ record OverviewPage(
         }
     }
 
-    static OverviewPage of(WatchStatus watchStatus, Viewer viewer, HttpCall call, Instant now) {
+    /// `open` is as in [RunIndex#listOpen].
+    static OverviewPage of(
+            WatchStatus watchStatus,
+            Map<ClusterName, List<RunProgress>> open,
+            People people,
+            Viewer viewer,
+            HttpCall call,
+            Instant now) {
         var all = watchStatus.clusters().stream()
                 .filter(view -> viewer.canSee(view.inventory().name()))
-                .map(RankedCluster::of)
+                .map(view -> RankedCluster.of(
+                        view, open.getOrDefault(view.inventory().name(), List.of())))
                 .sorted(Comparator.comparing(RankedCluster::state)
+                        .thenComparing(cluster -> quorumOf(cluster.view()).isPresent())
                         .thenComparingInt(cluster -> toleranceForSorting(cluster.view()))
                         .thenComparing(RankedCluster::order))
                 .toList();
@@ -94,12 +108,21 @@ record OverviewPage(
         var shown = found.subList(from, Math.min(found.size(), from + CLUSTERS_PER_PAGE));
         var unhealthy = new ArrayList<ClusterTile>();
         var healthy = new ArrayList<ClusterTile>();
-        shown.forEach(cluster -> (cluster.isHealthy() ? healthy : unhealthy).add(toTile(cluster, now)));
+        var worst = shown.stream()
+                .filter(cluster -> !cluster.isHealthy() || !cluster.open().isEmpty())
+                .limit(page == 1 && query.isEmpty() && state.isEmpty() ? 1 : 0)
+                .toList();
+        shown.stream()
+                .filter(cluster -> !worst.contains(cluster))
+                .forEach(cluster -> (cluster.isHealthy() ? healthy : unhealthy).add(toTile(cluster, now)));
         var range = String.format(Locale.ROOT, "%,d to %,d of %,d", from + 1, from + shown.size(), found.size());
         var searched = SiteLink.to("/").withParam("q", query.text());
         var first = searched.withParam("state", state);
         return new OverviewPage(
                 buildTitle(all),
+                worst.stream()
+                        .map(cluster -> Verdict.of(cluster.view(), cluster.open(), people, now))
+                        .toList(),
                 all.isEmpty() ? Badge.IDLE : Badge.of(all.getFirst().state()).tone(),
                 buildFilters(all, searched, state),
                 query.text(),
@@ -126,7 +149,7 @@ record OverviewPage(
 
     private static String buildTitle(List<RankedCluster> all) {
         if (all.isEmpty()) {
-            return "Your rooms have no cluster";
+            return "No cluster belongs to your chat rooms";
         }
         var unwell = all.stream().filter(cluster -> !cluster.isHealthy()).count();
         if (all.size() == 1) {
@@ -159,21 +182,14 @@ record OverviewPage(
 
     private static ClusterTile toTile(RankedCluster cluster, Instant now) {
         var view = cluster.view();
-        var cause = view.findings().stream()
-                .filter(Finding::matters)
-                .limit(1)
-                .map(finding -> RichText.of(finding.summary()))
-                .toList();
+        var cause = Verdict.describeCause(view);
         var others = view.findings().size() - cause.size();
         var more = new ArrayList<String>();
         if (others > 0) {
             more.add(RichText.formatCount(others, cause.isEmpty() ? "note" : "more finding"));
         }
         var quietUntil = view.quietUntil().filter(now::isBefore);
-        quietUntil.ifPresent(until -> more.add("quiet for " + RichText.formatTimeBetween(now, until)));
-        var run = view.seen()
-                .map(ClusterState::exam)
-                .flatMap(exam -> exam.underWay().or(() -> exam.runs().stream().findFirst()));
+        quietUntil.ifPresent(until -> more.add("no calls for " + RichText.formatTimeBetween(now, until)));
         return new ClusterTile(
                 nameOf(view),
                 SiteLink.to(view.inventory().name()),
@@ -183,17 +199,15 @@ record OverviewPage(
                 view.headline(),
                 cause,
                 String.join(" · ", more),
-                run.map(OverviewPage::describeRun).orElse(""));
+                cluster.open().stream()
+                        .findFirst()
+                        .map(run -> describeRun(run, view))
+                        .orElse(""));
     }
 
-    private static String describeRun(OpenRun run) {
-        var state = switch (run.state()) {
-            case WAITING -> "Waiting for approval";
-            case RUNNING -> "Running " + run.where();
-            case STOPPED -> "Stopped at " + run.where();
-            case HALTED, HALTED_AGAIN, STUCK -> "Needs a person at " + run.where();
-        };
-        return state + ": " + run.title();
+    private static String describeRun(RunProgress run, ClusterStatus view) {
+        var card = Card.of(run, view.inventory().endpoints().getFirst());
+        return CardHeadline.describeState(card) + ": " + CardHeadline.titleWithoutCluster(card);
     }
 
     private static Optional<Quorum> quorumOf(ClusterStatus view) {

@@ -22,7 +22,7 @@ final class PageAuthenticator implements SignInLinks {
     static final String TICKET_PARAM = "ticket";
 
     private static final Logger LOG = LoggerFactory.getLogger(PageAuthenticator.class);
-    private static final Pattern TARGET_PATH = Pattern.compile("/(runs|clusters)/[\\w.-]{1,253}");
+    private static final Pattern TARGET_PATH = Pattern.compile("/(runs|clusters|incidents)/[\\w.-]{1,253}");
 
     private final WebSite.Settings settings;
     private final PageSessions sessions;
@@ -110,7 +110,7 @@ final class PageAuthenticator implements SignInLinks {
         var clusters = settings.clusters().stream()
                 .filter(cluster -> !Collections.disjoint(cluster.rooms(), rooms))
                 .collect(Collectors.toUnmodifiableMap(Inventory::name, cluster -> cluster));
-        return new Viewer(name, clusters, hasSession);
+        return new Viewer(name, clusters, rooms, hasSession);
     }
 
     /// `Lax`, because people follow links from their chat.

@@ -8,7 +8,7 @@ import java.time.Instant;
 /// What surrounds every page.
 ///
 /// - `person`: empty before signing in
-/// - `refresh`: the seconds until the browser loads the page again; empty if it does not
+/// - `refresh`: the seconds until the browser updates the page; empty if it does not
 /// - `pause`, `resume`: the link that stops or restarts that, where there is one
 record PageFrame(
         String title, String person, boolean hasSession, String at, String refresh, String pause, String resume) {
@@ -23,7 +23,7 @@ record PageFrame(
         return new PageFrame(title, viewer.name(), viewer.hasSession(), Utc.clock(now), "", "", "");
     }
 
-    /// A refresh moves the keyboard's focus and interrupts a screen reader, so it can always be paused.
+    /// A refresh can interrupt a screen reader, and without JavaScript it moves the focus. So it can be paused.
     PageFrame withAutoRefresh(Duration every, SiteLink self, HttpCall call) {
         if (call.query(PAUSED_PARAM).isPresent()) {
             return new PageFrame(title, person, hasSession, at, "", "", self.toString());

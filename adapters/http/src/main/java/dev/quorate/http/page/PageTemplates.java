@@ -20,14 +20,15 @@ import java.util.Objects;
 final class PageTemplates {
 
     private static final List<String> TEMPLATE_NAMES =
-            List.of("overview", "cluster", "run", "quiet", "record", "login", "message");
+            List.of("overview", "cluster", "run", "incident", "quiet", "record", "login", "message");
     private static final String SECURITY_POLICY =
-            "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none';"
-                    + " frame-ancestors 'none'";
+            "default-src 'none'; script-src 'self'; connect-src 'self'; style-src 'self'; img-src 'self';"
+                    + " form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     private final Map<String, Template> templates = new HashMap<>();
     private final String style = readResource("style.css");
-    private final String styleVersion = Fingerprint.sha256(style).substring(0, 8);
+    private final String script = readResource("refresh.js");
+    private final String assetVersion = Fingerprint.sha256(style + script).substring(0, 8);
     private final String icon = readResource("icon.svg");
 
     PageTemplates(SecretMask secretMask) {
@@ -43,7 +44,7 @@ final class PageTemplates {
 
     HttpReply render(int status, String template, PageFrame frame, Object page) {
         var html = Objects.requireNonNull(templates.get(template))
-                .execute(Map.of("frame", frame, "page", page, "styleVersion", styleVersion));
+                .execute(Map.of("frame", frame, "page", page, "assetVersion", assetVersion));
         return HttpReply.of(status, "text/html", html).withHeader("Content-Security-Policy", SECURITY_POLICY);
     }
 
@@ -52,6 +53,9 @@ final class PageTemplates {
         var kept = "max-age=86400";
         return Routes.NONE
                 .get("/style.css", _ -> HttpReply.of(200, "text/css", style).withHeader("Cache-Control", kept))
+                .get(
+                        "/refresh.js",
+                        _ -> HttpReply.of(200, "text/javascript", script).withHeader("Cache-Control", kept))
                 .get("/icon.svg", _ -> HttpReply.of(200, "image/svg+xml", icon).withHeader("Cache-Control", kept));
     }
 

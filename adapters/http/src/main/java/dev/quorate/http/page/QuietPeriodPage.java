@@ -17,7 +17,7 @@ record QuietPeriodPage(String title, String cluster, String clusterHref, String 
                 plan.title(),
                 plan.ask().cluster().value(),
                 SiteLink.to(plan.ask().cluster()),
-                run.request().asker() + ", " + Utc.day(run.request().posted()),
+                run.request().asker() + " at " + Utc.day(run.request().posted()),
                 plan.ask().reason().orElse(""),
                 run.run().value());
     }

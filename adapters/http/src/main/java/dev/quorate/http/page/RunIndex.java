@@ -14,6 +14,7 @@ import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,16 @@ final class RunIndex {
         return cluster.map(auditRecord::runs).orElseGet(auditRecord::runs);
     }
 
+    /// The open runs of each cluster: the one that is under way, then those that wait, the newest first.
+    Map<ClusterName, List<RunProgress>> listOpen() {
+        return auditRecord.openRuns().reversed().stream()
+                .flatMap(id -> readEntries(id).stream())
+                .map(RunProgress::of)
+                .filter(run -> !run.state().isOver() && !QuietPeriodPage.isQuietPeriodRun(run))
+                .sorted(Comparator.comparing(run -> !run.state().isUnderWay()))
+                .collect(Collectors.groupingBy(run -> run.plan().ask().cluster()));
+    }
+
     /// Goes through `ids` until it has `maxRuns` runs that are wanted, or the time is over.
     SearchResult find(List<RunId> ids, Predicate<RunRow> wanted, int maxRuns, Duration time) {
         var deadline = clock.elapsed().plus(time);
@@ -100,13 +111,15 @@ final class RunIndex {
         if (known != null) {
             return Optional.of(known);
         }
+        var run = readEntries(id).map(this::summarize);
+        run.filter(read -> read.state().isOver() && finishedRuns.size() < MAX_CACHED_RUNS)
+                .ifPresent(read -> finishedRuns.put(id, read));
+        return run;
+    }
+
+    private Optional<List<RunEntry>> readEntries(RunId id) {
         try {
-            var run = Optional.of(auditRecord.entries(id))
-                    .filter(entries -> !entries.isEmpty())
-                    .map(this::summarize);
-            run.filter(read -> read.state().isOver() && finishedRuns.size() < MAX_CACHED_RUNS)
-                    .ifPresent(read -> finishedRuns.put(id, read));
-            return run;
+            return Optional.of(auditRecord.entries(id)).filter(entries -> !entries.isEmpty());
         } catch (AuditRecord.StoreException _) {
             return Optional.empty();
         }

@@ -2,32 +2,28 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardHeadline;
+import dev.quorate.core.layout.CardRow;
 import dev.quorate.core.layout.CardView;
-import dev.quorate.core.layout.PhaseRows;
+import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.RunSummary;
-import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.port.Inventory;
-import dev.quorate.core.run.Mark;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.port.People;
 import dev.quorate.core.run.RunEntry;
-import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 
-/// One run: its card, its steps, its quorum over time and its events.
+/// One run: its card, how to approve it, its quorum over time, and its steps with their events.
 ///
+/// - `steps`: what to do while it waits for approval
 /// - `timeline`: one, or none for a plan that never ran
-/// - `journal`: the newest first, so that a refresh shows what is new
+/// - `log`: the events that belong to no step
 record RunPage(
         String title,
         String id,
@@ -39,46 +35,35 @@ record RunPage(
         boolean over,
         String status,
         int done,
-        int steps,
+        int stepCount,
         String asked,
         String took,
+        List<NextStep> steps,
         List<Fact> facts,
         List<TimelineView> timeline,
-        List<PhaseSection> phases,
-        List<LogLine> journal,
-        String earlier) {
-
-    static final int MAX_LINES = 150;
-    private static final int MAX_LINE_LENGTH = 600;
+        List<RunSteps.PhaseSection> phases,
+        RunSteps.Log log,
+        List<IncidentIndex.IncidentRow> incidents) {
 
     record Fact(String label, RichText words) {}
 
-    record PhaseSection(String title, String tone, List<StepRow> rows) {}
-
-    record StepRow(int number, String title, Badge badge, String took, boolean noWayBack) {
-        boolean done() {
-            return badge.tone().equals(Badge.GOOD);
-        }
-    }
-
-    record LogLine(String at, String text, boolean fromHost) {}
-
-    static RunPage of(List<RunEntry> entries, Inventory cluster, RunFormatter texts, SecretMask secretMask) {
+    static RunPage of(
+            List<RunEntry> entries,
+            Card card,
+            RunSteps steps,
+            People people,
+            List<IncidentIndex.IncidentRow> incidents) {
         var run = RunProgress.of(entries);
-        var card = Card.of(run, cluster.endpoints().getFirst());
-        var plan = run.request().plan();
+        var cluster = run.plan().ask().cluster();
         var hasRun = !run.permitted().equals(Instant.EPOCH);
-        var lines = texts.describeEvents(entries);
-        var rows = new PhaseRows(card);
-        var times = stepDurations(entries);
         var view = CardView.unabridged(card);
         return new RunPage(
                 CardHeadline.capitalize(CardHeadline.titleWithoutCluster(card)),
                 run.run().value(),
                 run.digest().brief(),
                 SiteLink.to(run.run()),
-                cluster.name().value(),
-                SiteLink.to(cluster.name()),
+                cluster.value(),
+                SiteLink.to(cluster),
                 Badge.of(run),
                 run.state().isOver(),
                 run.state().isUnderWay()
@@ -86,24 +71,23 @@ record RunPage(
                         : view.status().toPlainText().replaceFirst("^\\W+", ""),
                 run.stepsInEffect(),
                 run.stepCount(),
-                run.request().asker() + ", " + Utc.day(entries.getFirst().at()),
+                run.request().asker() + " at " + Utc.day(entries.getFirst().at()),
                 hasRun && run.state().isOver() ? new RunSummary(run).describeDuration() : "",
+                run.state() == RunState.WAITING ? List.of(NextStep.toApprove(run, people)) : List.of(),
                 buildFacts(view, run),
                 hasRun ? List.of(TimelineView.of(entries)) : List.of(),
-                PlanPhase.of(plan).stream()
-                        .map(phase -> toPhaseSection(phase, plan, rows, times))
-                        .toList(),
-                lines.reversed().stream()
-                        .limit(MAX_LINES)
-                        .map(line -> toLogLine(line, secretMask))
-                        .toList(),
-                lines.size() > MAX_LINES ? RichText.formatCount(lines.size() - MAX_LINES, "earlier line") : "");
+                steps.listPhases(),
+                steps.listOtherEvents(),
+                incidents);
     }
 
     private static List<Fact> buildFacts(CardView view, RunProgress run) {
         var facts = new ArrayList<Fact>();
-        for (var row : view.facts()) {
-            facts.add(new Fact(row.label(), RichText.of(row.parts().getFirst())));
+        var isWaiting = run.state() == RunState.WAITING;
+        for (var row : isWaiting ? listRowsToApprove(view, run.plan()) : view.facts()) {
+            var line = row.parts().getFirst();
+            facts.add(
+                    new Fact(row.label(), RichText.of(row.label().equals("Why") ? addCause(line, run.plan()) : line)));
         }
         if (run.state() == RunState.DONE) {
             facts.add(new Fact("Left to do", RichText.of(new RunSummary(run).describeRemainingWork())));
@@ -111,54 +95,23 @@ record RunPage(
         return facts;
     }
 
-    private static PhaseSection toPhaseSection(
-            PlanPhase phase, Plan plan, PhaseRows statuses, Map<Integer, Duration> times) {
-        var rows = new ArrayList<StepRow>();
-        for (var number = phase.first(); number <= phase.last(); number++) {
-            var time = times.get(number);
-            var took = time == null ? "" : String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
-            var badge = badgeOf(statuses.statusOfStep(number));
-            rows.add(new StepRow(number, plan.step(number).title(), badge, took, statuses.isIrreversible(number)));
-        }
-        var tones = rows.stream().map(row -> row.badge().tone()).toList();
-        var worstFirst = Stream.of(Badge.BAD, Badge.BUSY, Badge.WARN, Badge.IDLE);
-        var tone = worstFirst.filter(tones::contains).findFirst().orElse(Badge.GOOD);
-        return new PhaseSection(phase.title(), tone, rows);
+    /// Everything on the card but the approvers and the phases, which have their own places on the page.
+    private static List<CardRow> listRowsToApprove(CardView view, Plan plan) {
+        var phases = PlanPhase.of(plan).stream().map(PlanPhase::title).toList();
+        var remarks = view.details().stream().filter(row -> !phases.contains(row.label()));
+        return Stream.concat(view.asPreview().facts().stream(), remarks).toList();
     }
 
-    private static Badge badgeOf(PhaseRows.StepStatus status) {
-        var tone = switch (status) {
-            case DONE -> Badge.GOOD;
-            case NOW, UNDOING -> Badge.BUSY;
-            case NEXT, UNDONE, UNFINISHED -> Badge.WARN;
-            case HALTED, FAILED -> Badge.BAD;
-            case PENDING, NOT_RUN -> Badge.IDLE;
-        };
-        return new Badge(tone, status == PhaseRows.StepStatus.DONE ? "" : status.label());
-    }
-
-    /// Measures each step from its last start until it was verified.
-    private static Map<Integer, Duration> stepDurations(List<RunEntry> entries) {
-        var begun = new HashMap<Mark, Instant>();
-        var times = new HashMap<Integer, Duration>();
-        for (var entry : entries) {
-            if (entry.event() instanceof RunEvent.Intended(var mark)) {
-                begun.put(mark, entry.at());
-            } else if (entry.event() instanceof RunEvent.Verified verified
-                    && !verified.mark().isUndo()
-                    && begun.containsKey(verified.mark())) {
-                times.put(verified.mark().step(), Duration.between(begun.get(verified.mark()), entry.at()));
-            }
-        }
-        return times;
-    }
-
-    /// Masks before it truncates, because a truncated secret might not be recognized.
-    private static LogLine toLogLine(RunFormatter.EventLine lines, SecretMask secretMask) {
-        var event = lines.entry().event();
-        return new LogLine(
-                Utc.clock(lines.entry().at()).replace(" UTC", ""),
-                TextEscaper.truncate(secretMask.apply(lines.line()).replace('\n', ' '), MAX_LINE_LENGTH),
-                event instanceof RunEvent.Heard || event instanceof RunEvent.Spilled);
+    /// A card drops the diagnosed cause once its plan is approved. The page is also read long afterwards.
+    private static Line addCause(Line reason, Plan plan) {
+        return plan.typedRemarks()
+                .wordsOfKind(Remark.Kind.CAUSE)
+                .findFirst()
+                .filter(cause -> !reason.toPlainText()
+                        .contains(Line.of("").andWithBackticks(cause).toPlainText()))
+                .map(cause -> Line.of("")
+                        .andWithBackticks(cause + (cause.endsWith(".") ? " " : ". "))
+                        .and(reason))
+                .orElse(reason);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.run.RunId;
 import java.net.URLEncoder;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 record SiteLink(String path, Map<String, String> parameters) {
 
     static final String CLUSTERS_PATH = WebPageAddress.CLUSTERS_PATH;
+    static final String INCIDENTS_PATH = "/incidents/";
     static final String RECORD_PATH = "/record";
 
     SiteLink {
@@ -29,6 +31,10 @@ record SiteLink(String path, Map<String, String> parameters) {
 
     static String to(RunId run) {
         return WebPageAddress.RUNS_PATH + run;
+    }
+
+    static String to(IncidentId incident) {
+        return INCIDENTS_PATH + incident;
     }
 
     SiteLink withParam(String name, Object value) {

@@ -4,6 +4,7 @@ import dev.quorate.core.picture.FillStyle;
 import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.run.RunEntry;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,14 +18,28 @@ record TimelineView(List<Track> tracks, List<Tick> ticks, String description) {
 
     private static final int WIDE_BAR_CHARS = 115;
 
-    record Track(String name, List<Bar> bars) {}
+    private static final int MAX_CAPTIONS = 6;
+
+    /// `bars` are in the order of drawing.
+    record Track(String name, List<Bar> bars) {
+
+        /// The last bars that are too narrow for a label on a phone, from left to right. Captions name them.
+        List<Bar> captions() {
+            var unlabeled = bars.stream()
+                    .filter(bar -> bar.narrow().isEmpty())
+                    .sorted(Comparator.comparingDouble(Bar::from))
+                    .toList();
+            return unlabeled.subList(Math.max(0, unlabeled.size() - MAX_CAPTIONS), unlabeled.size());
+        }
+    }
 
     /// `narrow`, `wide`: the longest of its labels that fits there; empty if none does.
-    record Bar(String x, String width, String tone, String title, String narrow, String wide) {
+    record Bar(double from, String x, String width, String tone, String title, String narrow, String wide) {
 
         /// `from` and `to` are shares of the whole, from 0 to 1.
         static Bar of(double from, double to, String tone, List<String> labels) {
             return new Bar(
+                    from,
                     toPercent(from),
                     toPercent(to - from),
                     tone,
@@ -58,11 +73,19 @@ record TimelineView(List<Track> tracks, List<Tick> ticks, String description) {
                             layout.fractionAt(one.from()),
                             layout.fractionAt(one.to()),
                             toneOf(one.paint()),
-                            one.labels()));
+                            listWordLabels(one.labels())));
             tracks.add(new Track(lane.name(), bars.toList()));
         }
         var ticks = layout.ticks().stream().map(tick -> Tick.of(layout.fractionAt(tick.x()), tick.label()));
         return new TimelineView(tracks, ticks.toList(), layout.altText());
+    }
+
+    /// The picture falls back on bare numbers, such as `1-1` for a phase. The page has captions instead.
+    private static List<String> listWordLabels(List<String> labels) {
+        return labels.stream()
+                .filter(label ->
+                        label.equals(labels.getFirst()) || label.chars().anyMatch(Character::isLetter))
+                .toList();
     }
 
     private static String toneOf(FillStyle fillStyle) {

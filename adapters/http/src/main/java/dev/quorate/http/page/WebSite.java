@@ -1,8 +1,12 @@
 package dev.quorate.http.page;
 
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.FormData;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
@@ -12,6 +16,7 @@ import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchStatus;
 import dev.quorate.http.AllowedHostNames;
 import dev.quorate.http.HttpCall;
@@ -36,6 +41,8 @@ public final class WebSite {
     private static final Duration PAGE_REFRESH = Duration.ofSeconds(10);
     private static final Duration RUN_PAGE_REFRESH = Duration.ofSeconds(3);
     private static final int MAX_RECENT_RUNS = 5;
+    private static final int MAX_RECENT_INCIDENTS = 3;
+    private static final String ID_PATTERN = "[A-Za-z0-9-]{1,64}";
     private static final int MAX_FORM_BYTES = 200;
 
     /// Pages share the store and the processor with the runs, which matter more.
@@ -53,7 +60,7 @@ public final class WebSite {
 
     /// What the pages are made from.
     public record Sources(
-            WatchStatus watch, AuditRecord auditRecord, RunFormatter texts, Redactor redaction, Clock clock) {}
+            WatchStatus watch, AuditRecord auditRecord, RecordReader texts, Redactor redaction, Clock clock) {}
 
     /// A page that only says something.
     record MessagePage(String title, List<RichText> lines) {}
@@ -67,7 +74,9 @@ public final class WebSite {
     private final PageAuthenticator pageAuthenticator;
     private final SecretMask secretMask;
     private final PageTemplates templates;
+    private final People people;
     private final RunIndex index;
+    private final IncidentIndex incidents;
     private final Semaphore slots = new Semaphore(MAX_CONCURRENT, true);
 
     /// Ends the sessions of people whom these settings do not have any more.
@@ -79,6 +88,8 @@ public final class WebSite {
         secretMask = new SecretMask(sources.redaction());
         templates = new PageTemplates(secretMask);
         index = new RunIndex(sources.auditRecord(), secretMask, sources.clock());
+        incidents = new IncidentIndex(sources.texts().incidents(), secretMask, sources.clock());
+        people = settings.people();
     }
 
     public SignInLinks signInLinks() {
@@ -91,6 +102,7 @@ public final class WebSite {
                 .get("/", requireLogin(this::serveOverview))
                 .get(SiteLink.CLUSTERS_PATH + "*", requireLogin(this::serveCluster))
                 .get(WebPageAddress.RUNS_PATH + "*", requireLogin(this::serveRun))
+                .get(SiteLink.INCIDENTS_PATH + "*", requireLogin(this::serveIncident))
                 .get(SiteLink.RECORD_PATH, requireLogin(this::serveAuditRecord))
                 .get(AuditRecordPage.CSV_PATH, requireLogin(this::serveCsv))
                 .get(PageAuthenticator.LOGIN_PATH, requireHostName(this::serveLogin))
@@ -105,11 +117,12 @@ public final class WebSite {
                 templates,
                 call,
                 "This bot is not the active one",
-                "It is starting, reloading or on standby. Only the active bot shows the clusters.");
+                "This bot is starting, reloading or on standby. Only the active bot shows the clusters.");
         return Stream.of(
                         "/",
                         SiteLink.CLUSTERS_PATH + "*",
                         WebPageAddress.RUNS_PATH + "*",
+                        SiteLink.INCIDENTS_PATH + "*",
                         SiteLink.RECORD_PATH,
                         AuditRecordPage.CSV_PATH,
                         PageAuthenticator.LOGIN_PATH)
@@ -139,22 +152,26 @@ public final class WebSite {
                 }
             }
         } catch (AuditRecord.StoreException e) {
-            LOG.warn("a page could not read the record: {}", e.getMessage());
-            var why = "My own database (not etcd's) failed. My log says why.";
-            return retryReply(templates, call, "I cannot read my record", why);
+            LOG.warn("a page could not read the audit record: {}", e.getMessage());
+            var why = "Quorate's own database has failed, which does not affect etcd. Quorate's log has the error.";
+            return retryReply(templates, call, "I cannot read the audit record", why);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        return retryReply(templates, call, "I am busy", "Too many pages are being asked for at once.");
+        return retryReply(templates, call, "I am busy", "Too many pages were requested at the same time. Try again.");
     }
 
     private HttpReply signInPrompt(HttpCall call) {
         var login = pageAuthenticator.proxyLogin(call);
         if (login.isPresent()) {
-            var why = "Your proxy has signed you in as " + login.get() + ". My configuration has no such person.";
-            return messageReply(403, "I do not know you", why, "Ask whoever runs me to add you.");
+            var why = "Your proxy has signed you in as " + login.get() + ", but my configuration has no such person.";
+            return messageReply(
+                    403,
+                    "I do not know you",
+                    why,
+                    "Ask Quorate's administrator to add this login to `http.proxy.logins`, and you to `people`.");
         }
-        var how = "Say `page` to me in your cluster's room. I answer with a link that only you see.";
+        var how = "Say `page` to me in your cluster's chat room. I answer with a sign-in link that only you can see.";
         return pageAuthenticator.rememberRequestedPage(call, messageReply(403, "Sign in from your chat", how));
     }
 
@@ -186,37 +203,103 @@ public final class WebSite {
         return messageReply(
                 403,
                 "This link does not work any more",
-                "A link works once, within " + SignInLinks.LINK_LIFETIME.toMinutes() + " minutes.",
-                "For a new one, say `page` in your cluster's room.");
+                "A sign-in link works only once, and expires after " + SignInLinks.LINK_LIFETIME.toMinutes()
+                        + " minutes.",
+                "For a new link, say `page` in your cluster's chat room.");
     }
 
     private HttpReply crossSiteReply() {
-        return messageReply(403, "I did nothing", "Another web site has sent you here.");
+        return messageReply(
+                403, "Request refused", "The request came from another web site, so I did not sign you in or out.");
     }
 
+    /// Somebody who has only one cluster gets that cluster's page.
     private HttpReply serveOverview(HttpCall call, Viewer viewer) {
+        var isSearch = call.query("q").or(() -> call.query("state")).isPresent();
+        var only = viewer.clusters().size() == 1 && !isSearch
+                ? viewer.clusters().keySet().stream().findFirst().flatMap(sources.watch()::cluster)
+                : Optional.<ClusterStatus>empty();
+        if (only.isPresent()) {
+            return renderCluster(only.get(), call, viewer);
+        }
         var now = sources.clock().now();
-        var page = OverviewPage.of(sources.watch(), viewer, call, now);
+        var page = OverviewPage.of(sources.watch(), listOpenRuns(), people, viewer, call, now);
         var frame = PageFrame.of(page.title(), viewer, now).withAutoRefresh(PAGE_REFRESH, page.self(), call);
         return templates.render(200, "overview", frame, page);
     }
 
-    private HttpReply serveCluster(HttpCall call, Viewer viewer) {
-        var found = viewer.findCluster(call.lastPathSegment()).flatMap(sources.watch()::cluster);
-        if (found.isEmpty()) {
-            return notFoundReply("cluster", viewer);
+    /// The state of the clusters is still worth showing while the store is down.
+    private Map<ClusterName, List<RunProgress>> listOpenRuns() {
+        try {
+            return index.listOpen();
+        } catch (AuditRecord.StoreException e) {
+            LOG.warn(
+                    "the overview leaves out the open plans, because the audit record cannot be read: {}",
+                    e.getMessage());
+            return Map.of();
         }
-        var view = found.get();
+    }
+
+    private HttpReply serveCluster(HttpCall call, Viewer viewer) {
+        return viewer.findCluster(call.lastPathSegment())
+                .flatMap(sources.watch()::cluster)
+                .map(view -> renderCluster(view, call, viewer))
+                .orElseGet(() -> notFoundReply("cluster", viewer));
+    }
+
+    private HttpReply renderCluster(ClusterStatus view, HttpCall call, Viewer viewer) {
         var name = view.inventory().name();
-        var runs = index.find(index.listIds(Optional.of(name)), _ -> true, MAX_RECENT_RUNS, MAX_WAIT);
+        var range = HistoryRange.of(call);
         var now = sources.clock().now();
         var frame = PageFrame.of(name + ": " + view.state().word(), viewer, now)
-                .withAutoRefresh(PAGE_REFRESH, SiteLink.to(SiteLink.to(name)), call);
-        return templates.render(200, "cluster", frame, ClusterPage.of(view, runs.runs(), now));
+                .withAutoRefresh(PAGE_REFRESH, range.addTo(SiteLink.to(SiteLink.to(name))), call);
+        var page = ClusterPage.of(view, readActivity(name, viewer), people, range, now);
+        return templates.render(200, "cluster", frame, page);
+    }
+
+    private ClusterPage.Activity readActivity(ClusterName name, Viewer viewer) {
+        try {
+            return new ClusterPage.Activity(
+                    index.listOpen().getOrDefault(name, List.of()),
+                    index.find(index.listIds(Optional.of(name)), _ -> true, MAX_RECENT_RUNS, MAX_WAIT)
+                            .runs(),
+                    listIncidents(incidents.listIds(Optional.of(name)), viewer),
+                    false);
+        } catch (AuditRecord.StoreException e) {
+            LOG.warn("the page of {} could not read the audit record: {}", name, e.getMessage());
+            return new ClusterPage.Activity(List.of(), List.of(), List.of(), true);
+        }
+    }
+
+    private List<IncidentIndex.IncidentRow> listIncidents(List<IncidentId> ids, Viewer viewer) {
+        return incidents
+                .find(ids, viewer, new SearchQuery(""), MAX_RECENT_INCIDENTS)
+                .rows();
+    }
+
+    private HttpReply serveIncident(HttpCall call, Viewer viewer) {
+        var found = Optional.of(call.lastPathSegment())
+                .filter(id -> id.startsWith(IncidentId.PREFIX) && id.matches(ID_PATTERN))
+                .flatMap(id -> incidents.read(new IncidentId(id), viewer));
+        if (found.isEmpty()) {
+            return notFoundReply("incident", viewer);
+        }
+        var incident = found.get();
+        var ids = incident.requestedPlans().reversed().stream()
+                .map(IncidentEvent.PlanAsked::run)
+                .toList();
+        var runs = index.find(ids, run -> viewer.canSee(run.cluster()), IncidentPage.MAX_RUNS, MAX_WAIT);
+        var page = IncidentPage.of(sources.texts().describeIncident(incident.id()), incidents, runs.runs());
+        var frame = frameFor("Incident " + page.id(), viewer);
+        var shown = page.open()
+                ? frame.withAutoRefresh(PAGE_REFRESH, SiteLink.to(page.row().href()), call)
+                : frame;
+        return templates.render(200, "incident", shown, page);
     }
 
     private HttpReply serveRun(HttpCall call, Viewer viewer) {
-        var entries = call.lastPathSegment().matches("[A-Za-z0-9-]{1,64}")
+        var entries = call.lastPathSegment().matches(ID_PATTERN)
+                        && !call.lastPathSegment().startsWith(IncidentId.PREFIX)
                 ? sources.auditRecord().entries(new RunId(call.lastPathSegment()))
                 : List.<RunEntry>of();
         if (entries.isEmpty()) {
@@ -238,7 +321,11 @@ public final class WebSite {
             case "html" ->
                 downloadReply(file + ".html", "text/html", sources.texts().toHtml(entries, secretMask));
             default -> {
-                var page = RunPage.of(entries, cluster, sources.texts(), secretMask);
+                var card = Card.of(RunProgress.of(entries), cluster.endpoints().getFirst());
+                var steps = new RunSteps(card, sources.texts().describeEvents(entries), secretMask);
+                var during = listIncidents(
+                        incidents.incidents().openDuring(card.run()).reversed(), viewer);
+                var page = RunPage.of(entries, card, steps, people, during);
                 var frame = frameFor(CardHeadline.capitalize(page.badge().label()) + ": " + page.title(), viewer);
                 var shown =
                         page.over() ? frame : frame.withAutoRefresh(RUN_PAGE_REFRESH, SiteLink.to(page.href()), call);
@@ -248,7 +335,8 @@ public final class WebSite {
     }
 
     private HttpReply serveAuditRecord(HttpCall call, Viewer viewer) {
-        return templates.render(200, "record", frameFor("Record", viewer), AuditRecordPage.of(index, viewer, call));
+        return templates.render(
+                200, "record", frameFor("Audit record", viewer), AuditRecordPage.of(index, incidents, viewer, call));
     }
 
     private HttpReply serveCsv(HttpCall call, Viewer viewer) {
@@ -256,8 +344,8 @@ public final class WebSite {
                 .map(table -> downloadReply("record.csv", "text/csv", table))
                 .orElseGet(() -> messageReply(
                         503,
-                        "The record is long",
-                        "I have not read all of it yet. Load this page again, or export one cluster."));
+                        "The export is not ready yet",
+                        "I have not read the whole audit record yet. Reload this page, or export only one cluster."));
     }
 
     private PageFrame frameFor(String title, Viewer viewer) {
@@ -272,9 +360,10 @@ public final class WebSite {
     /// The same answer whether it does not exist or is somebody else's.
     private HttpReply notFoundReply(String thing, Viewer viewer) {
         var advice = viewer.hasSession()
-                ? "If it belongs to another room, say `page` there and open that link in this browser."
-                : "If it belongs to another room, ask whoever runs me for that room.";
-        var message = new MessagePage("Your rooms have no such " + thing, List.of(RichText.of(advice)));
+                ? "If it belongs to another chat room, say `page` there and open the link in this browser."
+                : "If it belongs to another chat room, ask Quorate's administrator for access to that room.";
+        var message =
+                new MessagePage("There is no such " + thing + " in your chat rooms", List.of(RichText.of(advice)));
         return templates.render(404, "message", frameFor(message.title(), viewer), message);
     }
 

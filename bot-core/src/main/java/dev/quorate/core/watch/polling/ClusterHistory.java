@@ -154,12 +154,14 @@ public final class ClusterHistory {
 
     private static Past.Point toPoint(EndpointView view, MemberSeries series, Instant at) {
         var none = Past.Point.NOT_READ;
-        return view instanceof EndpointView.Answered(_, var evidence, var status, _)
+        return view instanceof EndpointView.Answered(_, var evidence, var status, var reading)
                 ? new Past.Point(
                         at.getEpochSecond(),
                         true,
                         status.leader().equals(status.memberId()),
-                        (int) evidence.took().toMillis(),
+                        reading instanceof EndpointView.Current
+                                ? (int) evidence.took().toMillis()
+                                : none,
                         series.fsyncMillis,
                         status.dbBytes(),
                         status.dbInUseBytes() == 0 ? none : status.dbInUseBytes())
@@ -172,9 +174,9 @@ public final class ClusterHistory {
             case EndpointView.Silent silent ->
                 switch (silent.kind()) {
                     case DENIED -> " denied me access.";
-                    case TLS -> " failed my TLS handshake.";
-                    case TUNNEL -> " was cut off from me: my SSH tunnel failed.";
-                    case BOT_LATE -> " was out of my sight: my own machine was too slow.";
+                    case TLS -> " could not be checked, because the TLS handshake failed.";
+                    case TUNNEL -> " could not be checked, because my SSH tunnel failed.";
+                    case BOT_LATE -> " could not be checked, because my own machine was too slow.";
                     case REFUSED, TIMEOUT, OTHER -> " stopped answering.";
                 };
         };
@@ -187,6 +189,7 @@ public final class ClusterHistory {
         }
         if (series.recent.isEmpty()
                 || before.up() != point.up()
+                || before.serves() != point.serves()
                 || before.leader() != point.leader()
                 || Math.abs(point.second() - before.second()) >= POINT_INTERVAL.toSeconds()) {
             appendBounded(series.recent, point, MAX_POINTS);
@@ -216,7 +219,7 @@ public final class ClusterHistory {
         var startedAt = vitals.latest().flatMap(Metrics::started);
         if (startedAt.isPresent()) {
             if (series.startedAt.isPresent() && !series.startedAt.equals(startedAt)) {
-                addEvent(at, "etcd on " + series.host + " was started anew.");
+                addEvent(at, "etcd on " + series.host + " was restarted.");
             }
             series.startedAt = startedAt;
         }
@@ -237,7 +240,7 @@ public final class ClusterHistory {
     synchronized void noteLeaderAndAlarms(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             if (!lostQuorum && leader.isPresent() && !seen.answered().isEmpty()) {
-                addEvent(seen.at(), "No member could read through a quorum.");
+                addEvent(seen.at(), "The quorum was lost: no member could serve a read.");
                 lostQuorum = true;
             }
             return;
@@ -256,7 +259,7 @@ public final class ClusterHistory {
         var raised = clear.alarms().stream().map(Alarm::kind).distinct().toList();
         raised.stream()
                 .filter(kind -> !alarms.contains(kind))
-                .forEach(kind -> addEvent(seen.at(), "The alarm " + kind + " was up."));
+                .forEach(kind -> addEvent(seen.at(), "The alarm " + kind + " was raised."));
         alarms = raised;
     }
 

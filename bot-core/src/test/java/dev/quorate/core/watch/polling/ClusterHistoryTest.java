@@ -1,0 +1,45 @@
+package dev.quorate.core.watch.polling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ClusterHistoryTest {
+    private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T03:04:00Z"));
+    private final ClusterName name = new ClusterName("prod");
+    private final SimulatedCluster cluster = new SimulatedCluster(name, 3, clock);
+    private final ClusterHistory history = new ClusterHistory(url -> url);
+
+    @Test
+    void a_survivor_without_a_quorum_is_up_and_does_not_serve() {
+        observe();
+        cluster.kill(1);
+        cluster.kill(2);
+        observe();
+
+        assertThat(history.past().members())
+                .hasEntrySatisfying(
+                        new Address("10.0.1.3"),
+                        course -> assertThat(course.recent())
+                                .allMatch(Past.Point::up)
+                                .map(Past.Point::serves)
+                                .containsExactly(true, false));
+    }
+
+    private void observe() {
+        clock.advance(Duration.ofSeconds(5));
+        var endpoints = cluster.inventory(List.of()).endpoints().stream()
+                .map(url -> cluster.observe(url, Duration.ofSeconds(1)))
+                .toList();
+        history.addObservation(new ClusterState(name, clock.now(), endpoints, List.of(), List.of()), false);
+    }
+}
