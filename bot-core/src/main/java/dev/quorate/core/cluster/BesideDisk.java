@@ -26,10 +26,11 @@ public record BesideDisk(ClusterHealth.Clear health, List<HostView.Reached> host
         return hosts.stream()
                 .map(host -> {
                     var mount = host.facts().symptoms().absentMounts().getFirst();
-                    return host.address() + " is healthy, and the disk for its data is not mounted: " + mount.source()
-                            + " puts " + mount.device() + " at " + mount.directory()
-                            + ". The next mount or boot hides what it holds now: if that disk is not used any more,"
-                            + " take it out of " + mount.source();
+                    return host.address() + " is healthy, but its data disk is not mounted. " + mount.source()
+                            + " lists " + mount.device() + " for " + mount.directory()
+                            + ". The next mount or reboot will hide the data that etcd uses now. If that disk is no"
+                            + " longer used, remove it from "
+                            + mount.source();
                 })
                 .toList();
     }

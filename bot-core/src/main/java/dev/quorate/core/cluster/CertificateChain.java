@@ -96,7 +96,7 @@ public record CertificateChain(List<X509Certificate> all) {
             return Optional.of("lacks the key usage digitalSignature");
         }
         if (all.stream().anyMatch(X509Certificate::hasUnsupportedCriticalExtension)) {
-            return Optional.of("has a critical extension that is not known");
+            return Optional.of("has an unknown critical extension");
         }
         var signed = all.stream()
                 .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()))
@@ -105,7 +105,7 @@ public record CertificateChain(List<X509Certificate> all) {
             return Optional.of("is signed with SHA-1 or MD5");
         }
         return signed.stream().anyMatch(one -> !one.equals(leaf()) && one.getBasicConstraints() < 0)
-                ? Optional.of("is followed by a certificate that is no authority")
+                ? Optional.of("has a certificate in its chain that is not a CA certificate")
                 : Optional.empty();
     }
 

@@ -96,7 +96,10 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                 .or(() -> checkCommonName(path, old, next))
                 .or(() -> next.until().isAfter(old.until())
                         ? Optional.empty()
-                        : faultOf(path, "ends on " + Utc.day(next.until()) + ", no later than the old certificate"));
+                        : faultOf(
+                                path,
+                                "expires on " + Utc.day(next.until())
+                                        + ", which is no later than the old certificate"));
     }
 
     private Optional<Fault> checkUnrenewedPair(KeyPair pair) {
@@ -104,8 +107,8 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         return file.chain()
                 .map(CertificateChain::until)
                 .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.RENEWAL_WINDOW)))
-                .flatMap(
-                        end -> faultOf(file.path(), "has no new certificate beside it, and its end is " + Utc.day(end)))
+                .flatMap(end -> faultOf(
+                        file.path(), "has no new certificate beside it, and its expiry date is " + Utc.day(end)))
                 .or(() -> checkContent(pair, file));
     }
 
@@ -159,7 +162,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         }
         var oldName = CertificateChain.sanitizeName(old.commonName().orElse("-"));
         var newName = CertificateChain.sanitizeName(next.commonName().orElse("-"));
-        return faultOf(path, "has the common name " + newName + " in place of " + oldName);
+        return faultOf(path, "has the common name " + newName + " instead of " + oldName);
     }
 
     /// It has to be valid by the clock of everybody who checks it.
@@ -167,7 +170,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
         var hostClocks = clusterCertificates().hosts().values().stream().map(HostCertificates::clock);
         var clocks = Stream.concat(Stream.of(seen.at()), hostClocks).sorted().toList();
         for (var link : chain.each()) {
-            var what = link.leaf().equals(chain.leaf()) ? "" : "has an intermediate authority that ";
+            var what = link.leaf().equals(chain.leaf()) ? "" : "has an intermediate CA certificate that ";
             if (link.until().isBefore(clocks.getLast())) {
                 return faultOf(path, what + "expired on " + Utc.day(link.until()));
             }
@@ -186,7 +189,7 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                 return faultOf(path, "cannot be checked, because I cannot read " + file);
             }
             if (!chain.isSignedBy(bundle.get())) {
-                return faultOf(Fault.Kind.AUTHORITY, path, "is from an authority that " + file + " does not trust");
+                return faultOf(Fault.Kind.AUTHORITY, path, "is not signed by any CA in " + file);
             }
             var end = bundle.get().reliedOnBy(List.of(chain)).until();
             if (end.isBefore(seen.at())) {
@@ -221,13 +224,13 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
                 .toList();
         return signers.isEmpty() || signers.stream().anyMatch(next::isSignedBy)
                 ? Optional.empty()
-                : faultOf(Fault.Kind.AUTHORITY, path, "is from another authority than the old certificate");
+                : faultOf(Fault.Kind.AUTHORITY, path, "is signed by a different CA than the old certificate");
     }
 
     private Optional<Fault> checkPeerRefusals() {
         return found.connections().refusedBy().stream().findFirst().map(peer -> {
-            var why = "etcd on " + peer.host()
-                    + " (see \"rejected connection\" in its log) turns away the new peer certificate of " + host;
+            var why = "etcd on " + peer.host() + " rejects the new peer certificate of " + host
+                    + " (see \"rejected connection\" in the journal on " + peer.host() + ")";
             return new Fault(Fault.Kind.PASSING, why);
         });
     }

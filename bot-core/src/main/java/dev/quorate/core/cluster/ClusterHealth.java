@@ -199,10 +199,10 @@ public sealed interface ClusterHealth permits Picture {
         }
         var status = view.get().status();
         if (status.learner() != member.learner()) {
-            return new Down("its own view of its role differs from the cluster's");
+            return new Down("it disagrees with the cluster about whether it is a learner");
         }
         if (!status.leader().equals(leader) || status.term() != term) {
-            return new Down("it follows another leader or term than the others");
+            return new Down("it reports a different leader or Raft term than the other members");
         }
         if (member.voter() && view.get().reading() instanceof EndpointView.NotCurrent(var why, _)) {
             return new Down(why);

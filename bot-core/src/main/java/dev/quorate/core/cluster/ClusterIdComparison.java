@@ -38,7 +38,7 @@ record ClusterIdComparison(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     private String explainOtherId(ClusterId id) {
-        return "its data is of cluster " + id + ", while the healthy members answer as " + cluster.id()
-                + (seen.lineage().supersedes(id, cluster.id()) ? ", an earlier id" : "");
+        return "that data belongs to cluster " + id + ", while the healthy members belong to cluster " + cluster.id()
+                + (seen.lineage().supersedes(id, cluster.id()) ? ", which is an earlier id" : "");
     }
 }

@@ -139,7 +139,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     public Remedy rescueRemedy(Address host) {
         return hasFoundedSecondCluster(host)
                 ? Remedy.diagnose(host)
-                : Remedy.ofCommand("A recovery brings its data back.", rescueCommand(host));
+                : Remedy.ofCommand("A recovery rebuilds the cluster from that data.", rescueCommand(host));
     }
 
     /// Returns an earlier observation of this cluster if its revision was higher, or its id a later one.
@@ -159,14 +159,14 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return new StartSafety(seen, StartRequest.toRejoin(host, seen)).verdict() instanceof StartVerdict.Safe;
     }
 
-    /// Describes both sides: `the healthy two hold revision 1, 10.0.1.1 has revision 298 (last written 11:32 UTC)`.
+    /// Describes both sides: `the running cluster has revision 1, while 10.0.1.1 has revision 298`.
     public String words(Address host) {
         var found = seen.data(host);
         var written = found.flatMap(DataDirectory::times)
                 .map(times -> " (last written " + time(times.written()) + ")")
                 .orElse("");
-        var both = "the healthy " + spellNumber(cluster.healthyVoters().size()) + describeClusterExtent(found) + ", "
-                + host + " has " + found.map(this::describeExtent).orElse("unknown data") + written;
+        var both = "the running cluster has " + describeClusterExtent(found) + ", while " + host + " has "
+                + found.map(this::describeExtent).orElse("unknown data") + written;
         return standing(host) instanceof Apart(var why) ? both + ", and " + why : both;
     }
 
@@ -208,10 +208,10 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
             return Optional.of("the cluster has a different write at that revision");
         }
         if (data.end().filter(end -> end.term() > cluster.term()).isPresent()) {
-            return Optional.of("its log has a later Raft term than the cluster");
+            return Optional.of("its write-ahead log has a later Raft term than the cluster");
         }
         return shared == Shared.UNKNOWN && hasAnyWrites(data) && isOlderThanAllOthers(data)
-                ? Optional.of("the healthy members' data was created after that")
+                ? Optional.of("the data of the healthy members was created after that last write")
                 : Optional.empty();
     }
 
@@ -258,31 +258,19 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private String describeClusterExtent(Optional<DataDirectory> other) {
         var byRevision =
                 cluster.revision() > 0 && other.flatMap(DataDirectory::database).isPresent();
-        var hold = Amounts.plural(cluster.healthyVoters().size(), " holds ", " hold ");
         if (!byRevision) {
-            return hold + "log index " + committedIndex();
+            return "Raft index " + committedIndex();
         }
         var byIndexToo = other.filter(data -> isAheadOfCluster(data) && !hasHigherRevision(data));
-        return hold + "revision " + cluster.revision()
-                + (byIndexToo.isPresent() ? " and log index " + committedIndex() : "");
+        return "revision " + cluster.revision() + (byIndexToo.isPresent() ? " and Raft index " + committedIndex() : "");
     }
 
     private String describeExtent(DataDirectory data) {
-        var log = data.end().map(end -> "log index " + end.commit());
+        var log = data.end().map(end -> "Raft index " + end.commit());
         var revision = data.database().map(stored -> "revision " + stored.revision());
         return isAheadOfCluster(data) && !hasHigherRevision(data) && revision.isPresent() && log.isPresent()
                 ? revision.get() + " and " + log.get()
                 : revision.or(() -> log).orElse("unreadable data");
-    }
-
-    private static String spellNumber(int members) {
-        return switch (members) {
-            case 1 -> "one";
-            case 2 -> "two";
-            case 3 -> "three";
-            case 4 -> "four";
-            default -> Integer.toString(members);
-        };
     }
 
     /// Formats a time, without the date if it is today.

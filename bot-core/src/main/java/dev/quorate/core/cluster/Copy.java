@@ -188,7 +188,7 @@ public record Copy(
         return cluster.isPresent() && other.cluster.isPresent() && !cluster.equals(other.cluster);
     }
 
-    /// For people: `revision 298, log index 310`.
+    /// For people: `revision 298 (Raft index 310)`.
     public String words() {
         return extent.words();
     }

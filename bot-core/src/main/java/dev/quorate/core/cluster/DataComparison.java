@@ -15,11 +15,11 @@ public sealed interface DataComparison {
     record Equal(int members, long revision, Optional<String> unhashed) implements DataComparison {
         public String words() {
             if (members == 1) {
-                return "one voter is healthy, at revision " + revision + ": there is nothing to compare it with";
+                return "the only healthy member is at revision " + revision + ", so there is nothing to compare";
             }
-            return unhashed.map(why -> members + " voters have the same revision, " + revision
+            return unhashed.map(why -> members + " members have the same revision, " + revision
                             + "; their hashes were not compared: " + why)
-                    .orElse(members + " voters hold the same data at revision " + revision);
+                    .orElse(members + " members hold the same data at revision " + revision);
         }
     }
 
@@ -56,11 +56,13 @@ public sealed interface DataComparison {
         public String words() {
             var odd = odd();
             var who = odd.isEmpty()
-                    ? "the voters hold different data and no majority agrees"
+                    ? "the members hold different data and no majority agrees"
                     : joinHosts(odd) + Amounts.plural(odd.size(), " holds", " hold")
                             + " different data from the majority";
             return who + ": " + groups.stream().map(Group::words).collect(Collectors.joining("; "))
-                    + furthest().map(most -> "; " + most.where() + " has more").orElse("");
+                    + furthest()
+                            .map(most -> "; " + "the newest data is on " + most.where())
+                            .orElse("");
         }
 
         /// What a person can do about it, in whole sentences.
@@ -68,20 +70,23 @@ public sealed interface DataComparison {
             var odd = odd();
             if (odd.isEmpty()) {
                 return Remedy.unlessDiagnosed(
-                                BotCommand.DIAGNOSE + " shows what each has, and how to keep the data of one.")
+                                BotCommand.DIAGNOSE + " shows the data of each member, and how to keep the right copy.")
                         .withCaution("Do not remove or replace any member yet.");
             }
             var most = furthest().filter(group -> odd.contains(group.members().getFirst()));
             if (most.isEmpty()) {
                 var replace = BotCommand.replace(odd.getFirst().address());
-                return Remedy.ofCommand("Give it the data of the majority. Its own is set aside.", replace);
+                return Remedy.ofCommand(
+                        "Replace " + odd.getFirst().where()
+                                + ", so that it gets the data of the majority. Its own data is kept as a backup.",
+                        replace);
             }
             var recover = BotCommand.recover(most.get().members().getFirst().address());
-            return Remedy.byHand("First save what only " + most.get().where()
-                            + " has, because those writes may have been acknowledged: run `etcdctl"
-                            + " snapshot save` against its endpoint. Replace it only if you know that"
-                            + " the majority is right.")
-                    .thenCommand("To go on from its data, stop etcd there first.", recover);
+            return Remedy.byHand("Some writes exist only on " + most.get().where()
+                            + ", and clients may have seen them succeed. Save them first: run `etcdctl"
+                            + " snapshot save` against that endpoint. Replace that member only if you know"
+                            + " that the majority has the right data.")
+                    .thenCommand("To rebuild the cluster from that member's data, stop etcd there first.", recover);
         }
 
         public String instead() {
@@ -136,7 +141,7 @@ public sealed interface DataComparison {
         var furthest = MemberData.furthest(all);
         var voters = health.voters().size();
         if (furthest.isEmpty()) {
-            return new Open("no healthy voter reports its revision");
+            return new Open("no healthy member reports its revision");
         }
         var byRevision = MemberData.groupByRevision(all);
         if (byRevision.size() == 1) {
@@ -171,7 +176,7 @@ public sealed interface DataComparison {
         }
         var hashed = collectHashes(all);
         if (hashed.stream().map(DataHash.Hashed::revision).distinct().count() > 1) {
-            var changing = "clients write while the keys are read";
+            var changing = "clients wrote while I read the keys";
             return old ? new Equal(all.size(), revision, Optional.of(changing)) : new Open(changing);
         }
         if (hashed.stream().map(DataHash.Hashed::compactRevision).distinct().count() > 1) {

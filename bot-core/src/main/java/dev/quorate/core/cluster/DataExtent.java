@@ -49,11 +49,12 @@ public record DataExtent(long revision, long atMost, long term, long index) {
     /// For people: `revision 298`, or the index where no revision is known.
     public String words() {
         if (revision == 0) {
-            return "log index " + index;
+            return "Raft index " + index;
         }
         if (atMost == Long.MAX_VALUE) {
-            return "revision " + revision + " at least";
+            return "revision " + revision + " or higher";
         }
-        return "revision " + revision + (atMost > revision ? " to " + atMost : "") + ", log index " + index;
+        var known = atMost > revision ? "a revision between " + revision + " and " + atMost : "revision " + revision;
+        return known + " (Raft index " + index + ")";
     }
 }

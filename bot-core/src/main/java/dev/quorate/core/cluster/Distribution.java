@@ -20,7 +20,8 @@ public enum Distribution {
     K0S("k0s", "`k0s etcd leave --peer-address ADDRESS`", "`k0s restore ARCHIVE` with an archive of `k0s backup`"),
     TALOS(
             "Talos",
-            "`talosctl -n NODE etcd leave`, or if it is broken by `talosctl -n HEALTHY-NODE etcd remove-member ID`",
+            "`talosctl -n NODE etcd leave`, or, if the node is broken, with `talosctl -n HEALTHY-NODE etcd"
+                    + " remove-member ID`",
             "`talosctl -n NODE bootstrap --recover-from=DB --recover-skip-hash-check` with a copy of that node's"
                     + " /var/lib/etcd/member/snap/db",
             "`talosctl -n NODE bootstrap --recover-from=SNAPSHOT`"),
@@ -32,7 +33,7 @@ public enum Distribution {
     OPENSHIFT(
             "OpenShift",
             "the procedure \"Replacing an unhealthy etcd member\"",
-            "`/usr/local/bin/quorum-restore.sh` on that node, where its release has it,",
+            "`/usr/local/bin/quorum-restore.sh` on that node, if its release has that script,",
             "`/usr/local/bin/cluster-restore.sh FOLDER` with a backup of `cluster-backup.sh`");
 
     private final String word;
@@ -86,7 +87,7 @@ public enum Distribution {
     }
 
     public String changingMembers() {
-        return "A node that joins its control plane becomes a member; one leaves by " + removeCommand
+        return "A node becomes a member when it joins the control plane. Remove a member with " + removeCommand
                 + ". Keep a copy of that node's data first: I have not checked that the other members have all of it.";
     }
 
@@ -100,17 +101,19 @@ public enum Distribution {
             return "Repair that node by hand, and start its service there. etcd starts with it.";
         }
         if (runbook.equals("renew-certificates")) {
-            return "It makes etcd's certificates itself. Rotate them as its manual says.";
+            return word + " creates etcd's certificates itself. Rotate them as its manual says.";
         }
         if (!quorum) {
             return "If most members are gone for good: "
                     + describeManualRecovery(runbook.equals("restore-cluster") ? restoreCommand : recoverCommand);
         }
         return switch (runbook) {
-            case "restart-member" -> "It restarts etcd with its node: reboot that one, while all others are healthy.";
+            case "restart-member" ->
+                word + " restarts etcd together with its node. Reboot that node while all others are healthy.";
             case "restart-members" ->
-                "It restarts etcd with its node: reboot one node at a time, the leader's last, and go on when all are"
-                        + " healthy.";
+                word
+                        + " restarts etcd together with its node. Reboot one node at a time, the leader last, and wait"
+                        + " until all are healthy before the next.";
             case "recover-cluster" -> "The cluster has its quorum, so there is nothing to recover.";
             case "restore-cluster" ->
                 "The cluster has its quorum, and a restore loses all that was written since the snapshot. "
@@ -120,8 +123,8 @@ public enum Distribution {
     }
 
     private static String describeManualRecovery(String command) {
-        return "First copy etcd's data on every node to a safe place, and find the newest. Then use " + command
-                + " as its manual says. The manual has you delete etcd's data on the other nodes, and may want the data"
-                + " directory of that node empty too.";
+        return "First copy etcd's data on every node to a safe place, and find the newest copy. Then use " + command
+                + " as the distribution's manual says. That procedure deletes etcd's data on the other nodes, and may"
+                + " also need an empty data directory on the node where you run it.";
     }
 }

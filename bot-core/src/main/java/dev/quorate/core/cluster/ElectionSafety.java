@@ -49,9 +49,10 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .findFirst();
         if (runningHost.isPresent()) {
             return refuseStart(
-                    "etcd runs on " + runningHost.get() + " again, and would disturb a cluster of one.",
+                    "etcd runs on " + runningHost.get()
+                            + " again. It would interfere with the single-member cluster that the recovery creates.",
                     Remedy.unlessDiagnosed(
-                            "Ask `diagnose`, because that member's data may make the recovery needless."));
+                            "Ask `diagnose`, because that member's data may make the recovery unnecessary."));
         }
         var withLog = relevantHosts().filter(host -> !host.equals(start.host()) && hasWal(host));
         var others = Copy.furthestFirst(withLog.toList(), host -> Copy.on(host, seen));
@@ -64,7 +65,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
             if (theirs.get().isAheadOf(own.get())) {
                 var both = theirs.get().words() + ", against " + own.get().words();
                 return adviseRecovery(
-                        other, start.host(), other + " holds more than " + start.host() + ": " + both + ".");
+                        other, start.host(), other + " has newer data than " + start.host() + ": " + both + ".");
             }
         }
         return own.flatMap(this::checkDiskRollback);
@@ -78,9 +79,9 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(own))
                 .findFirst()
                 .flatMap(copy -> refuseStart(
-                        "The data on " + start.host() + " has gone back to " + own.words() + ". Its backup in "
-                                + copy.path() + " has revision " + copy.revision() + ".",
-                        Remedy.byHand("That puts the backup in its place. Then ask `diagnose`.")));
+                        "The data on " + start.host() + " is older than it was: it now has " + own.words()
+                                + ". Its backup in " + copy.path() + " has revision " + copy.revision() + ".",
+                        Remedy.byHand("That restores the data from the backup. Then ask `diagnose`.")));
     }
 
     /// Returns another host on which etcd is started as the same member.
@@ -119,7 +120,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .flatMap(other -> adviseRecovery(
                         (furthest.copy().isAheadOf(own.copy()) ? furthest : own).host(),
                         own.host(),
-                        own.describe() + ", but " + other.describe() + ". An election could overwrite the rest."));
+                        own.describe() + ", but " + other.describe() + ". If etcd starts on " + own.host() + ", "
+                                + other.host() + " could become leader and overwrite the newer data."));
     }
 
     /// While data grows there is a quorum that the bot cannot reach, and readings of different moments prove no lack.
@@ -133,8 +135,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 var source = all.getFirst().copy().isAheadOf(further.copy()) ? all.getFirst() : further;
                 var behind = (lacking.isEmpty() ? List.of(own) : lacking)
                         .stream().map(Voter::describe).collect(Collectors.joining(", and "));
-                var why = further.describe() + ", but " + behind
-                        + ". A start could elect a leader that lacks the difference.";
+                var why = further.describe() + ", but " + behind + ". If etcd starts on " + own.host()
+                        + ", a member with older data could become leader, and the newer writes would be lost.";
                 return adviseRecovery(source.host(), own.host(), why);
             }
         }
@@ -163,9 +165,9 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         var started = unread.stream().filter(this::isStarted).findFirst();
         if (started.isPresent()) {
             return Optional.of(new StartVerdict.Unknown(
-                    "etcd is started on " + started.get() + ", and I cannot read how far its data goes.",
+                    "etcd is started on " + started.get() + ", and I cannot read the revision of its data.",
                     Remedy.unlessDiagnosed(
-                            "Ask again. If that stays so, ask " + BotCommand.diagnose(started.get()) + ".")));
+                            "Ask again. If the answer is the same, ask " + BotCommand.diagnose(started.get()) + ".")));
         }
         var intact = read.stream().filter(voter -> !voter.forgot()).toList();
         var witnesses = intact.stream()
@@ -181,7 +183,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         var kind = forgetful.get().copy().extent().revision() <= 1 ? "empty" : "older";
         var stop = seen.unit(host).map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd");
         return refuseStart(
-                host + " would vote with " + kind + " data, and " + unread.getFirst() + " may hold the newest.",
+                host + " would vote with " + kind + " data, and " + unread.getFirst()
+                        + " may have the newest data. A start could lose that data.",
                 Remedy.byHand("Run `" + stop + "` on " + host + ".")
                         .thenCommand("Then start etcd on " + start.host() + ".", BotCommand.start(start.host())));
     }
@@ -202,8 +205,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         var startsLast = !isRejoin() && isMajority(others.size());
         return isOlder && !startsLast
                 ? refuseStart(
-                        "The data of all started members was created after the last write on " + own.host()
-                                + ". They may have begun empty.",
+                        "All other started members created their data directories after the last write on " + own.host()
+                                + ". They may have started empty, and could overwrite the data on " + own.host() + ".",
                         Remedy.diagnose().withCaution("Keep etcd stopped on " + own.host() + ", and delete nothing."))
                 : Optional.empty();
     }
@@ -219,8 +222,9 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         return adviseRecovery(
                 furthest.host(),
                 own.host(),
-                "The data on " + own.host() + " was created after the last write on " + furthest.host()
-                        + ", and has less. It may hold writes of another history.");
+                "The data directory on " + own.host() + " was created after the last write on " + furthest.host()
+                        + ", but lacks some writes of that member. " + own.host()
+                        + " may have started empty and accepted other writes, which a start could lose.");
     }
 
     private boolean wasCreatedAfterLastWrite(Voter newer, Voter older) {
@@ -237,10 +241,11 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                         .filter(voter -> Copy.of(earlier, seen.lineage()).isAheadOf(voter.copy()))
                         .count()))
                 .flatMap(earlier -> refuseStart(
-                        "The cluster had revision " + earlier.revision()
-                                + ". A start would give a majority to members that have less.",
-                        Remedy.byHand(
-                                "Bring back the member with the newest data first. `diagnose` shows what each has.")));
+                        "The cluster had revision " + earlier.revision() + ". If etcd starts on " + start.host()
+                                + ", members with older data would form a majority, and the newer writes would"
+                                + " be lost.",
+                        Remedy.byHand("Bring back the member with the newest data first. `diagnose` shows the"
+                                + " revision of each member.")));
     }
 
     /// An unobserved host may run an empty member. That matters while no visible voter has the furthest data.
@@ -253,8 +258,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         }
         Predicate<Copy> isMissed =
                 copy -> voting.stream().allMatch(voter -> voter.copy().lacksCommittedOf(copy));
-        var doubt = ". I cannot see " + unobserved.getFirst() + ", which may run without its data and elect "
-                + own.host() + ".";
+        var doubt = ". I cannot reach " + unobserved.getFirst() + ". If it runs without its data, it could elect "
+                + own.host() + " as leader, and the newer writes would be lost.";
         return all.stream()
                 .filter(further -> isMissed.test(further.copy()))
                 .findFirst()

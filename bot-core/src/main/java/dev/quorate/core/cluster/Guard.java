@@ -51,7 +51,7 @@ public final class Guard {
         }
 
         public Objection(Reason reason, String why) {
-            this(reason, why, Remedy.unlessDiagnosed("Ask `diagnose` what is wrong, and repair that. Then ask again."));
+            this(reason, why, Remedy.unlessDiagnosed("Ask `diagnose`, and fix what it finds. Then ask again."));
         }
 
         /// For runbooks that name a reason by its code. New ones name the reason.
@@ -100,9 +100,10 @@ public final class Guard {
             return Optional.empty();
         }
         var silent = now.downVoters().stream().map(Member::where).toList();
-        var why = "The cluster serves, but I cannot count its quorum: " + String.join(" and ", silent)
+        var why = "The cluster serves clients, but I cannot confirm its quorum: " + String.join(" and ", silent)
                 + Amounts.plural(silent.size(), " does", " do") + " not answer me.";
-        var remedy = Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.");
+        var remedy = Remedy.beforeAskingAgain(
+                "Do not stop any member. Check the network from my machine to the members' client ports.");
         return Optional.of(new Objection(Reason.NO_QUORUM, why, remedy));
     }
 
@@ -112,11 +113,11 @@ public final class Guard {
         var during = arithmetic.during(change);
 
         if (during.voters() == 0) {
-            return refuseChange(Reason.LOSES_QUORUM, "That would remove the last voter.");
+            return refuseChange(Reason.LOSES_QUORUM, "That would remove the last voting member.");
         }
         if (!during.holds()) {
-            var left = "only " + during.healthy() + " of " + during.voters()
-                    + " voters would be healthy, and a quorum needs " + during.majority() + ".";
+            var left = "only " + during.healthy() + " of " + Amounts.count(during.voters(), "member")
+                    + " would be up, and a quorum needs " + during.majority() + ".";
             return change instanceof Change.Stop && before.voters() <= 2
                     ? refuseChange(Reason.OUTAGE, "That would cause an outage: " + left)
                     : Optional.of(
@@ -125,7 +126,7 @@ public final class Guard {
         if (change instanceof Change.RemoveMember(var id) && removesHealthyWhileDegraded(id, arithmetic)) {
             return Optional.of(objectToMissingVotes(
                     Reason.SPENDS_VOTE,
-                    "That would remove a healthy voter while another one is down: " + before.tally() + ".",
+                    "That would remove a healthy member while another one is down: " + before.tally() + ".",
                     now));
         }
         return Optional.empty();
@@ -153,13 +154,15 @@ public final class Guard {
         }
         return switch (change) {
             case Change.Stop(var id) ->
-                (id.equals(now.leader()) && canTransferLeadership(now)) ? requireLeaderMove(id) : Optional.empty();
-            case Change.RemoveMember(var id) -> id.equals(now.leader()) ? requireLeaderMove(id) : Optional.empty();
+                (id.equals(now.leader()) && canTransferLeadership(now)) ? requireLeaderMove(id, now) : Optional.empty();
+            case Change.RemoveMember(var id) -> id.equals(now.leader()) ? requireLeaderMove(id, now) : Optional.empty();
             case Change.MoveLeader(_, var to) ->
                 now.member(to).filter(Member::voter).filter(now::healthy).isPresent()
                         ? Optional.empty()
                         : refuseChange(
-                                Reason.LEADER, "Member " + to + " is not a healthy voter, so it cannot become leader.");
+                                Reason.LEADER,
+                                describeMember(to, now)
+                                        + " is not a healthy voting member, so it cannot become leader.");
             case Change.AddLearner _, Change.AddVoter _, Change.Promote _ -> Optional.empty();
         };
     }
@@ -169,8 +172,12 @@ public final class Guard {
         return !now.isAll(Generation.V2);
     }
 
-    private static Optional<Objection> requireLeaderMove(MemberId id) {
-        return refuseChange(Reason.LEADER, "Member " + id + " is the leader. Leadership has to move first.");
+    private static Optional<Objection> requireLeaderMove(MemberId id, ClusterHealth.Clear now) {
+        return refuseChange(Reason.LEADER, describeMember(id, now) + " is the leader. Leadership has to move first.");
+    }
+
+    private static String describeMember(MemberId id, ClusterHealth.Clear now) {
+        return now.member(id).map(Member::where).orElseGet(id::hex);
     }
 
     private static Optional<Objection> checkAlarms(Change.Guarded change, ClusterHealth.Clear now) {
@@ -179,7 +186,7 @@ public final class Guard {
                 .filter(alarm -> alarm.kind() != Alarm.Kind.CORRUPT || !removesDivergentMember(change, now))
                 .findFirst()
                 .map(alarm -> {
-                    var where = alarm.member().isNobody() ? "the whole cluster" : "member " + alarm.member();
+                    var where = alarm.member().isNobody() ? "the whole cluster" : describeMember(alarm.member(), now);
                     var why = "The alarm " + alarm.kind() + " is raised on " + where + ".";
                     var freeSpace = Remedy.ofCommand(BotCommand.FREE_SPACE).thenAskAgain();
                     var isFull = alarm.kind() == Alarm.Kind.NOSPACE;
@@ -210,7 +217,7 @@ public final class Guard {
                                 odd.where() + " is not part of the majority that holds the same data.",
                                 BotCommand.replace(odd.address()))
                         .thenAskAgain())
-                .orElse(Remedy.beforeAskingAgain("All voters hold the same data now. Run `etcdctl alarm disarm`."));
+                .orElse(Remedy.beforeAskingAgain("All members hold the same data now. Run `etcdctl alarm disarm`."));
     }
 
     /// A full database blocks adding a member, but not removing one. With corrupt data, no member can be trusted.
@@ -263,7 +270,7 @@ public final class Guard {
                 .findFirst()
                 .map(member -> objectToUnfinished(
                         member,
-                        "Voter " + member.id() + " at " + member.where()
+                        "The member at " + member.where()
                                 + " was added but has never started. It still counts toward the quorum."));
     }
 
@@ -278,8 +285,7 @@ public final class Guard {
                 .findFirst()
                 .map(member -> objectToUnfinished(
                         member,
-                        "The learner " + member.id() + " at " + member.where()
-                                + " is not a voter yet. I add one member at a time."));
+                        "The learner at " + member.where() + " is not a voter yet. I add one member at a time."));
     }
 
     private static Optional<Objection> checkPromotion(Change.Guarded change, ClusterHealth.Clear now) {
@@ -288,7 +294,7 @@ public final class Guard {
                         .filter(member -> !now.healthy(member))
                         .map(member -> new Objection(
                                 Reason.SPENDS_VOTE,
-                                "The learner " + member.id() + " at " + member.where()
+                                "The learner at " + member.where()
                                         + " does not answer. Promoting it would add a voter that is down."))
                 : Optional.empty();
     }
@@ -307,7 +313,7 @@ public final class Guard {
         var running = versions.stream().distinct().map(Version::toString).collect(Collectors.joining(" and "));
         return Optional.of(new Objection(
                 Reason.UPGRADE,
-                "The members run different minor versions, " + running + ": an upgrade is under way.",
+                "The members run different minor versions, " + running + ". An upgrade is in progress.",
                 Remedy.beforeAskingAgain("Finish the upgrade or roll it back. `health` shows each member's version.")));
     }
 

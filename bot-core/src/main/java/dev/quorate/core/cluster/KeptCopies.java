@@ -75,28 +75,31 @@ public record KeptCopies(ClusterState seen) {
 
     /// Returns warnings for a plan after which the cluster continues from this copy.
     public List<String> warnings(Copy kept) {
-        var start = "WARNING: This plan keeps the data up to revision "
-                + kept.extent().atMost() + " at most, but ";
+        var start = "WARNING: This plan keeps no writes after revision "
+                + kept.extent().atMost() + ", but ";
         var warnings = new ArrayList<String>();
         snapshotsAheadOf(kept)
                 .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.formatTime(snapshot.at(), seen)
                         + " has " + describeRevision(Copy.of(snapshot, seen.lineage()), kept) + ". "
                         + BotCommand.restore(snapshot)
-                        + " may lose less."));
+                        + " may lose fewer writes."));
         Copy.furthestFirst(seen.aside(), copy -> Optional.of(Copy.of(copy, seen.lineage()))).stream()
                 .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(kept))
                 .findFirst()
                 .ifPresent(copy -> warnings.add(start + copy.path() + " on " + copy.host() + " has "
                         + describeRevision(Copy.of(copy, seen.lineage()), kept)
-                        + ". To go on from that instead, stop etcd on every host and rename each `member`"
-                        + " directory that is there. Then rename that copy to `member`, and ask "
+                        + ". To use that copy instead, stop etcd on every host, and move each existing `member`"
+                        + " directory aside. Then rename the copy to `member`, and ask "
                         + BotCommand.recover(copy.host()) + "."));
         seen.before()
                 .filter(then -> Copy.of(then, seen.lineage()).isAheadOf(kept))
                 .ifPresent(then -> warnings.add(start + "I saw " + describeRevision(Copy.of(then, seen.lineage()), kept)
                         + " at "
                         + Copies.formatTime(then.at(), seen)
-                        + (setAside().isEmpty() ? "." : ". First look at " + String.join(", ", setAside()) + ".")));
+                        + (setAside().isEmpty()
+                                ? "."
+                                : ". First check whether one of these backups has newer data: "
+                                        + String.join(", ", setAside()) + ".")));
         return warnings;
     }
 

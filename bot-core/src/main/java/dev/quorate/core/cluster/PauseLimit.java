@@ -37,6 +37,6 @@ public enum PauseLimit {
 
     /// A sentence without its period.
     public String describe() {
-        return effect + " after " + seconds + " s";
+        return effect + " after " + Amounts.duration(Duration.ofSeconds(seconds));
     }
 }

@@ -17,9 +17,9 @@ public record RaftLogReplay(long databaseBytes, long logBytes, long peakBytes) {
 
     /// For people who let a member join by hand.
     private static final String REPLAY_WARNING =
-            "The new member may replay the whole raft log, outgrow its quota and raise NOSPACE. To prevent that, start"
-                    + " it with quota-backend-bytes=-1. Once it votes, defragment it, and restart it with its usual"
-                    + " quota.";
+            "The new member may replay the whole Raft log, exceed its quota and raise the NOSPACE alarm. To prevent"
+                + " that, start it with quota-backend-bytes=-1. Once it is a voting member, defragment it, and restart"
+                + " it with its usual quota.";
 
     /// The largest default of snapshot-count. A running member may not have read a smaller setting yet.
     private static final long SNAPSHOT_COUNT = 100_000;

@@ -36,7 +36,8 @@ public final class Repairs {
                 unit.settingsFiles().forEach(file -> found.add(host.address() + ": " + file.path()));
                 if (unit.forcesNewCluster()) {
                     found.add(host.address()
-                            + ": force-new-cluster is set; its next restart would throw every other member out");
+                            + ": force-new-cluster is set; the next restart of etcd there would remove all"
+                            + " other members");
                 }
             });
         }

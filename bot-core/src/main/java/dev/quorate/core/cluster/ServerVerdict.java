@@ -38,7 +38,7 @@ public final class ServerVerdict {
     private static Optional<String> checkLearnerLimit(ClusterHealth.Clear now) {
         return now.learners().isEmpty()
                 ? Optional.empty()
-                : Optional.of("etcd will refuse it: there is a learner already.");
+                : Optional.of("etcd will refuse this change, because the cluster already has a learner.");
     }
 
     private static Optional<String> checkAdd(ClusterHealth.Clear now) {
@@ -48,8 +48,8 @@ public final class ServerVerdict {
         var needed = strictest.addsWithQuorumOnly() ? new Quorum(voters + 1, 0).majority() : voters;
         return voters == 1 || connected >= needed || skipsReconfigCheck(now)
                 ? Optional.empty()
-                : Optional.of("etcd " + strictest + " will refuse an add: " + connected + " of " + voters
-                        + " voters are connected, it wants " + needed + ".");
+                : Optional.of("etcd " + strictest + " will refuse to add a member: "
+                        + now.quorum().tally() + ", and it requires " + needed + ".");
     }
 
     private static Optional<String> checkStartedMembers(ClusterHealth.Clear now) {
@@ -57,7 +57,7 @@ public final class ServerVerdict {
         var needed = new Quorum(now.voters().size() + 1, 0).majority();
         return now.voters().size() == 1 || started >= needed || skipsReconfigCheck(now)
                 ? Optional.empty()
-                : Optional.of("etcd will refuse it: not enough started members.");
+                : Optional.of("etcd will refuse this change, because there are not enough started members.");
     }
 
     private static Optional<String> checkRemove(MemberId id, ClusterHealth.Clear now) {
@@ -71,27 +71,31 @@ public final class ServerVerdict {
                 .filter(Member::started)
                 .count();
         if (left == 0 || startedLeft < new Quorum(left, 0).majority()) {
-            return Optional.of("etcd will refuse it: not enough started members would be left.");
+            return Optional.of("etcd will refuse this change, because not enough started members would be left.");
         }
         var active = now.healthyVoters().size();
         return !now.healthy(target.get()) || active - 1 >= new Quorum(left, 0).majority()
                 ? Optional.empty()
-                : Optional.of("etcd will refuse it: unhealthy cluster.");
+                : Optional.of(
+                        "etcd will refuse this change with \"unhealthy cluster\", because too few members would be"
+                                + " up.");
     }
 
     /// Only the leader knows a learner's progress. To be safe, a learner that does not answer is assumed to lag. One
     /// that answers catches up in moments, so the run waits for that instead of predicting it.
     private static Optional<String> checkPromote(Member member, ClusterHealth.Clear now) {
         if (member.voter()) {
-            return Optional.of("etcd will refuse it: it is a voter, and only a learner is promoted.");
+            return Optional.of("etcd will refuse the promotion, because that member is already a voter.");
         }
         if (!now.healthy(member)) {
-            return Optional.of("etcd will refuse it: a learner that does not answer is not in sync with the leader.");
+            return Optional.of(
+                    "etcd will refuse the promotion: the learner does not answer, so it is not in sync with the"
+                            + " leader.");
         }
         var started = now.voters().stream().filter(Member::started).count();
         return started + 1 >= new Quorum(now.voters().size() + 1, 0).majority()
                 ? Optional.empty()
-                : Optional.of("etcd will refuse it: not enough started members.");
+                : Optional.of("etcd will refuse this change, because there are not enough started members.");
     }
 
     /// Returns the strictest version, because any healthy member may serve the call: the oldest that requires every

@@ -32,7 +32,7 @@ public final class SnapshotCatalog {
     public enum Flaw {
         DAMAGED("it is damaged"),
         OTHER_CLUSTER("it has a cluster id that I do not expect"),
-        BEFORE_RESTORE("I saved it right before a restore, of the data that was to be replaced"),
+        BEFORE_RESTORE("it is the backup that I saved just before a restore, so it holds the data that was replaced"),
         REPLACED("a restore has replaced its data"),
         BAD_DATA("a plan saved it after the data was lost or corrupted"),
         EMPTY("it has no keys");

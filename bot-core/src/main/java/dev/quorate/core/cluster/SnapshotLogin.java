@@ -24,7 +24,7 @@ public sealed interface SnapshotLogin {
             return switch (cause) {
                 case NO_CREDENTIALS -> "the snapshot has authentication enabled, and I have no user and password";
                 case NO_SUCH_USER -> "the snapshot has authentication enabled, and lacks my user " + user;
-                case OTHER_PASSWORD -> "the snapshot has another password for my user " + user;
+                case OTHER_PASSWORD -> "the snapshot has a different password for my user " + user;
                 case NOT_ROOT -> "my user " + user + " does not have the role root in the snapshot";
             };
         }
@@ -44,8 +44,9 @@ public sealed interface SnapshotLogin {
             case NotNeeded(var neededNow) ->
                 neededNow ? Optional.of("Authentication is disabled in this snapshot.") : Optional.empty();
             case Unchecked _ -> Optional.of("I have not checked my password against this snapshot.");
-            case Works _ -> Optional.of("My login works after a restore.");
-            case Fails fails -> Optional.of("I could not log in after a restore: " + fails.describeCause() + ".");
+            case Works _ -> Optional.of("My etcd login will work after a restore.");
+            case Fails fails ->
+                Optional.of("I would not be able to log in to etcd after a restore: " + fails.describeCause() + ".");
         };
     }
 }

@@ -81,7 +81,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             }
             return start.kind() == Kind.NEW_MEMBER && !hasRunAsVoter()
                     ? checkListedAsNew()
-                    : refuseForLostData(data.path() + " on " + host() + " holds no data of any member.");
+                    : refuseForLostData(data.path() + " on " + host() + " holds no etcd data.");
         }
         var wal = data.wal().get();
         return checkIdentity(wal).or(() -> switch (start.kind()) {
@@ -133,8 +133,9 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 ? Optional.empty()
                 : Optional.of(new StartVerdict.Unknown(
                         "The cluster has no quorum, and I cannot see that all running members expect " + host()
-                                + " as a new member. It could take the place of an earlier voter, without its data.",
-                        Remedy.unlessDiagnosed("Bring back the quorum first. Ask `diagnose`.")));
+                                + " as a new member. It could start under the id of an earlier member, without that"
+                                + " member's data.",
+                        Remedy.unlessDiagnosed("The cluster needs its quorum first. Ask `diagnose`.")));
     }
 
     private boolean isAnswering(Address host) {
@@ -176,15 +177,15 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     private Optional<StartVerdict> checkNotEmptied(DataDirectory data, HostView.WalIdentity wal) {
         return new ElectionSafety(seen, start, wal.cluster()).hasBootstrappedAgain(data)
-                ? refuseForLostData(
-                        "The data on " + host() + " is empty: etcd has begun anew there under the member's old id.")
+                ? refuseForLostData("The data on " + host()
+                        + " is gone: etcd started there with an empty data directory, under the member's old id.")
                 : Optional.empty();
     }
 
     private Optional<StartVerdict> checkNotCopied(DataDirectory data) {
         return data.times().filter(DataTimes::isOfACopy).isPresent()
-                ? refuseForLostData("The data on " + host()
-                        + " was copied there, and may lack writes that the member has acknowledged.")
+                ? refuseForLostData(
+                        "The data on " + host() + " is a copy that somebody put there, and may lack recent writes.")
                 : Optional.empty();
     }
 
@@ -206,8 +207,8 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                         copies.rescueRemedy(host()).withCaution("Keep etcd stopped on " + host() + "."));
             case Copies.Unsure _ ->
                 refuseStart(
-                        "I cannot tell whether the cluster has all data of " + host()
-                                + ": it has compacted that revision.",
+                        "I cannot tell whether the cluster has all writes of " + host()
+                                + ", because the cluster has compacted the revision that I would compare.",
                         Remedy.unlessDiagnosed(BotCommand.diagnose(host()) + " says how to find out.")
                                 .withCaution("Keep etcd stopped there."));
             case Copies.Ruined _, Copies.Unread _ -> unreadDataVerdict();
@@ -241,7 +242,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
         var remedy = hasQuorum ? Remedy.ofCommand(BotCommand.replace(host())) : Remedy.diagnose();
         return refuseStart(
-                why + " The member would vote without knowing what it has acknowledged.",
+                why + " If etcd starts there, it could help to elect a leader that lacks committed writes.",
                 remedy.withCaution("Keep etcd stopped there."));
     }
 
@@ -251,8 +252,9 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     static Optional<StartVerdict> unreadDataVerdict(Address host) {
         return Optional.of(new StartVerdict.Unknown(
-                "I cannot read how far the data on " + host + " goes.",
-                Remedy.unlessDiagnosed("Ask again. If that stays so, ask " + BotCommand.diagnose(host) + ".")));
+                "I cannot read the revision of the data on " + host + ".",
+                Remedy.unlessDiagnosed(
+                        "Ask again. If the answer is the same, ask " + BotCommand.diagnose(host) + ".")));
     }
 
     static Optional<StartVerdict> adviseRecovery(Address source, Address stopped, String why) {

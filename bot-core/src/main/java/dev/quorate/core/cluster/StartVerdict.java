@@ -8,13 +8,14 @@ public sealed interface StartVerdict {
     /// The start is safe, and it ends an upgrade: afterwards the minor version of `from` no longer starts.
     record Final(Address host, Version from, Version to) implements StartVerdict {
         public String why() {
-            return "etcd " + to + " is installed on " + host + ", and I see no other member that stays on "
-                    + VersionStep.line(from) + ". A start there makes the upgrade to " + VersionStep.line(to)
-                    + " final, and " + VersionStep.line(from) + " no longer starts afterwards.";
+            return "etcd " + to + " is installed on " + host + ", and I see no other member that still runs "
+                    + VersionStep.line(from) + ". Starting etcd there makes the upgrade to " + VersionStep.line(to)
+                    + " final: you cannot go back to " + VersionStep.line(from) + " afterwards.";
         }
 
         public String instead() {
-            return "To keep the way back, first install etcd " + VersionStep.line(from) + " on " + host + " again.";
+            return "To keep a rollback possible, first install etcd " + VersionStep.line(from) + " on " + host
+                    + " again.";
         }
     }
 

@@ -23,7 +23,10 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
             return Optional.empty();
         }
         var silent = new EndpointView.Silent(
-                view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, "it runs a cluster of its own");
+                view.endpoint(),
+                view.evidence(),
+                EndpointView.Silence.OTHER,
+                "it runs as a separate single-member cluster");
         var rest = seen.with(seen.endpoints().stream()
                 .map(one -> one.equals(view) ? silent : one)
                 .toList());

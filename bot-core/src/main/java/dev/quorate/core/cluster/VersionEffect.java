@@ -23,64 +23,64 @@ public enum VersionEffect {
     RESTART_PANICS(
             Moment.ANY_TIME,
             "3.6.0 to 3.6.3",
-            "may panic at its next start once a promoted member was removed",
+            "may panic at its next start if a member that joined as a learner has been removed",
             "install 3.6.4 or newer on every member before you restart one",
             "etcd-io/etcd#20340"),
     ADD_WANTS_EVERYBODY(
             Moment.CHANGING_MEMBERS,
             "up to 3.5.29, 3.6.0 to 3.6.10",
-            "refuses to add a member while a voter is down",
+            "refuses to add a member while another voting member is down",
             "remove the dead member first, as `replace member` does",
             "etcd-io/etcd#21640"),
     LEARNER_PANICS(
             Moment.CHANGING_MEMBERS,
             "3.5, 3.6",
             "may panic on a learner that rejoins a cluster it was removed from",
-            "none is known: its log says `is out of range`",
+            "no workaround is known. The learner's journal shows `is out of range`",
             "etcd-io/etcd#21178"),
     LEARNER_LEAVES(
             Moment.CHANGING_MEMBERS,
             "3.6",
             "may let a learner leave the cluster by itself after it received the data",
-            "none is known: its log says that it was removed",
+            "no workaround is known. The learner's journal says that it was removed",
             "etcd-io/etcd#21610"),
     STATUS_PANICS(
             Moment.CHANGING_MEMBERS,
             "3.5.0 and newer",
-            "may end a member that is being removed with a panic instead of a clean exit",
-            "none is needed: it has left, and the others go on",
+            "may panic, instead of exiting cleanly, on a member that is being removed",
+            "no action is needed. The member has left, and the others keep running",
             "etcd-io/etcd#21966"),
     LONE_START_FORGETS_LOG(
             Moment.STARTING_ALONE,
             "3.4, 3.5.0 to 3.5.21, 3.6.0",
-            "keeps data after a start with `--force-new-cluster` that its log no longer has, and a member that joins"
-                    + " by log lacks it",
-            "give joiners the database with `--snapshot-count=1`, and write until a write comes through, as `recover"
-                    + " cluster` does",
+            "may drop writes from its Raft log at a start with `--force-new-cluster`, so that members that join later"
+                    + " lack them",
+            "set `--snapshot-count=1`, so that new members get the whole database, and repeat a test write until one"
+                    + " succeeds, as `recover cluster` does",
             "etcd-io/etcd#20339"),
     LONE_START_PANICS(
             Moment.STARTING_ALONE,
             "3.4.0 to 3.4.13",
-            "panics when it is started alone if a member has joined as a learner lately",
+            "panics at a start with `--force-new-cluster` if a member recently joined as a learner",
             "install 3.4.14 or later",
             "etcd-io/etcd#12285"),
     LONE_START_KEEPS_LEARNER(
             Moment.STARTING_ALONE,
             "3.4, 3.5.0 to 3.5.24, 3.6.0 to 3.6.5",
-            "may keep a learner in its list after a start with `--force-new-cluster`",
-            "remove it with `etcdctl member remove`, then `retry`",
+            "may keep a learner in its member list after a start with `--force-new-cluster`",
+            "if that happens, remove the learner with `etcdctl member remove`, then `retry`",
             "etcd-io/etcd#20893"),
     LONE_START_RUINS_LOG(
             Moment.STARTING_ALONE,
             "3.5.22 to 3.5.35, 3.6.1 to 3.6.16",
-            "never starts again after `--force-new-cluster` if its disk had lost the end of its log",
-            "put the copy of its data back, as `abort` does, and restore a snapshot",
+            "never starts again after `--force-new-cluster` if its disk had lost the end of its write-ahead log",
+            "if that happens, put the backup of its data back, as `abort` does, and restore a snapshot",
             "etcd-io/etcd#22688"),
     RESTORE_KEEPS_REVISIONS(
             Moment.RESTORING,
             "up to 3.4.26, 3.5.0 to 3.5.9",
-            "cannot let revisions jump ahead",
-            "put 3.4.27, 3.5.10 or newer there and ask again, or restart every client that keeps a watch cache",
+            "cannot raise the revision during a restore",
+            "upgrade etcd to 3.4.27, 3.5.10 or newer and ask again, or restart every client that keeps a watch cache",
             "etcd-io/etcd#16028"),
     DEFRAG_MEETS_SNAPSHOT(
             Moment.DEFRAGMENTING,
@@ -92,7 +92,7 @@ public enum VersionEffect {
             Moment.DEFRAGMENTING,
             "3.5.0 to 3.5.5",
             "may end up with different revisions after a crash during a defragmentation",
-            "do not stop or restart it meanwhile, and compare the data with `health` afterwards",
+            "do not stop or restart etcd during the defragmentation, and compare the data with `health` afterwards",
             "etcd-io/etcd#14733"),
     DEFRAG_ERROR_PANICS(
             Moment.DEFRAGMENTING,
@@ -103,14 +103,15 @@ public enum VersionEffect {
     EMPTY_MAJORITY_FOUNDS(
             Moment.FOUNDING,
             "all",
-            "founds a new cluster under the old ids when a majority of a static list starts with empty disks",
-            "compare how far each copy of the data goes before anything is changed; `health` does",
+            "creates a new cluster with the old ids if most members of a static `initial-cluster` start with empty"
+                    + " disks",
+            "compare the revisions of all members before you change anything, as `health` does",
             "seen with 3.4, 3.6 and 3.7"),
     DISCOVERY_IGNORED(
             Moment.FOUNDING,
             "3.7.0 and newer",
-            "ignores ETCD_DISCOVERY without an error, so that each new host founds a cluster of its own",
-            "write a static list in initial-cluster",
+            "ignores ETCD_DISCOVERY without an error, so that each new host creates a separate cluster",
+            "list all members in initial-cluster",
             "etcd-io/etcd#20109"),
     PROMOTION_NOT_SAVED(
             Moment.UPGRADING,
@@ -121,21 +122,21 @@ public enum VersionEffect {
     REMOVED_MEMBERS_RETURN(
             Moment.UPGRADING,
             "3.5.0 to 3.5.25",
-            "may keep removed members in its database, and with 3.6 they are back",
+            "may keep removed members in its database, and they reappear after the upgrade to 3.6",
             "install the newest 3.5 on every member before the upgrade",
             "etcd-io/etcd#20995"),
     V2_WRITES_STOP_START(
             Moment.UPGRADING,
             "3.5",
-            "writes entries into its log with `--enable-v2` that 3.6 panics at",
-            "take `--enable-v2` away while it is 3.5, and restart it once with `--snapshot-count=1`, so that a"
-                    + " snapshot cleans the log. Go on when `etcdutl check v2store` of 3.5.32 or a later 3.5 finds"
-                    + " nothing; older ones do not read the log",
+            "with `--enable-v2` writes entries to its write-ahead log that make 3.6 panic",
+            "remove `--enable-v2` while the member still runs 3.5, and restart it once with `--snapshot-count=1`, so"
+                    + " that a snapshot cleans the log. Continue when `etcdutl check v2store` of 3.5.32 or a later 3.5"
+                    + " finds nothing; older releases do not read the log",
             "etcd.io/docs/v3.6/upgrades/upgrade_3_6"),
     TOO_OLD_BESIDE_3_7(
             Moment.UPGRADING,
             "3.6.0 to 3.6.10",
-            "may not work beside members that already run 3.7",
+            "may not work together with members that already run 3.7",
             "install the newest 3.6 on every member before the upgrade",
             "etcd.io/docs/v3.7/upgrades/upgrade_3_7");
 
@@ -147,7 +148,7 @@ public enum VersionEffect {
         RESTORING("a snapshot is restored"),
         DEFRAGMENTING("a member is defragmented"),
         FOUNDING("a member starts without data"),
-        UPGRADING("the next minor version comes");
+        UPGRADING("you upgrade to the next minor version");
 
         private final String words;
 
@@ -216,9 +217,10 @@ public enum VersionEffect {
                 .map(last -> new Version(major, minor, last.patch() + 1));
     }
 
-    /// One clause with everything: `etcd 3.6.2 may panic ...: install ... (etcd-io/etcd#20340)`.
+    /// Everything, without the final period: `etcd 3.6.2 may panic ... (etcd-io/etcd#20340). Install ...`.
     public String words(Version version) {
-        return "etcd " + version + " " + effect + ": " + remedy + " (" + source + ")";
+        return "etcd " + version + " " + effect + " (" + source + "). " + Character.toUpperCase(remedy.charAt(0))
+                + remedy.substring(1);
     }
 
     public Moment moment() {

@@ -18,7 +18,7 @@ final class AckParser {
             return new ParsedCommand.Ack(Optional.empty(), Optional.empty(), rest.reason());
         }
         if (rest.words().size() > 1) {
-            var instead = "To take the incident, say `ack`, or `ack because ...`.";
+            var instead = "To acknowledge the incident, say `ack`, or `ack because ...`.";
             return ParsedCommand.NotUnderstood.of("A note goes after `because`.", instead, List.of("ack"))
                     .withCommandFlag(false);
         }

@@ -62,9 +62,8 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     private ParsedCommand adviseQuietCommand() {
         var time = DurationParser.findFirst(String.join(" ", sentence.typed())).orElse("1h");
         return replies.advise(
-                "These words do not silence me.",
-                "To keep me from calling anybody for " + time + ", say `" + replies.appendClusterName("quiet " + time)
-                        + "`.");
+                "Only the `quiet` command mutes my calls.",
+                "To mute them for " + time + ", say `" + replies.appendClusterName("quiet " + time) + "`.");
     }
 
     /// Whoever asks for a call must learn that nobody was called, even beside a cry for help.
@@ -86,7 +85,7 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
                     replies.known().hasOpenRun().getAsBoolean()
                             ? replies.answer("brief")
                             : replies.diagnoseWithPreface(
-                                    "No plan is open, and `history` lists the last ones.", sentence.onlyKnownHost()));
+                                    "No plan is open. `history` lists recent plans.", sentence.onlyKnownHost()));
         }
         return matchAck();
     }
@@ -94,7 +93,7 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     /// `got it` may answer anything, and must not end the calls by accident.
     Optional<ParsedCommand> matchAck() {
         return Optional.of(replies.advise(
-                        "These words do not take an incident.",
+                        "Only the `ack` command acknowledges an incident.",
                         "If you are on it, say `" + replies.appendClusterName("ack") + "`.",
                         "ack"))
                 .filter(_ -> sentence.matchesTyped(ACK_PHRASE) && !sentence.hasTerm("what|why|how|who|help"));

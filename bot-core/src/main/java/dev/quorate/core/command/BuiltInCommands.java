@@ -13,10 +13,9 @@ final class BuiltInCommands {
                     new CommandDefinition.Preview()),
             CommandDefinition.of(
                     "approve PLAN:PLAN",
-                    "say yes to a plan that somebody else asked for",
+                    "approve a plan that somebody else asked for",
                     new CommandDefinition.Approve()),
-            CommandDefinition.of(
-                    "deny PLAN:PLAN because REASON:REASON", "say no to a plan", new CommandDefinition.Deny()),
+            CommandDefinition.of("deny PLAN:PLAN because REASON:REASON", "reject a plan", new CommandDefinition.Deny()),
             CommandDefinition.of(
                     "withdraw PLAN:PLAN", "cancel your own plan before it runs", new CommandDefinition.Withdraw()),
             CommandDefinition.of(
@@ -27,12 +26,12 @@ final class BuiltInCommands {
             runControl("resume PLAN:PLAN?", "continue a stopped run", RunAction.RESUME),
             runControl("retry PLAN:PLAN?", "try the failed step again", RunAction.RETRY),
             runControl("abort PLAN:PLAN?", "end a halted run, and undo the steps that can be undone", RunAction.ABORT),
-            CommandDefinition.of("ack", "take the incident", new CommandDefinition.Ack()),
+            CommandDefinition.of("ack", "acknowledge an incident", new CommandDefinition.Ack()),
             CommandDefinition.of(
-                    "quiet TIME:TIME", "call nobody for a time, as in 2h, or `off`", new CommandDefinition.Quiet()),
+                    "quiet TIME:TIME", "mute my calls, such as for 2h, or `off`", new CommandDefinition.Quiet()),
             botQuestion("status RUN:RUN?", "open plans and runs, or one of them", QuestionKind.STATUS),
             botQuestion("brief RUN:RUN?", "what was done, and what comes next", QuestionKind.BRIEF),
-            botQuestion("history", "the last incidents and plans", QuestionKind.HISTORY),
+            botQuestion("history", "recent incidents and plans", QuestionKind.HISTORY),
             botQuestion("check upgrade VERSION:VERSION", "whether an upgrade of etcd will work", QuestionKind.UPGRADE),
             botQuestion("clusters", "the clusters of this room", QuestionKind.CLUSTERS),
             botQuestion("page", "a link to the web page, which only you see", QuestionKind.PAGE),

@@ -14,15 +14,15 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
     private static String describe(Phrase.Kind kind) {
         return switch (kind) {
             case MEMBER -> "an IP address, a host name, a member's name or its hex id";
-            case MEMBERS -> "members with commas between: addresses, names or hex ids";
+            case MEMBERS -> "members, separated by commas: addresses, names or hex ids";
             case NAME -> "a name, one word";
             case SNAPSHOT -> "the name of a snapshot that the bot keeps";
             case ADDRESS -> "an IP address or a host name";
             case CLUSTER -> "which cluster, where the room has several";
-            case PLAN -> "the first characters of the plan's digest, as on its card";
+            case PLAN -> "the id of the plan, as on its card";
             case RUN -> "a run or a plan";
             case COMMAND -> "a command, as you would type it";
-            case REASON -> "why; it goes on record";
+            case REASON -> "the reason, which is kept in the audit record";
             case VERSION -> "a version of etcd, as in 3.6";
             case TIME -> "how long, as in 2h or 30m; or off";
         };

@@ -262,7 +262,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
 
     private static Optional<ParsedCommand> findInformalVote(Sentence sentence, FreeTextReplies replies) {
         return Optional.of(replies.advise(
-                        "These words are no vote.",
+                        "Your message does not count as a vote.",
                         "Use the buttons on the plan's card, or say `approve` and the plan's id. `status` shows the"
                                 + " open plans.",
                         "status"))

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand.Verb;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.PrefacedQuestion;
 import java.util.List;
@@ -44,23 +45,26 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     ParsedCommand diagnoseWithPreface(String firstLine, Optional<String> member) {
         return cluster.isEmpty() && known.clusters().size() > 1
                 ? ParsedCommand.NotUnderstood.of(
-                                firstLine, "Say `diagnose on CLUSTER` to see how a cluster is.", List.of())
+                                firstLine, "Say `diagnose on CLUSTER` to see the state of a cluster.", List.of())
                         .withCommandFlag(false)
-                : answerWithPreface(_ -> firstLine + " Here is how the cluster is.", diagnoseCommand(member));
+                : answerWithPreface(_ -> firstLine + " Here is the state of the cluster.", diagnoseCommand(member));
     }
 
     ParsedCommand offerCommand(BotCommand command) {
         return offerCommand(command.typed());
     }
 
-    /// Offers the whole command, and says what it does.
+    /// Offers the exact command, which the person still has to send.
     ParsedCommand offerCommand(String command) {
         if (!(grammar.parse(appendClusterName(command)) instanceof ParsedCommand.PlanRequest)) {
             return replyNoPlan(Optional.empty());
         }
-        var summary = grammar.findCommand(command).orElseThrow().summary();
-        return advise(
-                "My command for that will " + summary + ".", "Say `" + appendClusterName(command) + "`.", command);
+        var exact = appendClusterName(command);
+        var refusal = new Refusal(
+                "I have not started anything yet.",
+                "I need the exact command.",
+                "If this is what you want, say `" + exact + "`.");
+        return new ParsedCommand.NotUnderstood(refusal, true, CommandButton.forCommands(List.of(exact)));
     }
 
     /// Asks for the missing member, with a button for each.
@@ -82,7 +86,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     ParsedCommand askForMember(Verb verb) {
         return advise(
                 "Which member? " + memberCommand(verb, "") + " needs its address or name.",
-                "Say `" + appendClusterName("diagnose") + "` to see which one needs it.",
+                "Say `" + appendClusterName("diagnose") + "` to see which member has a problem.",
                 "diagnose");
     }
 
@@ -94,14 +98,14 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     }
 
     ParsedCommand replyNoPlan(Optional<String> member) {
-        return replyUnsupported("None of my plans fits these words exactly. `help` lists them.", member);
+        return replyUnsupported("None of my commands matches your message exactly. `help` lists them.", member);
     }
 
     /// Says what the bot does not do, and offers the diagnosis.
     ParsedCommand replyUnsupported(String why, Optional<String> member) {
         return advise(
                 why,
-                "Say `" + appendClusterName(diagnoseCommand(member)) + "` to see what is wrong and what helps.",
+                "Say `" + appendClusterName(diagnoseCommand(member)) + "` to see what is wrong and how to fix it.",
                 diagnoseCommand(member));
     }
 

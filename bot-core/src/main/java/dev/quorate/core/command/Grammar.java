@@ -338,7 +338,7 @@ public final class Grammar {
                 ? toCommand.apply(plan)
                 : reject(
                         "`" + plan + "` is not the id of a plan. `" + command.leadingWords()
-                                + "` is only for my plans.",
+                                + "` applies only to plans.",
                         "Copy at least " + Digest.SHORTEST + " characters of the id from the card.");
     }
 
@@ -354,7 +354,7 @@ public final class Grammar {
 
     private ParsedCommand rejectExtraWords(CommandDefinition command) {
         return reject(
-                "There is more after `" + command.leadingWords() + "` than I understand.",
+                "I do not understand the extra words after `" + command.leadingWords() + "`.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 

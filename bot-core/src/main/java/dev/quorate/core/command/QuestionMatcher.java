@@ -162,8 +162,8 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                 .reduce((_, last) -> last)
                 .map(version -> replies.answer("check upgrade " + version.group()))
                 .orElseGet(() -> replies.advise(
-                        "I install no etcd. I check whether an upgrade will work, and `restart members` then carries"
-                                + " it out.",
+                        "I do not install etcd, but I can check whether an upgrade will work. After you install the"
+                                + " new version, `restart members` rolls it out.",
                         "Name the version, as in `check upgrade 3.6`.",
                         "version")));
     }

@@ -401,7 +401,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
             LOG.error("the record failed while answering", e);
             inboxTracker.markFailed(incoming);
             var text = "My own database (not etcd's) failed while I answered this: " + e.getMessage()
-                    + ". Check its disk. Then ask `status` to see whether this was recorded.";
+                    + ". Check its disk. Then ask `status` to see whether your command was recorded.";
             notifier.reportFailure(incoming.place(), "", text);
         }
     }
@@ -410,7 +410,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private void deferUntilRestart(IncomingMessage incoming) {
         if (incoming.delivery().isEmpty()) {
             notifier.refuseToAsker(
-                    incoming, new Refusal("I did nothing.", "I am shutting down.", "Say it again when I am back."));
+                    incoming,
+                    new Refusal("I did nothing.", "I am shutting down.", "Send it again after Quorate has restarted."));
         }
     }
 }

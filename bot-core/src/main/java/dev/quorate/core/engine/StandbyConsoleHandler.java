@@ -88,9 +88,9 @@ public final class StandbyConsoleHandler implements MessageHandler {
 
     private static Refusal refuseWithoutLeader() {
         return new Refusal(
-                "I did nothing, and kept nothing of it.",
+                "I did nothing, and did not store your message.",
                 "This bot is on standby, and no other bot is active.",
-                "Say it again in 30 seconds. By then one bot is active, unless the database is down.");
+                "Say it again in 30 seconds. By then a bot will be active, unless the database is down.");
     }
 
     private void refuse(IncomingMessage incoming, Refusal refusal) {

@@ -78,7 +78,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         var event = new IncidentEvent.Acknowledged(
                 person, incoming.account().toString(), ack.note().orElse(""));
         if (event.note().isEmpty() && !meant.isEmpty() && meant.stream().allMatch(one -> isTakenBy(person, one))) {
-            notifier.answerAsker(incoming, "You are on it already.");
+            notifier.answerAsker(incoming, "You have already acknowledged this incident.");
             return;
         }
         var taken = meant.stream()
@@ -90,8 +90,8 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         }
         watch.incidents().flush();
         var text = taken.stream().map(before -> describeAck(person, before)).collect(Collectors.joining("\n"))
-                + "\nI call again only for a new fault."
-                + (watch.hasPagers() ? " Your pager does not know of this, so acknowledge the page there too." : "");
+                + "\nI will call again only if something else fails."
+                + (watch.hasPagers() ? " This does not acknowledge the page, so do that in your pager too." : "");
         var opened = taken.getFirst().opened();
         var cluster =
                 Optional.of(opened.cluster()).filter(name -> !name.isEmpty()).map(ClusterName::new);
@@ -119,6 +119,6 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     private static Refusal refuseNoneOpen(Optional<String> word) {
         return CommandRefusals.nothingDone(
                 word.map(name -> "No incident is open for `" + name + "` here.").orElse("No incident is open here."),
-                "Say `history` for the last incidents, or `diagnose` to see how the cluster is.");
+                "Say `history` for recent incidents, or `diagnose` to check the cluster.");
     }
 }

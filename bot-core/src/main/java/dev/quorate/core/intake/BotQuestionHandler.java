@@ -80,7 +80,7 @@ public record BotQuestionHandler(
         var word = question.word();
         var runs = runsOfClusters(roomQueues, word.isEmpty() ? recorder.openRuns() : findRuns(word));
         if (runs.isEmpty() && !word.isEmpty()) {
-            var unknown = "I know no plan or run `" + word + "` in this room. `history` lists the last ones.";
+            var unknown = "I know no plan or run `" + word + "` in this room. `history` lists recent ones.";
             var briefing = incidents.findById(incoming, word).map(IncidentSummary::briefingText);
             notifier.answerInRoom(incoming, briefing.orElse(unknown));
         } else if (question.kind() == ParsedCommand.QuestionKind.STATUS) {
@@ -140,7 +140,7 @@ public record BotQuestionHandler(
     private static String describeGroups(Person person) {
         return person.groups().isEmpty()
                 ? ", in no group. You can ask for plans, but not approve them."
-                : ", of " + person.groups().stream().sorted().collect(Collectors.joining(", "));
+                : ", a member of " + person.groups().stream().sorted().collect(Collectors.joining(", "));
     }
 
     private String describeClusters(IncomingMessage incoming) {
@@ -171,7 +171,9 @@ public record BotQuestionHandler(
         return watchRemarks(roomQueues)
                 + (left.isEmpty()
                         ? ""
-                        : "\nA repair has left these on the hosts. `diagnose` says how to remove them.\n"
+                        : "\n"
+                                + "A repair has left these temporary files and settings on the hosts. `diagnose` says"
+                                + " how to remove them.\n"
                                 + String.join("\n", left))
                 + describeDiskShortage(roomQueues)
                 + Stream.concat(notifier.listWarnings().stream(), watch.pagingFailures().stream())
@@ -190,7 +192,7 @@ public record BotQuestionHandler(
         return roomQueues.stream()
                 .flatMap(queue -> queue.findDiskShortage().stream())
                 .findFirst()
-                .map(why -> "\nNo new run is started: " + why + ".")
+                .map(why -> "\nI cannot start a new run: " + why + ".")
                 .orElse("");
     }
 
@@ -212,7 +214,7 @@ public record BotQuestionHandler(
         var remarks = watchRemarks(roomQueues);
         var texts = new StringJoiner("\n\n")
                 .setEmptyValue(describeRuns(List.of(), roomQueues) + (remarks.isEmpty() ? " " : remarks + "\n")
-                        + "Say `diagnose` to see how the cluster is.");
+                        + "Say `diagnose` to check the cluster.");
         var times = new ArrayList<Instant>();
         for (var run : runs) {
             var entries = recorder.entries(run.run());

@@ -38,7 +38,7 @@ public record ClusterQuestionHandler(
         if (command.question().isConfidential()
                 && people.findByAccount(incoming.account()).isEmpty()) {
             var unknown = CommandRefusals.unknownAccount(incoming.account());
-            var why = "Logs go only to people who are listed in my configuration.";
+            var why = "I show logs only to people who are listed in my configuration.";
             notifier.refuseToAsker(incoming, new Refusal("I showed nothing.", why, unknown.instead()));
             return;
         }

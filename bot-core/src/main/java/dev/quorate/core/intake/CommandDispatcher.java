@@ -78,7 +78,8 @@ public record CommandDispatcher(
             LOG.error("a bug while answering", e);
             var text =
                     "I hit an internal error while I answered (" + e.getClass().getSimpleName()
-                            + "). Tell whoever runs me. Ask `status` to see whether anything has started.";
+                            + "). Please tell Quorate's administrator. Ask `status` to see whether anything has"
+                            + " started.";
             notifier.reportFailure(incoming.place(), "", text);
         }
     }

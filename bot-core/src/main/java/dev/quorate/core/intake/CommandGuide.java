@@ -134,18 +134,18 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         var lines = (concerned.isEmpty() ? openRuns(incoming) : concerned.stream())
                 .map(run -> howToEnd(incoming, run))
                 .collect(Collectors.joining("\n"));
-        var stoppedNothing = "These words stop no run and deny no plan.";
+        var stoppedNothing = "Your message does not stop a run or deny a plan.";
         Refusal refusal;
         if (lines.isEmpty()) {
             refusal = CommandRefusals.nothingDone(
                     "No plan is open here, so there is nothing to stop.",
-                    "These words do not block a later plan. If somebody asks for one, deny it on its card.");
+                    "Your message does not block later plans. If somebody asks for one, deny it on its card.");
         } else if (objection.understood()) {
             refusal = CommandRefusals.nothingDone(stoppedNothing, lines);
         } else {
             refusal = CommandRefusals.nothingDone(
                     Grammar.NOT_UNDERSTOOD + " " + stoppedNothing,
-                    "Say `diagnose` to see how the cluster is. If you object to a plan:\n" + lines);
+                    "Say `diagnose` to check the cluster. If you object to a plan:\n" + lines);
         }
         notifier.tellWithButtons(
                 incoming.place(),
@@ -190,8 +190,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                         run -> howToContinue(incoming, run),
                         "No plan is open here.");
             case AGAIN ->
-                CommandRefusals.nothingDone(
-                        "No plan in this room has that id.", "Say `history` to see the last plans.");
+                CommandRefusals.nothingDone("No plan in this room has that id.", "Say `history` to see recent plans.");
         };
     }
 
@@ -210,7 +209,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         if (run.choices().isEmpty()) {
             return howToStop(run);
         }
-        var onward = continueCommand(run).map(command -> " To go on instead, say `" + command + "`.");
+        var onward = continueCommand(run).map(command -> " To continue instead, say `" + command + "`.");
         return "Plan " + plan + ", \"" + run.plan().title() + "\", has halted." + HaltedRunText.describeAbort(run)
                 + " If you want that, say `abort " + plan + "`." + onward.orElse("");
     }
@@ -221,8 +220,9 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
             return "Plan " + plan + " has not begun. It does nothing until it is approved.";
         }
         return run.choices().isEmpty()
-                ? "It stops before the next step, and undoes nothing. " + suggestCommand("stop " + plan, run)
-                : "Plan " + plan + " has halted already. It stays halted until somebody gives an order.";
+                ? "The run will stop before its next step, and nothing will be undone. "
+                        + suggestCommand("stop " + plan, run)
+                : "Plan " + plan + " has already halted. It does nothing more until somebody continues or aborts it.";
     }
 
     private static String howToContinue(IncomingMessage incoming, RunProgress run) {
@@ -256,7 +256,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         var lines = runs.map(line).collect(Collectors.joining("\n"));
         return lines.isEmpty()
                 ? CommandRefusals.nothingDone(
-                        none, "Say `diagnose` to see how the cluster is, or `history` for the last plans.")
+                        none, "Say `diagnose` to check the cluster, or `history` for recent plans.")
                 : CommandRefusals.nothingDone(why, lines);
     }
 

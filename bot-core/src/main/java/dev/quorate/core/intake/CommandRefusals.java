@@ -19,7 +19,7 @@ final class CommandRefusals {
         var none = "No open plan in this room begins with " + shortenDigest(digest) + ".";
         return found == 0
                 ? new Refusal(what, none, "Ask `status` to see the open plans.")
-                : new Refusal(what, "Several plans begin with " + digest + ".", "Type more of it.");
+                : new Refusal(what, "Several plans begin with " + digest + ".", "Type more characters of the id.");
     }
 
     /// A button sends the whole digest. People know the plan by its beginning.
@@ -38,13 +38,13 @@ final class CommandRefusals {
                     what,
                     "You cannot speak as " + account.id()
                             + " here: `allow-as` is off, or that name is not under `people`.",
-                    "Have them say it themselves.");
+                    "Ask that person to send the command.");
         }
         if (account.login().isPresent()) {
             return new Refusal(
                     what,
                     "You are logged in as " + account.login().get() + ", and I do not know you as " + account.id()
-                            + ". One login is one person, also after `sudo` or `su`.",
+                            + ". I go by the original login, even after `sudo` or `su`.",
                     "Say it from your own login. If " + account.id()
                             + " is yours, have it added to your `unix` under `people`.");
         }

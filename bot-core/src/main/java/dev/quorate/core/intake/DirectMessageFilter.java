@@ -50,8 +50,8 @@ public record DirectMessageFilter(RoomDirectory rooms, People people) {
                 .map(queue -> queue.name() + " in " + queue.roomIn(chat).orElseThrow())
                 .collect(Collectors.joining(", "));
         return CommandRefusals.nothingDone(
-                "In direct messages I only answer questions. Requests, votes and orders must be visible to"
-                        + " others.",
+                "In direct messages I only answer questions. Requests for plans, votes and commands such as `stop`"
+                        + " must be visible to others.",
                 known.isEmpty()
                         ? "No cluster has a room in this chat. Use the chat that has one."
                         : "Go to the cluster's room: " + known + ".");

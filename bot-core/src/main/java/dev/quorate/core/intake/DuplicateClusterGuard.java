@@ -64,8 +64,12 @@ public final class DuplicateClusterGuard {
     private Optional<Refusal> refusalFor(RunQueue queue, Fingerprint seen, RunProgress run) {
         var other = clusterOf(run);
         if (rooms.findQueue(other).isEmpty()) {
-            var same = other + " had the same hosts as " + queue.name() + ", and has left my configuration.";
-            return Optional.of(refuseAsBusy(queue, run, same, "Put " + other + " back, reload me, and end that run."))
+            var same = other + " had the same hosts as " + queue.name() + ", and is no longer in my configuration.";
+            return Optional.of(refuseAsBusy(
+                            queue,
+                            run,
+                            same,
+                            "Put " + other + " back into the configuration, reload Quorate, and end that run."))
                     .filter(_ -> haveCommonFact("boot", seen, run.plan().fingerprint()));
         }
         var instead = "Wait until it ends, or ask `status` in a room of " + other + ".";
@@ -76,7 +80,10 @@ public final class DuplicateClusterGuard {
                         queue, run, other + " is the same etcd as " + queue.name() + ": " + why + ".", instead));
             case ClusterOverlap.Unsure _ ->
                 Optional.of(refuseAsBusy(
-                        queue, run, "I cannot tell " + other + " and " + queue.name() + " apart.", instead));
+                        queue,
+                        run,
+                        "I cannot tell whether " + other + " and " + queue.name() + " are the same etcd cluster.",
+                        instead));
         };
     }
 
@@ -85,7 +92,7 @@ public final class DuplicateClusterGuard {
                 "I did not start anything in " + queue.name() + ".",
                 same + " Run " + run.run() + " (plan " + run.digest() + ", "
                         + run.state().label() + ") of " + clusterOf(run)
-                        + " holds the cluster. I allow one run at a time.",
+                        + " is still open. I allow one run at a time for each cluster.",
                 instead);
     }
 

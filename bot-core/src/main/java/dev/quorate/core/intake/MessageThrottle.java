@@ -1,5 +1,6 @@
 package dev.quorate.core.intake;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
@@ -67,9 +68,10 @@ public final class MessageThrottle {
         }
         used.put(who, new Used(before.limiter(), Optional.of(now)));
         return new Throttled(Optional.of(new Refusal(
-                "I ignored this.",
-                "You said more than " + rateLimit.atOnce() + " things at once, and others wait meanwhile.",
-                "Say it again more slowly: I accept one every "
-                        + rateLimit.each().toSeconds() + " s until you have been quiet for a while.")));
+                "I ignored this message.",
+                "You sent more than " + Amounts.count(rateLimit.atOnce(), "message")
+                        + " in a short time, which delays other people.",
+                "Wait a moment, then send it again. For now I accept one message from you every "
+                        + Amounts.duration(rateLimit.each()) + ".")));
     }
 }

@@ -42,7 +42,8 @@ public final class PageLinkHandler {
         if (signInLinks.isEmpty()) {
             return refusal(
                     "My web page is off.",
-                    "Whoever runs me can switch it on with `http.listen`. Beyond loopback it also needs `http.url`.");
+                    "To turn it on, set `http.listen` in my configuration. For an address other than loopback, also"
+                            + " set `http.url`.");
         }
         if (rooms.queuesInRoom(incoming.place().room()).isEmpty()) {
             return refusal(
@@ -58,7 +59,7 @@ public final class PageLinkHandler {
                 .orElseThrow()
                 .createLink(incoming.account(), incoming.place().room());
         var words = "This link shows you the clusters of this room. It works once, within "
-                + SignInLinks.LINK_LIFETIME.toMinutes() + " minutes. Do not pass it on.";
+                + SignInLinks.LINK_LIFETIME.toMinutes() + " minutes. Do not share it.";
         return notifier.chatAt(incoming.place())
                 .flatMap(chat ->
                         chat.sendPrivateLink(incoming.place(), words, new MessageLayout.Link("Open the page", url)));

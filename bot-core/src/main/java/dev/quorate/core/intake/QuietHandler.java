@@ -64,15 +64,15 @@ public record QuietHandler(
         if (watch.cluster(cluster).isEmpty()) {
             return refusal(
                     "I do not watch " + cluster + ", so I never call about it.",
-                    "`watch: true` in its configuration switches the watch on.");
+                    "To have it watched, set `watch: true` in its configuration.");
         }
         if (time.compareTo(QuietPeriods.MAX_DURATION) > 0) {
             return refusal(
-                    "I keep quiet for " + QuietPeriods.MAX_DURATION.toDays() + " days at most.",
+                    "I can mute my calls for " + QuietPeriods.MAX_DURATION.toDays() + " days at most.",
                     "For longer, write `watch: false` into the configuration of " + cluster + ".");
         }
         return time.isZero() && quiets.quietUntil(cluster).isEmpty()
-                ? refusal("I am not quiet about " + cluster + ".", "Say `diagnose` to see how it is.")
+                ? refusal("My calls about " + cluster + " are not muted.", "Say `diagnose` to check the cluster.")
                 : Optional.empty();
     }
 
@@ -85,13 +85,12 @@ public record QuietHandler(
         var now = clock.now();
         var until = now.plus(quiet.time());
         var ends = quiet.time().isZero();
-        var title =
-                ends ? "End the quiet about " + cluster : "Keep quiet about " + cluster + " until " + Utc.day(until);
+        var title = ends ? "Unmute calls about " + cluster : "Mute calls about " + cluster + " until " + Utc.day(until);
         var text = ends
-                ? person + " has ended the quiet. I call about " + cluster + " again."
-                : person + " has asked me to keep quiet about " + cluster + " until " + Utc.day(until)
-                        + ". Until then I call nobody, even if it loses its quorum. `quiet " + cluster
-                        + " off` ends that.";
+                ? person + " has unmuted my calls about " + cluster + "."
+                : person + " has muted my calls about " + cluster + " until " + Utc.day(until)
+                        + ". Until then I call nobody, even if the cluster loses its quorum. `quiet " + cluster
+                        + " off` unmutes them.";
         var ask = new Ask(QuietPeriods.RUNBOOK, cluster, Map.of(), quiet.reason(), person);
         var origin = new Origin(List.of(incoming.account().toString()), "", Duration.ZERO);
         var request = Request.of(toRecordedPlan(title, ask, now), policy, now, origin);

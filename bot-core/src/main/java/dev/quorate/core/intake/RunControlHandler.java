@@ -85,8 +85,8 @@ public final class RunControlHandler {
                         .flatMap(run ->
                                 notifier.whyPlanUnreadable(run, incoming.place().chat()))
                         .map(why -> CommandRefusals.nothingDone(
-                                "Not all of the plan can be read here: " + why + ".",
-                                "Read it when it is in the thread, then say `" + word + "` again."))
+                                "This chat does not show the whole plan: " + why + ".",
+                                "Wait until the plan is in the thread, read it, and then say `" + word + "` again."))
                 : Optional.empty();
     }
 
@@ -178,7 +178,7 @@ public final class RunControlHandler {
         if (!run.request().rule().allows(person)
                 && !person.name().equals(run.request().asker())) {
             return Optional.of(CommandRefusals.nothingDone(
-                    person.name() + " neither asked for this run nor may approve it.",
+                    person.name() + " did not ask for this run, and is not one of its approvers.",
                     "Ask somebody in " + String.join(", ", run.request().rule().from()) + "."));
         }
         // Remember even a stop that comes too late to stop anything: it is still the latest command.
@@ -260,7 +260,7 @@ public final class RunControlHandler {
             queue.awaitIdle(Duration.ofSeconds(5));
             state = queue.execute(permit, run.run(), event).state();
         } else {
-            var why = "The votes in my record do not permit this run any more.";
+            var why = "The approvals in the audit record no longer permit this run.";
             notifier.refuse(incoming, CommandRefusals.nothingDone(why, "Ask for a new plan."));
             return;
         }

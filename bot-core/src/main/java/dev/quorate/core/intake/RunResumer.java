@@ -23,8 +23,8 @@ public record RunResumer(
         ApprovalPolicy policy,
         PlanExpiry expiry,
         Clock clock) {
-    private static final String AFTER_RESTART_TEXT = "I was away. ";
-    private static final String WRITE_FAILED_TEXT = "My record could not be written. ";
+    private static final String AFTER_RESTART_TEXT = "Quorate was restarted. ";
+    private static final String WRITE_FAILED_TEXT = "I could not write to the audit record. ";
 
     /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
     public void resumeAll(RecordContinuity continuity, Runnable handleStops) {
@@ -49,8 +49,8 @@ public record RunResumer(
     /// for a person, because `abort` would undo steps of a repair that has long been finished.
     private void closeAsOutdated(RunProgress found) {
         var consequence = found.hasChangedAnything()
-                ? " It may lack later steps of this run, so I neither continue nor undo it. Say `diagnose` to see how"
-                        + " the cluster is."
+                ? " It may lack later steps of this run, so I neither continue nor undo it. Say `diagnose` to check"
+                        + " the cluster."
                 : " It may lack a later denial, `stop` or step of this plan. Say `diagnose`, and ask again if the plan"
                         + " is still needed.";
         var state = found.hasChangedAnything() ? RunState.FAILED : RunState.VOID;
@@ -73,9 +73,10 @@ public record RunResumer(
         var queue = rooms.findQueue(found.plan().ask().cluster());
         var resumable = found.state() == RunState.RUNNING || found.state() == RunState.PAUSED;
         if (queue.isPresent() && resumable && !found.hasChangedAnything() && expiry.isExpired(found)) {
-            var why = "The plan was approved until " + Utc.day(found.request().expires())
-                    + ", and nothing had been changed by then. To continue, somebody other than "
-                    + found.request().asker() + " must agree.";
+            var why =
+                    "The plan's approval expired at " + Utc.day(found.request().expires())
+                            + ", and nothing had been changed by then. To continue, somebody other than "
+                            + found.request().asker() + " must agree.";
             markNeedsPerson(
                     recorder.append(found.run(), recoveredEvent(found, AFTER_RESTART_TEXT)),
                     why,
@@ -92,10 +93,11 @@ public record RunResumer(
         if (now.state() == RunState.WAITING) {
             reviewWaitingPlan(now);
         } else if (queue.isEmpty()) {
-            var why = "Its cluster is not in my configuration. Put it back and reload me (`systemctl reload quorate`).";
+            var why = "The cluster of this run is not in my configuration. Add it again, and run `systemctl reload"
+                    + " quorate`.";
             markNeedsPerson(now, why, List.of());
         } else if (now.choices().isEmpty()) {
-            var why = "Its cluster is in my configuration again." + HaltedRunText.describeAbort(now);
+            var why = "The cluster of this run is in my configuration again." + HaltedRunText.describeAbort(now);
             markNeedsPerson(now, why, List.of("retry", "abort"));
         }
         return Optional.empty();
@@ -111,7 +113,7 @@ public record RunResumer(
                 instanceof ApprovalDecision.Permitted(var permit)) {
             return Optional.of(permit);
         }
-        var why = "The votes in my record do not permit this run. I leave everything as it is. ";
+        var why = "The approvals in the audit record do not permit this run. I leave everything as it is. ";
         recorder.append(found.run(), new RunEvent.Closed(RunState.FAILED, why + HaltedRunText.of(found)));
         return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
@@ -49,7 +50,8 @@ final class HashCache {
             }
             var most = members.stream().mapToLong(MemberData::bytes).max().orElse(0);
             if (most > MAX_DATABASE_BYTES) {
-                var why = (most >> 20) + " MiB are in use, and writes wait while a member hashes them";
+                var why =
+                        "the database has " + Amounts.bytes(most) + " in use, and hashing that much would delay writes";
                 return withoutHashes(seen, members, why);
             }
             var before = cachedHashes.get(seen.name());

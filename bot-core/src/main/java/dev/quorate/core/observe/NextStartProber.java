@@ -206,7 +206,7 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
             case StoredMembers.Unread(var why) ->
                 new StartTrial(
                         List.of(),
-                        List.of("I did not read the members in the database of " + host + " (" + why
+                        List.of("I did not read the member list in the database of " + host + " (" + why
                                 + "). Ask `check upgrade 3.6` before you approve."));
             case StoredMembers.Listed(var records) -> {
                 var stale = StaleMembers.of(records, health);
@@ -216,8 +216,8 @@ record NextStartProber(ClusterReader cluster, Clock clock) {
                                 .map(one -> "the removed member " + one.id().hex()));
                 var cure = "Install the newest 3.5 on every member instead, and ask " + BotCommand.RESTART_MEMBERS
                         + ". Then ask `check upgrade 3.6`.";
-                var lacks = entries.map(
-                                what -> "its database still lists " + what + ", and etcd 3.6 trusts the database")
+                var lacks = entries.map(what -> "its database still lists " + what
+                                + ", and etcd 3.6 reads its member list from the database")
                         .map(why -> new StartTrial.Lack(StartTrial.Kind.VERSION, why, cure));
                 yield new StartTrial(lacks.toList(), List.of());
             }

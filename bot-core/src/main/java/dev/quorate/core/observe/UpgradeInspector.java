@@ -1,5 +1,6 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
@@ -31,8 +32,8 @@ public record UpgradeInspector(EtcdReader etcd) {
                 .toList();
         var bytes = read.stream().mapToLong(view -> view.status().dbBytes()).sum();
         if (bytes > WAIT_NOTICE_BYTES) {
-            waitNotice.accept("I am reading the member lists from " + read.size() + " databases (" + (bytes >> 20)
-                    + " MiB). That may take minutes.");
+            waitNotice.accept("I am reading the member lists from " + read.size() + " databases ("
+                    + Amounts.bytes(bytes) + "). That may take minutes.");
         }
         return new UpgradeCheck(seen, to, readStoredMembers(read)).judge();
     }

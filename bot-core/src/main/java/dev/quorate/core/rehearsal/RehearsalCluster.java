@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 /// needs. It implements both ports and passes their contracts. This class itself only provides the lock around the
 /// other parts. Tests extend it to inject faults.
 public class RehearsalCluster implements EtcdPort, HostPort {
-    static final Version DEFAULT_VERSION = new Version(3, 4, 23);
+    private static final SimulatedInstallation INSTALLATION = new SimulatedInstallation("etcd", new Version(3, 6, 17));
 
     final SimulationState world;
     final Clock clock;
@@ -54,8 +54,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
         this(
                 name,
                 new SimulatedDatabaseFiles(
-                        new SimulationState(
-                                Collections.nCopies(size, SimulatedHost.Kind.MEMBER), DEFAULT_VERSION, clock),
+                        new SimulationState(Collections.nCopies(size, SimulatedHost.Kind.MEMBER), INSTALLATION, clock),
                         clock));
     }
 

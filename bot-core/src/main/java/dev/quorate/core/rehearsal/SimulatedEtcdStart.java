@@ -11,7 +11,7 @@ import java.util.Optional;
 record SimulatedEtcdStart(SimulationState world, SimulatedHost host, Map<String, String> settings, Instant now) {
 
     void run() {
-        host.writeJournal("Starting " + SimulatedHost.UNIT + " - etcd2...");
+        host.writeJournal("Starting " + host.installation.describeUnit() + "...");
         host.runningVersion = host.installedVersion;
         if (host.cannotStart() || (host.data.isPresent() && host.startsAsProxy())) {
             host.exitWithError("");

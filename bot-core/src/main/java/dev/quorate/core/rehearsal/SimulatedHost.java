@@ -26,12 +26,9 @@ import java.util.function.Consumer;
 /// One host of the rehearsal: a unit with drop-ins that systemd has or has not read, a data directory, and
 /// perhaps an etcd in it. Guarded by its cluster.
 final class SimulatedHost {
-    static final String UNIT = "etcd2.service";
-    static final String DATA_DIR = "/var/lib/etcd2";
     private static final String USER = "etcd";
     private static final String PROXY_DIR = "proxy";
     private static final String DISCOVERY_URL = "http://10.0.1.254:7379/v2/keys/discovery/lab";
-    static final String CLOUDINIT_DROP_IN = "/etc/systemd/system/etcd2.service.d/20-cloudinit.conf";
     private static final long MIB = 1024 * 1024;
     /// Two segments.
     private static final long WAL_BYTES = 128 * MIB;
@@ -49,6 +46,7 @@ final class SimulatedHost {
     Version installedVersion;
     Version runningVersion;
 
+    final SimulatedInstallation installation;
     final Address address;
     final String name;
     final String machineId;
@@ -96,16 +94,17 @@ final class SimulatedHost {
     /// The drop-ins as systemd last read them.
     private final LinkedHashMap<String, String> loadedDropIns = new LinkedHashMap<>();
 
-    SimulatedHost(int number, Kind kind, Version version) {
+    SimulatedHost(int number, Kind kind, SimulatedInstallation installation) {
+        this.installation = installation;
         this.kind = kind;
-        installedVersion = version;
-        runningVersion = version;
+        installedVersion = installation.version();
+        runningVersion = installation.version();
         shouldRun = kind != Kind.SPARE;
         enabled = kind != Kind.SPARE;
         address = new Address("10.0.1." + number);
         name = "node" + number;
         machineId = Fingerprint.sha256("machine " + number).substring(0, 32);
-        dropIns.put(CLOUDINIT_DROP_IN, cloudinitDropIn());
+        dropIns.put(installation.dropInPath(), cloudinitDropIn());
         reloadSystemd();
     }
 
@@ -139,7 +138,7 @@ final class SimulatedHost {
     }
 
     Optional<SimulatedMemberData> dataIn(String directory) {
-        return Optional.ofNullable(dataSetAside.get(directory.replace(DATA_DIR + "/member.", "")));
+        return Optional.ofNullable(dataSetAside.get(directory.replace(installation.dataDirectory() + "/member.", "")));
     }
 
     void setAside(String suffix) {
@@ -204,7 +203,7 @@ final class SimulatedHost {
         stopEtcd();
         exitMessage = words;
         restarts++;
-        writeJournal(UNIT + ": Main process exited, code=exited, status=1/FAILURE");
+        writeJournal(installation.unit() + ": Main process exited, code=exited, status=1/FAILURE");
     }
 
     Optional<String> downgradeError(SimulatedMemberData of) {
@@ -235,7 +234,7 @@ final class SimulatedHost {
     SortedMap<String, String> environment() {
         var variables = new TreeMap<String, String>();
         variables.put("ETCD_NAME", machineId);
-        variables.put("ETCD_DATA_DIR", DATA_DIR);
+        variables.put("ETCD_DATA_DIR", installation.dataDirectory());
         loadedDropIns.values().stream().flatMap(String::lines).forEach(line -> {
             if (line.startsWith("Environment=\"") && line.endsWith("\"")) {
                 var assignment = line.substring("Environment=\"".length(), line.length() - 1);
@@ -269,7 +268,7 @@ final class SimulatedHost {
 
     WalResult readWalInUse(String directory, long databaseBytes) {
         return visibleData()
-                .filter(_ -> directory.equals(DATA_DIR))
+                .filter(_ -> directory.equals(installation.dataDirectory()))
                 .<WalResult>map(own -> new WalResult.Read(
                         own.logEnd(),
                         Optional.of(own.readDatabase().withSize(databaseBytes))
@@ -286,9 +285,10 @@ final class SimulatedHost {
         var names = new TreeSet<>(dataDirEntries);
         wal.ifPresent(_ -> names.add("member"));
         dataSetAside.keySet().forEach(suffix -> names.add("member." + suffix));
-        var directory = new HostView.DataDirectory(DATA_DIR, true, "700", dataOwner, List.copyOf(names), wal)
+        var directory = new HostView.DataDirectory(
+                        installation.dataDirectory(), true, "700", dataOwner, List.copyOf(names), wal)
                 .at(visibleData().map(SimulatedMemberData::times));
-        var absent = List.of(new Symptoms.AbsentMount("/dev/sdb1", DATA_DIR, "", true));
+        var absent = List.of(new Symptoms.AbsentMount("/dev/sdb1", installation.dataDirectory(), "", true));
         var units = dependents.entrySet().stream()
                 .map(unit -> unit.getValue().toUnitFacts(unit.getKey()))
                 .toList();
@@ -310,8 +310,10 @@ final class SimulatedHost {
 
     private HostView.UnitFacts unitFacts() {
         return new HostView.UnitFacts(
-                UNIT,
-                masked ? "/run/systemd/system.control/" + UNIT : "/usr/lib/systemd/system/" + UNIT,
+                installation.unit(),
+                masked
+                        ? "/run/systemd/system.control/" + installation.unit()
+                        : "/usr/lib/systemd/system/" + installation.unit(),
                 masked ? "" : USER,
                 masked ? "masked" : "loaded",
                 running ? "active" : shouldRun && !masked ? "activating" : "inactive",

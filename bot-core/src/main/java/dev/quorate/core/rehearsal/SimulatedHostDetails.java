@@ -38,13 +38,15 @@ final class SimulatedHostDetails {
             return List.of(new LogLine(now, text));
         }
         if (!host.shouldRun) {
-            return host.enabled ? List.of(systemdLine(now, "Stopped " + SimulatedHost.UNIT + " - etcd2.")) : List.of();
+            return host.enabled
+                    ? List.of(systemdLine(now, "Stopped " + host.installation.describeUnit() + "."))
+                    : List.of();
         }
-        var log = new ArrayList<>(List.of(systemdLine(now, "Starting " + SimulatedHost.UNIT + " - etcd2...")));
+        var log = new ArrayList<>(List.of(systemdLine(now, "Starting " + host.installation.describeUnit() + "...")));
         if (!host.exitMessage.isEmpty()) {
             log.add(new LogLine(now, host.exitMessage));
         }
-        log.add(systemdLine(now, SimulatedHost.UNIT + ": Main process exited, code=exited, status=1/FAILURE"));
+        log.add(systemdLine(now, host.installation.unit() + ": Main process exited, code=exited, status=1/FAILURE"));
         return log;
     }
 

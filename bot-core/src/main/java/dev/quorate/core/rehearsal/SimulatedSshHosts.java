@@ -121,7 +121,7 @@ final class SimulatedSshHosts {
 
     /// An unreachable host sends no lines.
     HostReader.JournalTail followJournal(Address address, String unit, Consumer<String> line) {
-        var host = findReachable(address).filter(_ -> unit.equals(SimulatedHost.UNIT));
+        var host = findReachable(address).filter(found -> unit.equals(found.installation.unit()));
         host.ifPresent(found -> found.journalReaders.add(line));
         return new JournalSubscription(host, line);
     }

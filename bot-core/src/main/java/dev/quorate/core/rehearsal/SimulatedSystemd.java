@@ -74,7 +74,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
 
     private static CallOutcome setAside(SimulatedHost host, String suffix) {
         if (host.running) {
-            return refuse(host, "a process holds files in " + SimulatedHost.DATA_DIR + "; stop it first");
+            return refuse(host, "a process holds files in " + host.installation.dataDirectory() + "; stop it first");
         }
         if (host.data.isPresent() && host.hasDataAside(suffix)) {
             return refuseBothExist(host, suffix);
@@ -88,14 +88,14 @@ record SimulatedSystemd(SimulationState world, Instant now) {
             return host.hasDataAside(suffix) ? refuseBothExist(host, suffix) : success();
         }
         if (!host.hasDataAside(suffix)) {
-            return refuse(host, SimulatedHost.DATA_DIR + " holds no member." + suffix);
+            return refuse(host, host.installation.dataDirectory() + " holds no member." + suffix);
         }
         host.putBack(suffix);
         return success();
     }
 
     private static CallOutcome refuseBothExist(SimulatedHost host, String suffix) {
-        return refuse(host, "both member and member." + suffix + " exist in " + SimulatedHost.DATA_DIR);
+        return refuse(host, "both member and member." + suffix + " exist in " + host.installation.dataDirectory());
     }
 
     private static CallOutcome markNeedsReload(SimulatedHost host) {
@@ -105,8 +105,8 @@ record SimulatedSystemd(SimulationState world, Instant now) {
 
     private static CallOutcome stop(SimulatedHost host) {
         if (host.shouldRun) {
-            host.writeJournal("Stopping " + SimulatedHost.UNIT + " - etcd2...");
-            host.writeJournal("Stopped " + SimulatedHost.UNIT + " - etcd2.");
+            host.writeJournal("Stopping " + host.installation.describeUnit() + "...");
+            host.writeJournal("Stopped " + host.installation.describeUnit() + ".");
         }
         host.stopEtcd();
         host.shouldRun = false;
@@ -116,7 +116,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
     /// Only requests the start: the unit starts when the simulated world settles.
     private static CallOutcome start(SimulatedHost host) {
         if (host.masked) {
-            return refuse(host, "Unit " + SimulatedHost.UNIT + " is masked.");
+            return refuse(host, "Unit " + host.installation.unit() + " is masked.");
         }
         host.shouldRun = true;
         return success();
@@ -167,7 +167,8 @@ record SimulatedSystemd(SimulationState world, Instant now) {
     /// simulation is taken to be current.
     private CallOutcome restore(SimulatedHost host, Action.RestoreData made) {
         var source = made.fromAside().isPresent()
-                ? host.dataIn(SimulatedHost.DATA_DIR + "/" + made.fromAside().get())
+                ? host.dataIn(host.installation.dataDirectory() + "/"
+                        + made.fromAside().get())
                 : Optional.ofNullable(host.snapshots.get(made.snapshotName()))
                         .filter(_ -> host.dataDirEntries.contains(made.snapshotName()))
                         .map(sha256 -> world.snapshotContents.getOrDefault(sha256, world.lastLeaderData));

@@ -43,11 +43,11 @@ final class SimulationState {
     private final Clock clock;
     private final int members;
 
-    SimulationState(List<SimulatedHost.Kind> kinds, Version version, Clock clock) {
-        this.version = version;
+    SimulationState(List<SimulatedHost.Kind> kinds, SimulatedInstallation installation, Clock clock) {
+        version = installation.version();
         this.clock = clock;
         hosts = IntStream.rangeClosed(1, kinds.size())
-                .mapToObj(number -> new SimulatedHost(number, kinds.get(number - 1), version))
+                .mapToObj(number -> new SimulatedHost(number, kinds.get(number - 1), installation))
                 .toList();
         raft = new SimulatedRaft(hosts, clock);
         members = Collections.frequency(kinds, SimulatedHost.Kind.MEMBER);
@@ -120,7 +120,7 @@ final class SimulationState {
         }
         due.stream().filter(host -> host.process.isPresent()).forEach(host -> {
             host.writeJournal("ready to serve client requests");
-            host.writeJournal("Started " + SimulatedHost.UNIT + " - etcd2.");
+            host.writeJournal("Started " + host.installation.describeUnit() + ".");
         });
         recordState();
     }

@@ -26,7 +26,7 @@ public final class IoErrorText {
     private static String reason(FileSystemException failure) {
         return switch (failure) {
             case AccessDeniedException _ -> "permission denied";
-            case NoSuchFileException _ -> "it is not there";
+            case NoSuchFileException _ -> "it does not exist";
             default -> Objects.requireNonNullElse(failure.getReason(), "something else is in its place");
         };
     }

@@ -67,8 +67,7 @@ final class LocalSnapshotJob {
     void tellIfOverdue(Duration busySince) {
         var late = clock.elapsed().minus(Collections.max(List.of(snapshotDueAt, busySince)));
         if (late.compareTo(MAX_BUSY_TIME) > 0) {
-            notifier.reportFault(
-                    Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(MAX_BUSY_TIME));
+            notifier.reportFault(Fault.LATE, "the snapshot job has taken more than " + Amounts.roughly(MAX_BUSY_TIME));
         }
     }
 

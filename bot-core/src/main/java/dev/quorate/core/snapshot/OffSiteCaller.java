@@ -44,7 +44,7 @@ final class OffSiteCaller {
     <T> T call(Duration timeout, Cancellation cancel, Call<T> call) throws IOException {
         cancel.throwIfCanceled();
         if (runningCalls.stream().anyMatch(earlier -> earlier.isAbandoned)) {
-            throw new IOException("it hangs. Check its server and its mount");
+            throw new IOException("an earlier request to it still hangs. Check its server and its mount");
         }
         var watchdog = new Watchdog(timeout, cancel);
         runningCalls.add(watchdog);

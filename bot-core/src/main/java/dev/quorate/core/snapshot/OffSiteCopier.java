@@ -93,7 +93,7 @@ final class OffSiteCopier {
             var allowed = Collections.max(List.of(schedule.every(), OffSiteCaller.CALL_TIMEOUT))
                     .plus(schedule.gracePeriod());
             if (clock.elapsed().minus(since).compareTo(allowed) > 0) {
-                reportFault("no copy has got there for more than " + Amounts.roughly(allowed));
+                reportFault("no copy has arrived there for more than " + Amounts.roughly(allowed));
             }
         }
     }
@@ -220,7 +220,7 @@ final class OffSiteCopier {
                 .undamaged()
                 .filter(copy -> copy.fileName().equals(snapshot.fileName()));
         if (namesakes.noneMatch(copy -> copy.sha256().equals(snapshot.sha256()))) {
-            throw new IOException("it took " + snapshot.fileName() + ", and does not list it whole");
+            throw new IOException("it accepted " + snapshot.fileName() + ", but does not list a complete copy of it");
         }
         noteCopied(snapshot);
     }

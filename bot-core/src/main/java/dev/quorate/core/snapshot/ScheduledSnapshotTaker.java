@@ -79,7 +79,7 @@ final class ScheduledSnapshotTaker {
                         && last.provenance().cluster().orElse(id).equals(id))
                 .filter(change -> ports.source().lacksChange(change, member.endpoint()));
         if (lost.isPresent()) {
-            var why = "the write of revision " + lost.get().revision() + " was gone";
+            var why = "the write of revision " + lost.get().revision() + " is no longer in the cluster";
             index.updateMetadata(last, noted -> noted.heldBecause(why));
             notifier.tellRooms(
                     notifier.text().snapshotHeld(last.with(last.provenance().heldBecause(why))));
@@ -126,7 +126,9 @@ final class ScheduledSnapshotTaker {
                 cancel.throwIfCanceled();
                 if (clock.elapsed().minus(lastCheck).compareTo(CHECK_INTERVAL) >= 0) {
                     if (!ports.source().isAnswering(endpoint)) {
-                        throw new IOException(endpoint + " stopped answering, as in a defragmentation, so I let go");
+                        throw new IOException(endpoint
+                                + " stopped answering, perhaps because of a defragmentation, so I canceled the"
+                                + " transfer");
                     }
                     lastCheck = clock.elapsed();
                 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Refusal;
@@ -44,7 +45,7 @@ final class SnapshotFetcher {
         } catch (IOException e) {
             return refusal(
                     "I cannot get the snapshot `" + word + "`: " + IoErrorText.describe(e) + ".",
-                    "Repair that and ask again. `snapshots` lists those that I have here.");
+                    "Fix that and ask again. `snapshots` lists those that I have here.");
         }
     }
 
@@ -76,7 +77,8 @@ final class SnapshotFetcher {
         } catch (IOException e) {
             if (hasOwn) {
                 return new SnapshotProvider.Ready(List.of("WARNING: " + storage.name()
-                        + " may have a better snapshot than this one. I got none from there: " + IoErrorText.describe(e)
+                        + " may have a better snapshot than this one, but I could not get it: "
+                        + IoErrorText.describe(e)
                         + "."));
             }
             if (index.offSiteCatalog().all().size() < 2 || !storage.canDecrypt()) {
@@ -84,7 +86,7 @@ final class SnapshotFetcher {
             }
             return refusal(
                     "I cannot get the latest snapshot from " + storage.name() + ": " + IoErrorText.describe(e) + ".",
-                    describeNewestCopies() + " Repair that and ask again, or name an older one.");
+                    describeNewestCopies() + " Fix that and ask again, or name an older one.");
         }
     }
 
@@ -128,15 +130,15 @@ final class SnapshotFetcher {
         var storage = ports.storage();
         var name = copy.fileName();
         if (!storage.canDecrypt()) {
-            throw new IOException("I have only the public key. Set `key-file` under `copy-to`, and reload me");
+            throw new IOException("I have only the public key. Set `key-file` under `copy-to`, and reload Quorate");
         }
         ports.requireSpace(copy.bytes());
         if (!filesBeingFetched.add(name)) {
             throw new IOException("I am still fetching " + name + " for an earlier request");
         }
         try {
-            progress.accept("I am fetching `" + name + "` (" + Math.ceilDiv(copy.bytes(), 1 << 20) + " MiB) from "
-                    + storage.name() + ". The plan follows.");
+            progress.accept("I am fetching `" + name + "` (" + Amounts.bytes(copy.bytes()) + ") from " + storage.name()
+                    + ". I will post the plan afterwards.");
             calls.call(OffSiteCaller.transferDeadline(copy), cancel, watched -> {
                 try (var bytes = storage.open(name, watched)) {
                     var fetched = copy.with(copy.provenance().asFetched());

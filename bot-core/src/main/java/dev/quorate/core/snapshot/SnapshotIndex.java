@@ -222,7 +222,7 @@ final class SnapshotIndex {
                 .filter(damage -> damage.version().equals(copy.version()))
                 .map(Damage::proof)
                 .or(() -> copy.storedBytes() < noted.bytes()
-                        ? Optional.of(toDamagedResult("it is shorter than its note says"))
+                        ? Optional.of(toDamagedResult("it is smaller than its metadata file says"))
                         : Optional.empty())
                 .map(proof -> noted.with(noted.provenance().with(proof)))
                 .orElse(noted);

@@ -171,7 +171,7 @@ public final class SnapshotMetadata {
         return new Proof(
                 Proof.Kind.valueOf(kind),
                 readTime("proof.time"),
-                TextEscaper.escapeLine(properties.getProperty("proof.detail", "its note says so")),
+                TextEscaper.escapeLine(properties.getProperty("proof.detail", "its metadata file says so")),
                 readCount("proof.keys"),
                 readCount("proof.keys.unleased"),
                 readCount("proof.keys.permanent"));

@@ -23,7 +23,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
     String membersDiffer(SnapshotSourceChooser.Candidate source) {
         return lines(
                 "The members of " + ports.cluster() + " differ: the data on "
-                        + String.join(" and ", source.differing()) + " is not that of "
+                        + String.join(" and ", source.differing()) + " does not match the data on "
                         + source.member().endpoint().host() + ".",
                 source.agreement().isMajority()
                         ? "My new snapshot has the data of the majority."
@@ -32,7 +32,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
     }
 
     String membersAgree() {
-        return "All voters of " + ports.cluster() + " have the same data again.";
+        return "All members of " + ports.cluster() + " have the same data again.";
     }
 
     String damagedCopy(Snapshot copy, boolean isOnDisk, int more) {
@@ -40,7 +40,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
                 "The copy of " + quoteName(copy) + " in "
                         + ports.storage().name() + " is damaged: "
                         + copy.proof().orElseThrow().detail() + ".",
-                (isOnDisk ? "I copy it again from my disk." : "I have no other copy of that snapshot.")
+                (isOnDisk ? "I will copy it again from my disk." : "I have no other copy of that snapshot.")
                         + (more == 0 ? "" : " Other damaged copies: " + more + "."),
                 suggestQuestion("snapshots"));
     }
@@ -50,7 +50,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
                 Amounts.count(count, "copy", "copies") + " of snapshots of " + ports.cluster()
                         + " went missing from "
                         + ports.storage().name() + ".",
-                "I copy again what I have on my disk. Check what deletes files there.",
+                "I will copy the snapshots that are on my disk again. Check what deletes files there.",
                 suggestQuestion("snapshots"));
     }
 
@@ -58,7 +58,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
         return lines(
                 "A scheduled snapshot of " + ports.cluster() + " was missed: " + why + ".",
                 describeNewest(),
-                "I try again every " + Amounts.roughly(schedule.retryDelay()) + ", and say when it works.",
+                "I retry every " + Amounts.roughly(schedule.retryDelay()) + ", and will tell you when it works.",
                 suggestQuestion("diagnose"));
     }
 
@@ -82,7 +82,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
     private String restoreTestFailed(String why) {
         return lines(
                 "The restore test of " + ports.cluster() + " did not finish: " + why + ".",
-                "I only read the snapshot through, and found no damage.",
+                "I could only read the whole snapshot file, and found no damage in it.",
                 suggestQuestion("snapshots"));
     }
 
@@ -93,7 +93,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
     private String copyFailed(String why) {
         return lines(
                 "I cannot copy snapshots of " + ports.cluster() + " to " + why + ".",
-                "New ones are only on my own disk. I keep trying, and say when it works.",
+                "New snapshots are only on my own disk. I keep trying, and will tell you when it works.",
                 "On my machine, run `quorate check`.");
     }
 
@@ -115,11 +115,11 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
         return lines(
                 ports.cluster() + " may have lost data since the snapshot of " + Utc.day(snapshot.at()) + ": "
                         + snapshot.provenance().held().orElseThrow() + ".",
-                "I never delete " + quoteName(snapshot) + ". "
+                "I will never delete " + quoteName(snapshot) + ". "
                         + (snapshot.provenance().keysLost().isPresent()
                                 ? "If the deletion was intended, ask " + BotCommand.SAVE_SNAPSHOT
-                                        + ", and I stop advising the old one."
-                                : "If you restored or emptied the cluster on purpose, all is well."),
+                                        + ". I will then stop recommending the old snapshot."
+                                : "If you restored or emptied the cluster on purpose, no action is needed."),
                 suggestQuestion(snapshot.provenance().keysLost().isPresent() ? "snapshots" : "diagnose"));
     }
 
@@ -128,7 +128,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
                 .latest()
                 .map(one -> "The newest usable snapshot is "
                         + one.describeAge(known.clock().now()) + ".")
-                .orElse("I have no usable snapshot of it.");
+                .orElse("I have no usable snapshot of this cluster.");
     }
 
     private String suggestQuestion(String question) {

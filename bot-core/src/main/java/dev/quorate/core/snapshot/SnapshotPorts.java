@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Cancellation;
@@ -39,8 +40,7 @@ public record SnapshotPorts(
         var space = folder.space();
         if (space.freeBytes() - bytes < space.neededBytes()) {
             throw new IOException("only " + space.describeFree() + ", and I need "
-                    + Math.ceilDiv(bytes + space.neededBytes(), 1 << 20)
-                    + " MiB there so that a repair can still start");
+                    + Amounts.bytes(bytes + space.neededBytes()) + " there so that a repair can still start");
         }
     }
 

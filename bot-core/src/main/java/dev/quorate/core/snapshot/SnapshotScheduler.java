@@ -41,7 +41,8 @@ public final class SnapshotScheduler implements SnapshotProvider {
     /// Each transfer needs memory. A storage that hangs gives up its turn at its deadline.
     private static final int MAX_COPIERS = 4;
     private static final Duration KEY_COUNT_INTERVAL = Duration.ofMinutes(1);
-    private static final String CRASH_REASON = "my work broke off with an error, which `journalctl -u quorate` shows";
+    private static final String CRASH_REASON =
+            "the snapshot job failed with an internal error (see `journalctl -u quorate`)";
 
     private final Map<ClusterName, Cluster> clusters = new LinkedHashMap<>();
     private final Context context;
@@ -73,7 +74,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
         private static final long serialVersionUID = 1;
 
         ShuttingDown() {
-            super("I am shutting down, or another bot leads");
+            super("I am shutting down, or another bot is now active");
         }
     }
 
@@ -206,11 +207,11 @@ public final class SnapshotScheduler implements SnapshotProvider {
         try {
             for (var run : context.open().get()) {
                 if (run.state() == RunState.RUNNING) {
-                    throw new Cancellation.Preempted("I take none while a plan runs");
+                    throw new Cancellation.Preempted("I take no scheduled snapshots while a plan runs");
                 }
             }
         } catch (AuditRecord.StoreException _) {
-            throw new Cancellation.Preempted("my record cannot be read");
+            throw new Cancellation.Preempted("the audit record cannot be read");
         }
     }
 

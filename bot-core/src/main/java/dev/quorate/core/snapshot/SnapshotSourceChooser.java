@@ -42,7 +42,7 @@ record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Cancellation canc
                                 lineage.accepts(views.getFirst().status().clusterId()))
                         .thenComparingInt(List::size))
                 .map(views -> new ClusterState(ports.cluster(), clock.now(), List.copyOf(views), List.of(), List.of()))
-                .orElseThrow(() -> new IOException("no member answers me with a quorum"));
+                .orElseThrow(() -> new IOException("I cannot reach any member that has a quorum"));
     }
 
     /// Returns the members with which most others agree, the leader last. Writes wait while the leader hashes, so that

@@ -54,8 +54,8 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     /// Says why no restore test is run any more, as a clause.
     Optional<String> whySuspended() {
         return Optional.of(MAX_UNFINISHED_TESTS
-                        + " tests in a row ran out of memory or ended with me, so I run no more. Raise my memory"
-                        + " limit, then delete "
+                        + " restore tests in a row ran out of memory or ended with a crash of Quorate, so I have"
+                        + " suspended them. Raise Quorate's memory limit, then delete "
                         + ports.folder().path().resolve(SnapshotFolder.StateFile.UNFINISHED_TESTS.fileName()))
                 .filter(_ -> unfinishedTests().size() >= MAX_UNFINISHED_TESTS);
     }
@@ -116,14 +116,16 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     private Verdict judgeRestored(Snapshot snapshot, RestoreTester.Restored restored, Cancellation cancel)
             throws IOException {
         if (restored.revision() < snapshot.revision()) {
-            var why = "restored, it has revision " + restored.revision() + " and not " + snapshot.revision();
+            var why = "the restored data has revision " + restored.revision() + " instead of " + snapshot.revision();
             return verdict(Proof.Kind.DAMAGED, why);
         }
         var source = snapshot.provenance().hash();
         var comparable = source.flatMap(
                 theirs -> restored.hash().filter(ours -> ours.compactRevision() == theirs.compactRevision()));
         if (comparable.isPresent() && !comparable.equals(source)) {
-            return verdict(Proof.Kind.DAMAGED, "restored, its hash differs from that of the member that sent it");
+            return verdict(
+                    Proof.Kind.DAMAGED,
+                    "the hash of the restored data differs from that of the member that sent the snapshot");
         }
         var hash = comparable.isPresent()
                 ? "same hash as the member"

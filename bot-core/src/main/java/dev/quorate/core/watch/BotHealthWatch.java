@@ -66,14 +66,15 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
     public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain subject) {
         var rows = subject.topic().equals(IncidentTopic.PAGING)
                 ? List.of(
-                        Report.Row.headline("I cannot page anybody, because Alertmanager does not take my alerts."),
+                        Report.Row.headline("I cannot page anybody, because Alertmanager does not accept my alerts."),
                         Report.Row.quote(pagerFailure),
-                        Report.Row.text(
-                                "I still call people here. If that does not wake them, use your pager by hand."),
+                        Report.Row.text("I still call people here. If that does not wake them, page them yourself."),
                         Report.Row.text("I keep trying, and will say here when it works again."))
                 : List.of(
-                        Report.Row.headline("I am late with my observations. That says nothing about etcd."),
-                        Report.Row.text("I may tell of an outage later than usual."),
+                        Report.Row.headline(
+                                "My health checks are running late. This is a problem of Quorate, not a sign of an"
+                                        + " etcd failure."),
+                        Report.Row.text("I may report an outage later than usual."),
                         Report.Row.text("Unless my log shows an error, my own machine is short of CPU. "
                                 + SlowBotDetector.CURE));
         return Optional.of(FaultExplanation.of(subject.fault(), Report.of(rows)));
@@ -82,8 +83,8 @@ final class BotHealthWatch implements FaultEscalator.Explainer {
     @Override
     public String describeState(IncidentTopic topic) {
         if (topic.equals(IncidentTopic.PAGING)) {
-            return hasPagers ? "Alertmanager takes my alerts again." : "No Alertmanager is configured any more.";
+            return hasPagers ? "Alertmanager accepts my alerts again." : "No Alertmanager is configured any more.";
         }
-        return "My looks are on time again.";
+        return "My health checks are on time again.";
     }
 }

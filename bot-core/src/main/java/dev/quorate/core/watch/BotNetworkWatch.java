@@ -100,11 +100,12 @@ final class BotNetworkWatch {
                             : "");
             var next = "diagnose on " + cutOffClusters.getFirst();
             var rows = new ArrayList<>(List.of(
-                    Report.Row.headline("I cannot reach " + names + ". That may be my own network."),
-                    Report.Row.text("Several clusters went silent at once.")));
+                    Report.Row.headline("I cannot reach " + names + ". The cause may be my own network."),
+                    Report.Row.text("Several clusters stopped answering at the same time.")));
             var nextStep = List.of(
-                    Report.Row.text("If their clients still work, the clusters are well. Stop and replace"
-                            + " nothing. Check the network of my machine, then ask me:"),
+                    Report.Row.text(
+                            "If their clients still work, the clusters are fine. Do not stop or replace any member."
+                                    + " Check the network of my machine, then ask me:"),
                     Report.Row.command(next));
             rows.addAll(nextStep);
             return Optional.of(
@@ -114,7 +115,7 @@ final class BotNetworkWatch {
 
         @Override
         public String describeState(IncidentTopic topic) {
-            return "I reach the clusters again.";
+            return "I can reach the clusters again.";
         }
     }
 }

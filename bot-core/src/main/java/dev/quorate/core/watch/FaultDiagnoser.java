@@ -165,6 +165,6 @@ final class FaultDiagnoser {
         return Report.of(List.of(
                 Report.Row.headline(
                         "Plan " + run.plan() + " is running on " + poll.seen().name() + "."),
-                Report.Row.text(run.title() + ". Its card shows how far it is.")));
+                Report.Row.text("The plan is \"" + run.title() + "\". Its card shows the progress.")));
     }
 }

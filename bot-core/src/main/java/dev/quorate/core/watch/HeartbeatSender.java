@@ -65,7 +65,7 @@ final class HeartbeatSender {
                 .filter(watch -> sharedParts.settings().notifiesAbout(watch.name()))
                 .toList();
         if (!sharedParts.isLeadingBot()) {
-            return Optional.of("I do not lead");
+            return Optional.of("I am not the active bot");
         }
         if (watched.isEmpty()) {
             return Optional.of("no cluster has `watch: true`");

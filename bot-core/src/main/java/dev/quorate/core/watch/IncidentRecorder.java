@@ -84,7 +84,9 @@ public final class IncidentRecorder {
         incident.entries().forEach(this::enqueue);
         cache(incident);
         own.ifPresent(older -> {
-            addEvent(incident.id(), new IncidentEvent.Closed(clock.now(), "It goes on as " + older.id() + "."));
+            addEvent(
+                    incident.id(),
+                    new IncidentEvent.Closed(clock.now(), "It continues as incident " + older.id() + "."));
             cache(older);
         });
     }

@@ -29,9 +29,9 @@ final class IncidentText {
     static Report reportOpen(PostedNotice message, Report report, Optional<Incident> incident) {
         var rows = new ArrayList<>(report.rows());
         var time = message.times() == 1
-                ? "I noticed it at " + Utc.clock(message.began()) + "."
-                : "It comes and goes: " + message.times() + " times since " + Utc.clock(message.began())
-                        + ", now since " + Utc.clock(message.returned()) + ".";
+                ? "I detected this at " + Utc.clock(message.began()) + "."
+                : "This has happened " + message.times() + " times since " + Utc.clock(message.began())
+                        + ", most recently at " + Utc.clock(message.returned()) + ".";
         var owner = incident.map(IncidentText::describeOwner).orElse("");
         rows.add(1, Report.Row.text((time + " " + owner).strip()));
         var ack = incident.filter(open -> !open.isAcknowledged())
@@ -46,20 +46,20 @@ final class IncidentText {
     static String describeOwner(Incident incident) {
         var owner = incident.lastAcknowledgement();
         if (incident.isAcknowledged()) {
-            return owner.map(ack -> ack.event().person() + " has been on it since " + Utc.clock(ack.at()) + ".")
+            return owner.map(ack -> ack.event().person() + " has been working on it since " + Utc.clock(ack.at()) + ".")
                     .orElseThrow();
         }
         if (incident.callsSinceRecurrence().isEmpty()) {
             return "";
         }
         var before = owner.map(
-                        ack -> ack.event().person() + " took it at " + Utc.clock(ack.at()) + ", before this call. ")
+                        ack -> ack.event().person() + " acknowledged an earlier call at " + Utc.clock(ack.at()) + ". ")
                 .orElse("");
         var again = incident.reminders().isEmpty()
                 ? ""
-                : "I call again, because nobody has answered my call of "
+                : "This is a reminder: nobody has acknowledged my call of "
                         + Utc.clock(incident.callsSinceRecurrence().getLast().at()) + ". ";
-        return before + again + "Say `ack` if you are on it.";
+        return before + again + "Say `ack` if you are working on it.";
     }
 
     /// What the audit record and the pager get.
@@ -88,7 +88,7 @@ final class IncidentText {
         var down = PollResult.downHosts(poll.seen());
         poll.silentHosts(EndpointView.Silence.BOT_LATE).forEach(down::remove);
         if (!down.isEmpty()) {
-            rows.add(Report.Row.text("etcd does not serve me on "
+            rows.add(Report.Row.text("I get no healthy answer from etcd on "
                     + down.stream().map(Formats::sanitizeName).collect(Collectors.joining(", ")) + "."));
         }
         rows.add(Report.Row.text("I am looking for the cause, and will add it here. You can also ask me:"));
@@ -107,11 +107,11 @@ final class IncidentText {
         var span =
                 Utc.clock(message.began()) + " to " + Utc.clock(message.ended().orElseThrow());
         var rows = new ArrayList<>(List.of(
-                Report.Row.headline("Over. " + state),
+                Report.Row.headline("Resolved. " + state),
                 Report.Row.text("From " + span + (message.times() > 1 ? ", " + message.times() + " times" : "") + ": "
                         + describeEndedFault(message))));
         incident.ifPresent(ended -> rows.add(Report.Row.text(ended.lastAcknowledgement()
-                        .map(ack -> ack.event().person() + " was on it. ")
+                        .map(ack -> ack.event().person() + " worked on it. ")
                         .orElse("")
                 + "For a summary, say `brief " + ended.id().shortId() + "`.")));
         return Report.of(rows).judging(true);
@@ -119,13 +119,15 @@ final class IncidentText {
 
     static Report reportReplaced(PostedNotice message) {
         return Report.of(List.of(
-                Report.Row.headline("My newer message below takes the place of this one."),
+                Report.Row.headline("This message is out of date. See my newer message below."),
                 Report.Row.text("From " + Utc.clock(message.began()) + ": " + describeEndedFault(message))));
     }
 
     private static String describeEndedFault(PostedNotice message) {
         return message.what()
-                + (message.marks().contains(PostedNotice.LOST_QUORUM) ? " The quorum was lost in that time." : "");
+                + (message.marks().contains(PostedNotice.LOST_QUORUM)
+                        ? " The cluster lost its quorum during that time."
+                        : "");
     }
 
     static Optional<String> findCause(Report report) {

@@ -89,7 +89,7 @@ public final class PagerAlerts {
         var nextStep =
                 incident.diagnosis().map(IncidentEvent.Diagnosed::nextStep).orElse("");
         var rooms = String.join(", ", incident.opened().rooms());
-        var description = Stream.of(cause, nextStep, "Quorate answers in " + rooms + ".", link.orElse(""))
+        var description = Stream.of(cause, nextStep, "Talk to Quorate in " + rooms + ".", link.orElse(""))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n"));
         var annotations = new HashMap<>(Map.of(

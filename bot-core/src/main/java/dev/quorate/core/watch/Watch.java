@@ -241,7 +241,8 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
         }
         var remarks = new ArrayList<>(watch.describeOpenNotices());
         var quietUntil = sharedParts.quiets().quietUntil(cluster);
-        quietUntil.ifPresent(until -> remarks.add("I keep quiet about " + cluster + " until " + Utc.day(until) + "."));
+        quietUntil.ifPresent(
+                until -> remarks.add("My calls about " + cluster + " are muted until " + Utc.day(until) + "."));
         return remarks;
     }
 

@@ -173,11 +173,11 @@ class ClusterHealthTest {
         var stale = Scene.of(3)
                 .status(3, was -> of(was, was.clusterId(), was.leader(), 6))
                 .clear();
-        assertThat(why(stale, 3)).isEqualTo("it follows another leader or term than the others");
+        assertThat(why(stale, 3)).isEqualTo("it reports a different leader or Raft term than the other members");
         var lost = Scene.of(3)
                 .status(2, was -> of(was, was.clusterId(), MemberId.NOBODY, 6))
                 .clear();
-        assertThat(why(lost, 2)).isEqualTo("it follows another leader or term than the others");
+        assertThat(why(lost, 2)).isEqualTo("it reports a different leader or Raft term than the other members");
     }
 
     @Test
@@ -197,7 +197,7 @@ class ClusterHealthTest {
                                 was.dbInUseBytes(),
                                 true))
                 .clear();
-        assertThat(why(clear, 3)).isEqualTo("its own view of its role differs from the cluster's");
+        assertThat(why(clear, 3)).isEqualTo("it disagrees with the cluster about whether it is a learner");
     }
 
     @Test

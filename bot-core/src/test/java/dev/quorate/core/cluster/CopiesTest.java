@@ -27,7 +27,8 @@ class CopiesTest {
         assertThat(copies.standing(DOWN)).isInstanceOf(Copies.Further.class);
         assertThat(copies.unique()).containsExactly(DOWN);
         assertThat(copies.words(DOWN))
-                .isEqualTo("the healthy two hold revision 1, 10.0.1.1 has revision 298 (last written 01:32 UTC)");
+                .isEqualTo(
+                        "the running cluster has revision 1, while 10.0.1.1 has revision 298 (last written 01:32 UTC)");
     }
 
     @Test
@@ -51,8 +52,8 @@ class CopiesTest {
     void an_empty_cluster_in_which_clients_wrote_on_is_another_one() {
         var copies = copies(cluster(700).host(1, host -> host.holds(298, 40, Shared.NO)));
         assertThat(copies.words(DOWN))
-                .isEqualTo("the healthy two hold revision 700, 10.0.1.1 has revision 298 (last written 01:32 UTC), and"
-                        + " the cluster has a different write at that revision");
+                .isEqualTo("the running cluster has revision 700, while 10.0.1.1 has revision 298 (last written 01:32"
+                        + " UTC), and the cluster has a different write at that revision");
     }
 
     @Test
@@ -62,7 +63,7 @@ class CopiesTest {
                 .host(2, CopiesTest::bornToday)
                 .host(3, CopiesTest::bornToday));
         assertThat(copies.standing(DOWN))
-                .isEqualTo(new Copies.Apart("the healthy members' data was created after that"));
+                .isEqualTo(new Copies.Apart("the data of the healthy members was created after that last write"));
     }
 
     /// A member flushes its database to disk later than its log.
@@ -71,7 +72,7 @@ class CopiesTest {
         var copies = copies(cluster(298).host(1, host -> host.holds(298, 900, Shared.YES)));
         assertThat(copies.standing(DOWN)).isInstanceOf(Copies.Further.class);
         assertThat(copies.words(DOWN))
-                .contains("revision 298 and log index ", "10.0.1.1 has revision 298 and log index 900");
+                .contains("revision 298 and Raft index ", "10.0.1.1 has revision 298 and Raft index 900");
     }
 
     /// This happens when a leader dies before the others have its last entries.

@@ -98,7 +98,7 @@ class CopyTest {
         var data = new HostView.DataDirectory("/d", true, "700", "etcd", List.of("member"), Optional.empty());
         var unknown = stored(data.with(Optional.of(end)));
         assertThat(unknown.isAheadOf(running(0, 40))).isTrue();
-        assertThat(unknown.words()).isEqualTo("log index 50");
+        assertThat(unknown.words()).isEqualTo("Raft index 50");
         assertThat(Copy.of(data, Lineage.UNKNOWN)).isEmpty();
     }
 

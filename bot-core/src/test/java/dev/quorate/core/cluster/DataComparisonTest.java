@@ -17,7 +17,7 @@ class DataComparisonTest {
     void equal_hashes_prove_equal_data() {
         var same = compared(Scene.of(3), hashes(RIGHT, RIGHT, RIGHT));
         assertThat(same).isEqualTo(new DataComparison.Equal(3, 41, Optional.empty()));
-        assertThat(((DataComparison.Equal) same).words()).isEqualTo("3 voters hold the same data at revision 41");
+        assertThat(((DataComparison.Equal) same).words()).isEqualTo("3 members hold the same data at revision 41");
     }
 
     @Test
@@ -39,7 +39,7 @@ class DataComparisonTest {
                 .isInstanceOfSatisfying(DataComparison.Different.class, different -> {
                     assertThat(different.odd()).isEmpty();
                     assertThat(different.words())
-                            .startsWith("the voters hold different data and no majority agrees: 10.0.1.1 at");
+                            .startsWith("the members hold different data and no majority agrees: 10.0.1.1 at");
                     assertThat(different.instead()).startsWith("Do not remove or replace any member yet");
                 });
     }
@@ -62,9 +62,9 @@ class DataComparisonTest {
                     assertThat(different.odd()).extracting(Member::where).containsExactly("10.0.1.1");
                     assertThat(different.words())
                             .isEqualTo("10.0.1.1 holds different data from the majority: 10.0.1.2, 10.0.1.3 at revision"
-                                    + " 41; 10.0.1.1 at revision 42; 10.0.1.1 has more");
+                                    + " 41; 10.0.1.1 at revision 42; the newest data is on 10.0.1.1");
                     assertThat(different.instead())
-                            .startsWith("First save what only 10.0.1.1 has")
+                            .startsWith("Some writes exist only on 10.0.1.1")
                             .contains("stop etcd there first. Ask `recover cluster from 10.0.1.1`");
                 });
     }
@@ -74,7 +74,7 @@ class DataComparisonTest {
         assertThat(compared(Scene.of(2).at(2, 42), Map.of()))
                 .isInstanceOfSatisfying(
                         DataComparison.Different.class,
-                        different -> assertThat(different.words()).endsWith("10.0.1.2 has more"));
+                        different -> assertThat(different.words()).endsWith("the newest data is on 10.0.1.2"));
     }
 
     @Test
@@ -114,7 +114,7 @@ class DataComparisonTest {
                 .isInstanceOfSatisfying(
                         DataComparison.Equal.class,
                         equal -> assertThat(equal.words())
-                                .isEqualTo("3 voters have the same revision, 41; their hashes were not compared:"
+                                .isEqualTo("3 members have the same revision, 41; their hashes were not compared:"
                                         + " 10.0.1.2: its etcd cannot hash its keys"));
     }
 

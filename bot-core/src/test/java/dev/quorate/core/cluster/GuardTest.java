@@ -250,7 +250,7 @@ class GuardTest {
         assertThat(Guard.objection(new Change.RemoveMember(Scene.id(2)), health(3, 2, "3.4.23"), NEW))
                 .isEqualTo(Optional.of(new Guard.Objection(
                         Guard.Reason.LOSES_QUORUM,
-                        "The cluster would lose quorum: only 1 of 2 voters would be healthy, and a quorum needs 2.",
+                        "The cluster would lose quorum: only 1 of 2 members would be up, and a quorum needs 2.",
                         "Bring 10.0.1.3 back first, then ask again. To see why it is down, ask `diagnose 10.0.1.3`.")));
     }
 

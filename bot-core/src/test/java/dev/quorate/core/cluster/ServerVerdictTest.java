@@ -37,7 +37,7 @@ class ServerVerdictTest {
                 .version(3, "3.5.29")
                 .version(4, "3.5.30");
         assertThat(ServerVerdict.predicted(new Change.AddLearner(Scene.peer(8)), mixed.clear()))
-                .contains("etcd 3.5.29 will refuse an add: 4 of 5 voters are connected, it wants 5.");
+                .contains("etcd 3.5.29 will refuse to add a member: 4 of 5 members are up, and it requires 5.");
     }
 
     @Test
@@ -104,7 +104,7 @@ class ServerVerdictTest {
             mixed.version(number, "3.5.30");
         }
         assertThat(ServerVerdict.predicted(new Change.AddLearner(Scene.peer(8)), mixed.clear()))
-                .contains("etcd 3.6.10 will refuse an add: 4 of 5 voters are connected, it wants 5.");
+                .contains("etcd 3.6.10 will refuse to add a member: 4 of 5 members are up, and it requires 5.");
     }
 
     @Test

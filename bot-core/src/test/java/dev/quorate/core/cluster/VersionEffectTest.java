@@ -60,9 +60,9 @@ final class VersionEffectTest {
 
     @ParameterizedTest
     @EnumSource
-    void each_row_reads_as_one_clause(VersionEffect row) {
+    void each_row_names_the_effect_and_then_the_remedy(VersionEffect row) {
         assertThat(row.words(version("3.5.16")))
-                .startsWith("etcd 3.5.16 " + row.effect() + ": " + row.remedy())
+                .isEqualToIgnoringCase("etcd 3.5.16 " + row.effect() + " (" + row.source() + "). " + row.remedy())
                 .doesNotContain("..")
                 .doesNotContain(" :")
                 .doesNotEndWith(".");

@@ -112,7 +112,7 @@ class GrammarTest {
                         "page",
                         "help");
         assertThat(grammar().help("approve").lines())
-                .containsExactly("approve PLAN  say yes to a plan that somebody else asked for");
+                .containsExactly("approve PLAN  approve a plan that somebody else asked for");
         assertThat(grammar().help("aprove")).isEqualTo("There is no command `aprove`. Did you mean `approve PLAN`?");
     }
 
@@ -250,7 +250,7 @@ class GrammarTest {
     @ParameterizedTest(name = "`{0}`: {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         replace member              | is not complete
-        replace member a b          | more after `replace member`
+        replace member a b          | extra words after `replace member`
         move member node2           | is not complete
         move member node2 on 10.1   | is not complete
         preview                     | nothing to preview
@@ -258,13 +258,13 @@ class GrammarTest {
         approve                     | is not complete
         approve 7f3                 | at least 4
         approve xyz123              | not the id of a plan
-        approve 7f3a now            | more after `approve`
+        approve 7f3a now            | extra words after `approve`
         deny 7f3a                   | A denial needs a reason
         deny 7f3a because           | A denial needs a reason
-        stop 7f3a now               | more after `stop`
+        stop 7f3a now               | extra words after `stop`
         stop now                    | not the id of a plan
-        health node2                | more after `health`
-        status a b                  | more after `status`
+        health node2                | extra words after `health`
+        status a b                  | extra words after `status`
         replace member -oProxy      | Only letters, digits
         replace member a;reboot     | Only letters, digits
         replace member $(id)        | Only letters, digits

@@ -60,7 +60,7 @@ final class StandbyConsoleHandlerTest {
         assertThat(chat.told()).singleElement().satisfies(told -> {
             assertThat(told.place()).isEqualTo(new Place("console:ops", "t1"));
             assertThat(told.notice()).isInstanceOf(Notice.Refused.class);
-            assertThat(told.notice().text()).contains("kept nothing of it", "no other bot is active");
+            assertThat(told.notice().text()).contains("did not store your message", "no other bot is active");
         });
     }
 
@@ -100,7 +100,7 @@ final class StandbyConsoleHandlerTest {
         }
         assertThat(inbox.unclaimed()).hasSize(60);
         assertThat(chat.told()).hasSize(940);
-        assertThat(chat.told().getFirst().notice().text()).contains("Say it again more slowly");
+        assertThat(chat.told().getFirst().notice().text()).contains("Wait a moment, then send it again");
     }
 
     @Test

@@ -76,12 +76,15 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     public SimulatedCluster(ClusterName name, Size size, Clock clock) {
-        this(name, size, DEFAULT_VERSION, clock);
+        this(name, size, new Version(3, 4, 23), clock);
     }
 
     /// Simulates another version. 2.3.8 has only the v2 API.
     public SimulatedCluster(ClusterName name, Size size, Version version, Clock clock) {
-        this(name, new SimulatedDatabases(new SimulationState(size.kinds(), version, clock), clock));
+        this(
+                name,
+                new SimulatedDatabases(
+                        new SimulationState(size.kinds(), new SimulatedInstallation("etcd2", version), clock), clock));
     }
 
     private SimulatedCluster(ClusterName name, SimulatedDatabases databases) {

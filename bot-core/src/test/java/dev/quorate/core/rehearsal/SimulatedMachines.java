@@ -36,7 +36,7 @@ public final class SimulatedMachines {
                 .collect(Collectors.joining(","));
         for (var host : members) {
             host.dropIns.computeIfPresent(
-                    SimulatedHost.CLOUDINIT_DROP_IN,
+                    host.installation.dropInPath(),
                     (_, text) -> text.replaceFirst(".*ETCD_DISCOVERY.*\n", "")
                             + SimulatedHost.environmentLine("ETCD_INITIAL_CLUSTER", list)
                             + SimulatedHost.environmentLine("ETCD_INITIAL_CLUSTER_STATE", "new"));

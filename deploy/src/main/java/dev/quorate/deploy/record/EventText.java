@@ -47,27 +47,27 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
                 (person.isEmpty() ? "somebody unknown" : person) + " (" + account + "): " + refusal.text();
             case RunEvent.VoteLapsed(var person, var account, var why) ->
                 "the vote of " + person + " (" + account + ") does not count any more: " + why;
-            case RunEvent.Permitted(var by) -> "permitted by " + String.join(", ", by);
-            case RunEvent.Intended(var mark) -> stepTitle(mark) + ": begun";
+            case RunEvent.Permitted(var by) -> "approved by " + String.join(", ", by);
+            case RunEvent.Intended(var mark) -> stepTitle(mark) + ": started";
             case RunEvent.Acted(var mark, var notes) ->
-                mark + ": answered with success" + durationSuffix() + detailSuffix(String.join("; ", notes));
+                mark + ": the action succeeded" + durationSuffix() + detailSuffix(String.join("; ", notes));
             case RunEvent.Deferred(var mark, var why, var pause) ->
-                mark + ": not now, nothing was changed: " + why + "; again in " + Amounts.duration(pause);
+                mark + ": postponed, nothing was changed: " + why + "; next try in " + Amounts.duration(pause);
             case RunEvent.Unknown(var mark, var why) ->
-                mark + ": nobody knows whether it happened" + durationSuffix() + detailSuffix(why);
+                mark + ": the outcome is unknown" + durationSuffix() + detailSuffix(why);
             case RunEvent.NotDone(var mark, var proof) -> mark + ": it did not happen" + detailSuffix(proof);
             case RunEvent.Verified verified -> describeVerifiedStep(verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
                 mark + ": " + (acted ? "it was done, but could not be confirmed" : "failed") + durationSuffix()
                         + detailSuffix(why);
             case RunEvent.Repeated(_, var step) ->
-                stepTitle(Mark.forward(step)) + ": did not hold any more, begun again";
+                stepTitle(Mark.forward(step)) + ": lost its effect, and was started again";
             case RunEvent.Diagnosed(var findings) ->
                 findings.stream()
                         .map(finding -> finding.code().id() + ": " + finding.summary())
                         .collect(Collectors.joining(" "));
             case RunEvent.Rebooted(var mark, var host, var boot) ->
-                mark + ": " + host + " rebooted and is as the plan needs it; its boot id is " + boot;
+                mark + ": " + host + " rebooted and still matches the plan; its boot id is " + boot;
             case RunEvent.Advanced(var mark, var how) -> mark + ": " + how;
             case RunEvent.NeedsPerson(var why, var choices) ->
                 "needs a person: " + why + detailSuffix(String.join(" or ", choices));
@@ -78,10 +78,10 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Resumed(var person, var account) -> describePerson(person, account) + " resumed it";
             case RunEvent.RetryAsked(var person, var account) -> describePerson(person, account) + " asked to retry";
             case RunEvent.AbortAsked(var person, var account) ->
-                describePerson(person, account) + " asked to abort: taking back what can be taken back";
-            case RunEvent.Skipped(var mark) -> mark + " skipped, for the same obstacle as the one before";
-            case RunEvent.Parked(var left) -> "the bot went down in good order" + detailSuffix(left);
-            case RunEvent.Recovered(var where) -> "the bot came back" + detailSuffix(where);
+                describePerson(person, account) + " asked to abort; the steps that can be undone are undone next";
+            case RunEvent.Skipped(var mark) -> mark + " skipped, because the same error blocks it as the previous one";
+            case RunEvent.Parked(var left) -> "Quorate was shut down cleanly" + detailSuffix(left);
+            case RunEvent.Recovered(var where) -> "Quorate picked up the run again" + detailSuffix(where);
             case RunEvent.Closed(var state, var summary) ->
                 (state == RunState.DENIED ? "ended" : state.label()) + " after " + Amounts.duration(total)
                         + detailSuffix(summary);
@@ -123,7 +123,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
     }
 
     private String describeVerifiedStep(RunEvent.Verified event) {
-        return stepTitle(event.mark()) + ": " + (event.already() ? "already so" : "proven" + durationSuffix())
+        return stepTitle(event.mark()) + ": " + (event.already() ? "already done" : "verified" + durationSuffix())
                 + detailSuffix(event.proof()) + describeEvidence(event);
     }
 

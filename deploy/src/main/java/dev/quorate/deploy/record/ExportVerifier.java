@@ -96,7 +96,7 @@ public final class ExportVerifier {
             includedPlans.add(plan.run);
         }
         if (json.currentToken() != JsonToken.END_ARRAY) {
-            firstMismatch = firstMismatch.or(() -> Optional.of("`plans` holds something that is no export."));
+            firstMismatch = firstMismatch.or(() -> Optional.of("`plans` holds something that is not an export."));
         }
     }
 

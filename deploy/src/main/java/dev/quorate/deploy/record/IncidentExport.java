@@ -74,7 +74,7 @@ public final class IncidentExport {
         for (var entry : history.buildTimeline()) {
             lines.add("- " + Timestamps.formatToSecond(entry.at()) + " " + markup.codeSpan(entry.text()));
         }
-        lines.addAll(List.of("", "<details><summary>What the rooms read</summary>", ""));
+        lines.addAll(List.of("", "<details><summary>Messages posted in the chat</summary>", ""));
         postedMessages().forEach(line -> lines.add("    " + line));
         lines.addAll(List.of("", "</details>"));
         return lines;
@@ -89,7 +89,7 @@ public final class IncidentExport {
         history.buildTimeline()
                 .forEach(timelineEntry -> lines.add("<tr><td>" + Timestamps.formatToSecond(timelineEntry.at())
                         + "</td><td>" + markup.htmlText(timelineEntry.text()) + "</td></tr>"));
-        lines.add("</table><details><summary>What the rooms read</summary>");
+        lines.add("</table><details><summary>Messages posted in the chat</summary>");
         lines.addAll(ExportMarkup.preformatted(postedMessages()));
         lines.add("</details>");
         return lines;

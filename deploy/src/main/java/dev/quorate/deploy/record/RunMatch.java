@@ -32,7 +32,7 @@ public sealed interface RunMatch {
             case 1 -> fits.isEmpty() ? new OneIncident(incidents.getFirst()) : new OneRun(fits.getFirst());
             case 0 -> new None(describeNoMatch(word));
             default ->
-                new None(word + " fits " + names.size() + (incidents.isEmpty() ? " runs: " : " runs and incidents: ")
+                new None(word + " matches " + names.size() + (incidents.isEmpty() ? " runs: " : " runs and incidents: ")
                         + String.join(", ", names) + "; write one of these");
         };
     }
@@ -40,7 +40,7 @@ public sealed interface RunMatch {
     private static String describeNoMatch(String word) {
         return word.length() < Digest.SHORTEST
                 ? word + " is too short; write the run's id or at least " + Digest.SHORTEST
-                        + " characters of its plan's digest"
+                        + " characters of its plan's id"
                 : "no run is called " + word + "; `quorate record list` shows them all";
     }
 }

@@ -20,13 +20,13 @@ record RunPhase(Instant began, Duration took, String what) {
             var ended = switch (entry.event()) {
                 case RunEvent.Permitted _ -> "Waiting for approval";
                 case RunEvent.Verified(var mark, _, _, _, _, _) ->
-                    (mark.isUndo() ? "Taking back " : "") + mark.step() + ". "
+                    (mark.isUndo() ? "Undoing " : "") + mark.step() + ". "
                             + plan.step(mark.step()).title();
                 case RunEvent.NeedsPerson(var why, _) -> "Stuck: " + why;
                 case RunEvent.Resumed(var person, _) -> "Stopped, until " + person + " resumed it";
                 case RunEvent.RetryAsked(var person, _) -> "Waiting, until " + person + " retried";
                 case RunEvent.AbortAsked(var person, _) -> "Waiting, until " + person + " aborted";
-                case RunEvent.Recovered _ -> "The bot was away";
+                case RunEvent.Recovered _ -> "Quorate was interrupted";
                 case RunEvent.Closed(var state, _) ->
                     state == RunState.DENIED ? "Waiting for approval" : "Until the end: " + state.label();
                 default -> "";

@@ -65,6 +65,7 @@ final class TutorialTest {
                         .containsSubsequence(pieces(exchange.group(3).replace(EXAMPLE, plan)));
             }
             assertThat(exchanges).hasSize(commands);
+            assertThat(say("alice", "preview restart member 10.0.1.1")).contains("etcd.service", "etcd 3.6.");
             var link = printed.toString(StandardCharsets.UTF_8).replaceFirst("(?s).*(http://\\S+ticket=\\w+).*", "$1");
             var browser = new Visitor(link);
             browser.signIn(link);
@@ -93,9 +94,10 @@ final class TutorialTest {
                         "/runs/",
                         "bob> approve",
                         "done: replace",
-                        "Over. rehearsal is healthy",
+                        "Resolved. rehearsal is healthy",
                         "quorate record export",
                         "next: ");
+        assertThat(text).contains("/var/lib/etcd ").doesNotContain("etcd2");
         assertThat(code).isZero();
         var kept = Path.of(text.replaceFirst("(?s).* --config (\\S+)/quorate.yaml.*", "$1"));
         try (var files = Files.walk(kept)) {

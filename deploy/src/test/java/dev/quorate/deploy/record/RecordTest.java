@@ -192,7 +192,7 @@ final class RecordTest {
                 .isEqualTo(new RunMatch.None("no run is called ffffffffff; `quorate record list` shows them all"));
         assertThat(RunMatch.find(journal, "7f"))
                 .isEqualTo(new RunMatch.None(
-                        "7f is too short; write the run's id or at least 4 characters of its plan's digest"));
+                        "7f is too short; write the run's id or at least 4 characters of its plan's id"));
     }
 
     @Test
@@ -208,6 +208,6 @@ final class RecordTest {
         var word = RecordedRun.PLAN.digest().brief();
         assertThat(RunMatch.find(journal, word))
                 .isEqualTo(new RunMatch.None(
-                        word + " fits 2 runs: " + again + ", " + RecordedRun.RUN + "; write one of these"));
+                        word + " matches 2 runs: " + again + ", " + RecordedRun.RUN + "; write one of these"));
     }
 }

@@ -77,7 +77,10 @@ final class ScheduledSnapshotsTest extends KeeperStories {
 
         round.run();
 
-        assertThat(headlines()).singleElement().asString().contains("is damaged: restored, its hash differs");
+        assertThat(headlines())
+                .singleElement()
+                .asString()
+                .contains("is damaged: the hash of the restored data differs");
     }
 
     @Test
@@ -190,7 +193,10 @@ final class ScheduledSnapshotsTest extends KeeperStories {
                 .extracting(Snapshot::fileName)
                 .isEqualTo(before);
         assertThat(home.resolve("second/prod/" + before + ".age")).exists();
-        assertThat(headlines()).singleElement().asString().endsWith("the write of revision 2 was gone.");
+        assertThat(headlines())
+                .singleElement()
+                .asString()
+                .endsWith("the write of revision 2 is no longer in the cluster.");
     }
 
     /// Returns the name of the last snapshot that has the keys. Three follow it.

@@ -110,7 +110,7 @@ final class StandbyConsolesTest {
         var bea = standingBy("bea", "5m", _ -> new ClusterConnector.OpenPorts(cluster, cluster, List.of()));
         assertThat(ends(bea.says("bob", "health"), 1)).contains("10.0.1.2");
         for (var bot : List.of(ada, bea)) {
-            assertThat(ends(bot.says("bob", "whoami"), 0)).contains("unix:bob", "is bob, of etcd-oncall");
+            assertThat(ends(bot.says("bob", "whoami"), 0)).contains("unix:bob", "is bob, a member of etcd-oncall");
         }
         assertThat(ends(bea.says("mallory", "whoami"), 0)).contains("mallory");
     }
@@ -125,7 +125,7 @@ final class StandbyConsolesTest {
         var early = bea.says("alice", ASK);
         Await.until("what is kept for it", () -> !record.inbox().unclaimed().isEmpty());
         letTheLeaseRunOut();
-        assertThat(ends(bea.says("alice", ASK), 1)).contains("no other bot is active", "kept nothing of it");
+        assertThat(ends(bea.says("alice", ASK), 1)).contains("no other bot is active", "did not store your message");
         term.releaseLease();
         assertThat(ends(early, 3)).contains("restarted before it answered; ask again");
         Await.until("a new leader", () -> bea.leadership() == 1);
@@ -147,8 +147,8 @@ final class StandbyConsolesTest {
         var bob = cid.says("bob", "approve " + plan(alice));
         ada.awaits(LeaderProcess.REMOVES);
         ada.kill();
-        assertThat(ends(bob, 0)).containsOnlyOnce("I was away.").contains("done");
-        assertThat(ends(alice, 0)).containsOnlyOnce("I was away.").contains("\"state\":\"done\"");
+        assertThat(ends(bob, 0)).containsOnlyOnce("Quorate was restarted.").contains("done");
+        assertThat(ends(alice, 0)).containsOnlyOnce("Quorate was restarted.").contains("\"state\":\"done\"");
         assertThat(bea.leadership() + cid.leadership()).isEqualTo(1);
         assertThat(votes()).containsExactly("bob");
         assertThat(RunProgress.of(record.entries(record.runs().getFirst())).state())

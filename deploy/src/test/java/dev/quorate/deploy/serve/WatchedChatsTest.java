@@ -113,19 +113,19 @@ final class WatchedChatsTest {
             var _ = slack.person(ALICE).mentions(SLACK_ROOM, "approve " + plan + " because I am sure");
             Await.until("the refusal", () -> slack.sent(SLACK_ROOM).toString().contains("does not count"));
             var _ = slack.person(BOB).mentions(SLACK_ROOM, "approve " + plan + " because its disk died");
-            awaitInAllChats("Over. prod is healthy");
+            awaitInAllChats("Resolved. prod is healthy");
 
             var _ = slack.person(BOB).mentions(SLACK_ROOM, "quiet prod 2h because we move the rack");
-            awaitInAllChats("bob has asked me to keep quiet");
+            awaitInAllChats("bob has muted my calls");
         }
         assertThat(inSlack(CAUSE))
-                .filteredOn(told -> !told.has("thread_ts") && told.toString().contains("Over."))
+                .filteredOn(told -> !told.has("thread_ts") && told.toString().contains("Resolved."))
                 .extracting(told -> told.get("ts").getAsString())
                 .containsExactly(id);
-        assertThat(slack.transcript(SLACK_ROOM)).doesNotContain("I noticed it");
+        assertThat(slack.transcript(SLACK_ROOM)).doesNotContain("I detected this");
         assertThat(slack.violations()).isEmpty();
         assertThat(discord.violations()).isEmpty();
-        assertThat(record("list")).contains("Keep quiet about prod until", "bob");
+        assertThat(record("list")).contains("Mute calls about prod until", "bob");
         assertThat(record("verify")).contains("matches its hashes");
     }
 
@@ -139,7 +139,7 @@ final class WatchedChatsTest {
             var inSlack = inSlack("prod is degraded").getFirst();
             var button = inSlack.toString().replaceFirst(".*\"(say:ack \\w+)\".*", "$1");
             var _ = slack.person(BOB).clicks(SLACK_ROOM, inSlack.get("ts").getAsString(), button);
-            awaitInAllChats("bob has been on it");
+            awaitInAllChats("bob has been working on it");
 
             cluster.kill(3);
             awaitInAllChats("prod is without quorum");
@@ -181,7 +181,7 @@ final class WatchedChatsTest {
 
             cluster.revive(2);
             cluster.revive(3);
-            awaitInAllChats("Over. prod is healthy");
+            awaitInAllChats("Resolved. prod is healthy");
         }
         assertThat(inSlack("prod is")).hasSize(1);
         assertThat(slack.violations()).isEmpty();

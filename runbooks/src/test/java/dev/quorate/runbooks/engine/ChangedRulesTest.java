@@ -89,8 +89,8 @@ final class ChangedRulesTest {
             room.watches = false;
             startsAgain(room, one());
             assertThat(room.awaits(RunState.NEEDS_PERSON).text())
-                    .endsWith("Its cluster is not in my configuration. Put it back and reload me (`systemctl reload"
-                            + " quorate`).");
+                    .endsWith("The cluster of this run is not in my configuration. Add it again, and run `systemctl"
+                            + " reload quorate`.");
             room.watches = true;
             startsAgain(room, one());
             room.await(outboxEntry -> outboxEntry.notice().text().contains("configuration again. `abort` will"));

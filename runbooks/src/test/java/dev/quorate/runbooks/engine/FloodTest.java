@@ -23,7 +23,9 @@ final class FloodTest {
             room.reply("bob", "approve " + plan);
             room.awaits(RunState.DONE);
             var word = room.await(FloodTest::isCutOff);
-            assertThat(word.text()).contains("more than 60 things at once").contains("Say it again more slowly");
+            assertThat(word.text())
+                    .contains("more than 60 messages in a short time")
+                    .contains("Wait a moment, then send it again");
             // The run may end before the last of the answers is written.
             room.awaitEmptyInbox();
             room.await(() ->

@@ -29,7 +29,7 @@ final class MessageFilterTest {
         try (var room = new OutboxBot()) {
             assertThat(room.reply("alice", "stop it at once", Addressing.OVERHEARD)
                             .text())
-                    .contains("There is more after `stop`");
+                    .contains("extra words after `stop`");
         }
     }
 

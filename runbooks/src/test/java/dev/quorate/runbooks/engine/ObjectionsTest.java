@@ -35,7 +35,7 @@ final class ObjectionsTest {
             for (var addressing : List.of(Addressing.ADDRESSED, Addressing.OVERHEARD)) {
                 assertThat(room.reply("bob", words, addressing).text())
                         .as(words)
-                        .contains("stop no run and deny no plan", TITLE, "`deny " + plan + " because ...`");
+                        .contains("does not stop a run or deny a plan", TITLE, "`deny " + plan + " because ...`");
             }
         }
         assertThat(room.reply("alice", "hands off").text()).contains("`withdraw " + plan + "`");
@@ -53,7 +53,7 @@ final class ObjectionsTest {
                         .text()));
         room.reply("bob", "approve " + plan);
         room.awaits(RunState.DONE);
-        assertThat(answer.get()).contains("stop no run", TITLE, "`stop " + plan + "`");
+        assertThat(answer.get()).contains("does not stop a run", TITLE, "`stop " + plan + "`");
     }
 
     @Test

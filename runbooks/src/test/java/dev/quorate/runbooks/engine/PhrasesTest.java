@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.InformalDecision;
@@ -59,13 +58,6 @@ final class PhrasesTest {
                         .collect(Collectors.joining("\n")));
     }
 
-    /// docs/reference/commands.md pins the summaries already.
-    private static String withoutSummaries(String why) {
-        return GRAMMAR.listCommandForms().stream()
-                .map(CommandForm::summary)
-                .reduce(why, (text, summary) -> text.replace(summary, "[..]"));
-    }
-
     private static String meaning(String typed) {
         return switch (new FreeTextParser(GRAMMAR, KNOWN)
                 .interpret(FreeTextParser.parseCommand(GRAMMAR, typed.replace('\n', ' ')), typed)) {
@@ -88,8 +80,8 @@ final class PhrasesTest {
             case ParsedCommand.NotUnderstood no ->
                 InformalDecision.of(typed)
                         .map(wish -> "advises on the open plans: " + wish)
-                        .orElse(withoutSummaries(no.refusal().why()) + " "
-                                + no.refusal().instead() + (no.buttons().isEmpty() ? "" : " " + no.buttons()));
+                        .orElse(no.refusal().why() + " " + no.refusal().instead()
+                                + (no.buttons().isEmpty() ? "" : " " + no.buttons()));
             case ParsedCommand other -> "DECIDES " + other;
         };
     }

@@ -21,6 +21,14 @@ final class TiredWordsTest {
         bot.close();
     }
 
+    @Test
+    void a_polite_request_for_a_plan_is_answered_with_the_exact_command() throws InterruptedException {
+        assertThat(bot.reply("alice", "could you replace member 10.0.1.2 please")
+                        .text())
+                .isEqualTo("I have not started anything yet. I need the exact command."
+                        + " If this is what you want, say `replace member 10.0.1.2`.");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -71,7 +79,7 @@ final class TiredWordsTest {
     @Test
     void a_diagnosis_that_is_a_guess_says_so_first() throws InterruptedException {
         assertThat(bot.answer("alice", "can you open a ticket for this"))
-                .startsWith("I did not understand that. Here is how the cluster is.\n");
+                .startsWith("I did not understand that. Here is the state of the cluster.\n");
     }
 
     /// A script that asked for a plan and got none must not exit with 0, even if the cluster is healthy.

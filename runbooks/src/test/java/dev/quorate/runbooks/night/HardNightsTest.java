@@ -13,7 +13,7 @@ class HardNightsTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         3226  | a restore is given up while it serves                | The restored cluster has had a leader
-        10888  | two empty members found a cluster beside the old one | It may hold writes of another history.
+        10888  | two empty members found a cluster beside the old one | may have started empty and accepted other writes
         11722  | the only host of a restore has a newer etcd          | The cluster will run etcd 3.5
         28497  | a founder is away while the others begin anew        | Is 10.0.1.1 coming back?
         32909  | a full database, and a member that began anew        | no quorum yet after this plan

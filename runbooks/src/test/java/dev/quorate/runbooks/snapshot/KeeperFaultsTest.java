@@ -242,12 +242,12 @@ final class KeeperFaultsTest {
 
         assertThat(PlanText.card((Plan) SnapshottingBot.plan(good, bot.look(stopped))))
                 .contains("from after the keys were deleted")
-                .doesNotContain("may lose less");
+                .doesNotContain("may lose fewer writes");
 
         cluster.keys = 1000;
         bot.periods(1);
         assertThat(PlanText.card((Plan) SnapshottingBot.plan(good, bot.look(stopped))))
-                .contains("`recover cluster from 10.0.1.1` may lose less");
+                .contains("`recover cluster from 10.0.1.1` may lose fewer writes");
     }
 
     @Test

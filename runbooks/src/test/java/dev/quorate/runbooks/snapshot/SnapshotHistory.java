@@ -76,7 +76,7 @@ final class SnapshotHistory {
         checkLatest();
         rescuers.forEach(name ->
                 assertThat(SnapshottingBot.restoredBy(bot.restorePlan(name))).isEqualTo(name));
-        assertThat(bot.room).noneMatch(text -> text.contains("broke off"));
+        assertThat(bot.room).noneMatch(text -> text.contains("internal error"));
     }
 
     private void ordinaryDays() {

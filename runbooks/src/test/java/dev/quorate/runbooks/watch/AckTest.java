@@ -101,11 +101,11 @@ final class AckTest {
         bot.passes(Duration.ofMinutes(20));
 
         assertThat(bot.message().text())
-                .contains("dave has been on it since 02:13:00")
+                .contains("dave has been working on it since 02:13:00")
                 .doesNotContain("`ack`");
         assertThat(bot.message().report().buttons()).noneMatch(button -> button.startsWith("ack"));
-        assertThat(bot.reply("bob", "status").text()).contains("dave has been on it");
-        assertThat(bot.reply("bob", "brief").text()).contains("dave has been on it");
+        assertThat(bot.reply("bob", "status").text()).contains("dave has been working on it");
+        assertThat(bot.reply("bob", "brief").text()).contains("dave has been working on it");
     }
 
     @Test
@@ -116,12 +116,16 @@ final class AckTest {
         bot.passes(Duration.ofHours(1));
         bot.cluster().kill(3);
         bot.seconds(20);
-        assertThat(bot.calls()).hasSize(2).last().asString().contains("alice took it at", "Say `ack`");
+        assertThat(bot.calls())
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("alice acknowledged an earlier call at", "Say `ack`");
 
         bot.seconds(300);
         assertThat(bot.reminders()).hasSize(1);
         assertThat(bot.reply("bob", "ack").text()).startsWith("bob takes over from alice");
-        assertThat(bot.reply("bob", "ack").text()).isEqualTo("You are on it already.");
+        assertThat(bot.reply("bob", "ack").text()).isEqualTo("You have already acknowledged this incident.");
     }
 
     @Test
@@ -152,7 +156,7 @@ final class AckTest {
         bot.overhears("alice", "ack");
         bot.overhears("bob", "ack");
         bot.seconds(10);
-        assertThat(bot.message().text()).contains("alice has been on it");
+        assertThat(bot.message().text()).contains("alice has been working on it");
     }
 
     @Test

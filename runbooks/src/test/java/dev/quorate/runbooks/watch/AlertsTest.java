@@ -101,7 +101,7 @@ final class AlertsTest {
         var repaired = bot.message();
         sends(down(1, true, bot.clock.now()));
         assertThat(bot.messages()).hasSize(2).startsWith(repaired);
-        assertThat(bot.messages().getLast().text()).contains("its scrape fails").doesNotContain("comes and goes");
+        assertThat(bot.messages().getLast().text()).contains("its scrape fails").doesNotContain("This has happened");
         assertThat(bot.messages().getLast().calls()).isEmpty();
     }
 

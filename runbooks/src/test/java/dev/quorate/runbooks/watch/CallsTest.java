@@ -80,11 +80,11 @@ final class CallsTest {
         bot.cluster().kill(2);
         bot.passes(Duration.ofMinutes(2));
         losesItsQuorumForAMinute();
-        assertThat(calls().getLast()).contains("I noticed it at 02:14:50");
+        assertThat(calls().getLast()).contains("I detected this at 02:14:50");
         bot.seconds(60);
         bot.cluster().revive(2);
         bot.seconds(30);
-        assertThat(bot.messages().getLast().text()).startsWith("Over.").contains("The quorum was lost");
+        assertThat(bot.messages().getLast().text()).startsWith("Resolved.").contains("The cluster lost its quorum");
     }
 
     @Test
@@ -96,7 +96,7 @@ final class CallsTest {
                 .allMatch(event -> event.text().endsWith("denied me access."));
         bot.site().etcd().denies = false;
         bot.seconds(60);
-        assertThat(bot.message().text()).startsWith("Over.").doesNotContain("quorum was lost");
+        assertThat(bot.message().text()).startsWith("Resolved.").doesNotContain("lost its quorum");
         bot.cluster().kill(2);
         bot.seconds(20);
         assertThat(calls()).hasSize(2).last().asString().startsWith("prod is degraded");
@@ -108,7 +108,9 @@ final class CallsTest {
         bot.seconds(60);
         bot.passes(Duration.ofHours(1));
         assertThat(bot.told()).hasSize(1);
-        assertThat(bot.message().text()).startsWith("I am late").doesNotContain("prod");
+        assertThat(bot.message().text())
+                .startsWith("My health checks are running late")
+                .doesNotContain("prod");
         assertThat(calls()).isEmpty();
         bot.cluster().kill(2);
         bot.cluster().kill(3);
@@ -120,7 +122,9 @@ final class CallsTest {
     void the_death_of_a_member_that_the_bot_was_too_slow_for_is_news() throws InterruptedException {
         bot.site().etcd().tooSlowFor.add("10.0.1.2");
         bot.seconds(60);
-        assertThat(bot.message().text()).startsWith("I am late").doesNotContain("is down");
+        assertThat(bot.message().text())
+                .startsWith("My health checks are running late")
+                .doesNotContain("is down");
         bot.cluster().kill(2);
         bot.seconds(20);
         assertThat(calls()).singleElement().asString().contains("on 10.0.1.2 is stopped");

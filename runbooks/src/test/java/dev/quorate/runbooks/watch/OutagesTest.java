@@ -50,7 +50,7 @@ final class OutagesTest {
         bot.seconds(60);
         revive(2, 3);
         bot.seconds(180);
-        assertThat(bot.message().text()).startsWith("Over.");
+        assertThat(bot.message().text()).startsWith("Resolved.");
         if (restarts) {
             bot.restarts();
         }
@@ -207,7 +207,7 @@ final class OutagesTest {
         bot.seconds(60);
 
         assertThat(bot.calls()).hasSize(1);
-        assertThat(bot.message().text()).startsWith("Over.");
+        assertThat(bot.message().text()).startsWith("Resolved.");
     }
 
     @Test

@@ -23,7 +23,7 @@ final class OwnNetworkTest {
     void the_loss_of_the_bots_network_is_one_message() throws InterruptedException {
         bot.sites.forEach(site -> site.etcd().cutOff = true);
         bot.seconds(200);
-        assertThat(bot.message().text()).startsWith("I cannot reach a, b, c. That may be my own network.");
+        assertThat(bot.message().text()).startsWith("I cannot reach a, b, c. The cause may be my own network.");
         bot.restarts();
         bot.seconds(60);
         assertThat(bot.told()).hasSize(1);

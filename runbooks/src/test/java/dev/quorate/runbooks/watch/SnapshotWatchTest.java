@@ -74,7 +74,7 @@ final class SnapshotWatchTest {
 
         schedule = SnapshotScheduleState.UNKNOWN;
         looks(2);
-        assertThat(told.getLast().text()).startsWith("Over.");
+        assertThat(told.getLast().text()).startsWith("Resolved.");
         assertThat(begun()).hasSize(1);
     }
 
@@ -119,7 +119,7 @@ final class SnapshotWatchTest {
 
         compared(false);
         looks(2);
-        assertThat(told.getLast().text()).startsWith("Over.");
+        assertThat(told.getLast().text()).startsWith("Resolved.");
     }
 
     @Test

@@ -88,7 +88,7 @@ final class WatchTest {
 
         bot.seconds(20);
         assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.OVER);
-        assertThat(bot.message().text()).startsWith("Over. prod is healthy").contains("10.0.1.2");
+        assertThat(bot.message().text()).startsWith("Resolved. prod is healthy").contains("10.0.1.2");
     }
 
     @Test
@@ -125,11 +125,11 @@ final class WatchTest {
     @Test
     void flapping_is_one_message_that_counts() throws InterruptedException {
         flaps(3, 30);
-        assertThat(bot.message().text()).startsWith("Over.").contains("3 times");
+        assertThat(bot.message().text()).startsWith("Resolved.").contains("3 times");
 
         bot.cluster().kill(2);
         bot.seconds(30);
-        assertThat(bot.message().text()).contains("It comes and goes: 4 times");
+        assertThat(bot.message().text()).contains("This has happened 4 times");
     }
 
     @Test
@@ -246,7 +246,7 @@ final class WatchTest {
     @Test
     void quiet_is_on_record_survives_a_restart_and_ends_by_itself() throws InterruptedException {
         assertThat(bot.reply("dave", "quiet prod 2h because we move racks").text())
-                .startsWith("dave has asked me to keep quiet about prod until 2026-11-22 04:12:40 UTC.");
+                .startsWith("dave has muted my calls about prod until 2026-11-22 04:12:40 UTC.");
         bot.restarts();
         bot.cluster().wipeMemberData(2);
         bot.passes(Duration.ofMinutes(119));
@@ -257,7 +257,7 @@ final class WatchTest {
 
         bot.passes(Duration.ofMinutes(2));
         assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.BEGUN);
-        assertThat(bot.reply("alice", "history").text()).contains("Keep quiet about prod", "asked by dave");
+        assertThat(bot.reply("alice", "history").text()).contains("Mute calls about prod", "asked by dave");
         var run = bot.journal.runs().getFirst();
         assertThat(bot.reply("alice", "brief " + run).text()).contains("we move racks");
         bot.runs("replace member 10.0.1.2");
@@ -273,7 +273,7 @@ final class WatchTest {
                 "alice | quiet prod 8d | 7 days at most",
                 "alice | quiet other 2h | no cluster `other`",
                 "alice | quiet prod | needs a time",
-                "alice | quiet prod off | I am not quiet",
+                "alice | quiet prod off | are not muted",
                 "mallory | quiet 2h | unix:mallory"
             })
     void quiet_is_read_as_people_say_it(String who, String words, String answer) throws InterruptedException {

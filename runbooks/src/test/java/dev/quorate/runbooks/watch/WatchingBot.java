@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// The test bot with a watch that observes when the test lets time pass.
 final class WatchingBot implements AutoCloseable {
 
-    private static final String AGAIN = "I call again";
+    private static final String AGAIN = "This is a reminder";
 
     /// `hosts` can hold a run up.
     record Site(SimulatedCluster cluster, Gauges etcd, PortInterceptor hosts) {}
