@@ -134,7 +134,7 @@ final class ByHandLabTest {
             if (kubeadm || !step.contains("With a unit")) {
                 return first.contains("#once|") ? first + " && " + first : first;
             }
-            var edit = step.contains("take both back")
+            var edit = step.contains("remove both settings again")
                     ? "sed -i '/^ETCD_FORCE_NEW_CLUSTER=\\|^ETCD_SNAPSHOT_COUNT=/d' " + SETTINGS
                     : "printf '%s\\n' " + String.join(" ", all("`(ETCD_[^`]+)`", step)) + " >>" + SETTINGS;
             return edit + " && " + all("`([^`]+)`", step).getLast();

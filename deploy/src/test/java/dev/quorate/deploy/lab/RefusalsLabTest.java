@@ -52,7 +52,7 @@ final class RefusalsLabTest {
             refuses(bot, "replce membr 10.0.1.2", "replace member");
             refuses(bot, "replace member 10.0.1.9 because it is down", "10.0.1.9");
             refuses(bot, "replace member 10.0.1 because it is down", "10.0.1");
-            refuses(bot, ASK, "answers and votes");
+            refuses(bot, ASK, "is up and voting");
             refuses(bot, "approve 12345678", "12345678");
         }
     }

@@ -9,6 +9,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -61,29 +62,32 @@ public final class Defragment extends BuiltInRunbook {
         }
         var steps = new ArrayList<>(schedule.steps());
         steps.add(VerifySteps.votersHealthy(now.ask(), now.health().quorum().healthy(), 60));
-        var remarks = new ArrayList<>(schedule.remarks());
+        var remarks = new Remarks.Builder();
+        remarks.addAll(schedule.remarks());
         if (voters.size() > 1) {
             remarks.addAll(schedule.explainSkippedMembers());
         }
-        return now.planWithoutComparison(title, List.of(), remarks, steps);
+        return now.planWithoutComparison(title, List.of(), remarks.build(), steps);
     }
 
     private static Optional<Refusal> refuseIfUnsafe(PlanContext now, RefusalFactory refusals) {
         var health = now.health();
         if (health.isFull()) {
             return Optional.of(refusals.refuse(
-                    "A database has reached its quota (alarm NOSPACE). A defragmentation alone does not end that.",
+                    "A database has reached its quota (alarm NOSPACE)." + " A defragmentation alone does not fix that.",
                     Remedy.ofCommand(
-                            "It also needs a compaction, and the alarm must be disarmed.", BotCommand.FREE_SPACE)));
+                            "The database also needs a compaction, and the alarm must be disarmed.",
+                            BotCommand.FREE_SPACE)));
         }
         if (health.quorum().failureTolerance() < 1) {
             return Optional.of(refusals.refuse(
-                    "A member does not answer while it defragments, and the cluster cannot spare one: "
-                            + health.quorum().tally() + ".",
+                    "A member stops answering while it is defragmented, and the cluster cannot afford to"
+                            + " lose one now: " + health.quorum().tally() + ".",
                     health.quorum().healthy() < health.quorum().voters()
                             ? Remedy.unlessDiagnosed("Ask `diagnose` what is wrong, and repair that.")
                             : Remedy.ofCommand(
-                                    "If clients can bear the pause, free the space anyway. That may also compact.",
+                                    "If clients can tolerate the pause, use `free space`."
+                                            + " That command may also compact the history.",
                                     BotCommand.FREE_SPACE)));
         }
         return Optional.empty();

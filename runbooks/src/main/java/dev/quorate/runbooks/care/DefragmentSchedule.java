@@ -21,11 +21,14 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.guards.PlanPipeline;
+import dev.quorate.runbooks.guards.VersionHazards;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.time.Duration;
@@ -76,7 +79,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         var blocked = BlockedMember.endpoints(seen);
         if (!blocked.isEmpty()) {
             return refusals.refuse(
-                    blocked.getFirst().host() + " is being defragmented, and I never block two members at once.",
+                    blocked.getFirst().host() + " is being defragmented, and I defragment only one member at a time.",
                     Remedy.beforeAskingAgain("Wait until it answers again, and do not restart it."));
         }
         if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
@@ -91,14 +94,14 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
     private static Optional<Refusal> refuseCorruptOrBlocked(PlanContext now, RefusalFactory refusals) {
         if (now.health().isCorrupt()) {
             return Optional.of(refusals.refuse(
-                    "The alarm CORRUPT is raised. No database should be rewritten before it is known which one is"
-                            + " right.",
+                    "The alarm CORRUPT is raised. I do not rewrite any database until it is clear which"
+                            + " member has the correct data.",
                     Remedy.diagnose()));
         }
         return BlockedMember.in(now.seen(), now.health()).stream()
                 .findFirst()
                 .map(blocked -> refusals.refuse(
-                        blocked.words() + ". I never block two members at once.",
+                        blocked.words() + ". I defragment only one member at a time.",
                         "Ask again when it answers. If it stays silent, ask "
                                 + BotCommand.diagnose(blocked.member().address()) + "."));
     }
@@ -108,8 +111,9 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .max(Comparator.comparingLong(MemberDatabase::freeBytes))
                 .orElseThrow();
         return refusals.refuse(
-                "It is not worth a pause: " + best.where() + " would free " + Amounts.bytes(best.freeBytes()) + " of "
-                        + Amounts.bytes(best.fileBytes()) + (asked.size() > 1 ? ", and no member more." : "."),
+                "A defragmentation would gain too little: " + best.where() + " would free "
+                        + Amounts.bytes(best.freeBytes()) + " of " + Amounts.bytes(best.fileBytes())
+                        + (asked.size() > 1 ? ", and no other member would free more." : "."),
                 "Ask `space` to see what fills the database.");
     }
 
@@ -181,7 +185,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 row.in(version) && !now.health().isFull(),
                 "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
                 Remedy.beforeAskingAgain("First install the newest " + version.major() + "." + version.minor()
-                        + ", one member at a time."));
+                        + " release, one member at a time."));
     }
 
     List<Step> steps() {
@@ -220,8 +224,8 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .min(Comparator.comparingInt(order::indexOf));
     }
 
-    List<String> remarks() {
-        var remarks = new ArrayList<String>();
+    Remarks remarks() {
+        var remarks = new Remarks.Builder();
         all.forEach(one -> remarks.add(describeGain(one)));
         var unseen = members().stream()
                 .filter(one -> one.diskBytes().isEmpty())
@@ -229,10 +233,12 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .toList();
         if (!unseen.isEmpty()) {
             var most = all.stream().mapToLong(MemberPause::bytes).max().orElseThrow();
-            remarks.add("WARNING: I cannot see the data disk of " + String.join(", ", unseen) + ". Check that "
-                    + Amounts.plural(unseen.size(), "it", "each") + " has "
-                    + Amounts.bytes(MemberDatabase.diskNeededFor(most))
-                    + " free.");
+            remarks.add(
+                    Remark.Kind.WARNING,
+                    "I cannot see the data disk of " + String.join(", ", unseen) + ". Check that "
+                            + Amounts.plural(unseen.size(), "it", "each") + " has "
+                            + Amounts.bytes(MemberDatabase.diskNeededFor(most))
+                            + " free.");
         }
         for (var row : VersionEffect.values()) {
             // The disks that can be seen are checked before each step.
@@ -242,47 +248,54 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                     .map(MemberDatabase::version)
                     .filter(version -> row.moment() == VersionEffect.Moment.DEFRAGMENTING && row.in(version))
                     .min(Version::compareTo)
-                    .ifPresent(version -> remarks.add("WARNING: " + row.words(version) + "."));
+                    .ifPresent(version -> remarks.add(VersionHazards.warn(row, version)));
         }
         members().stream()
                 .filter(one -> now.isLeader(one.member())
                         && now.health().quorum().healthy() > 1
                         && chooseNextLeader(one.member()).isEmpty())
                 .forEach(one -> remarks.add(
-                        "WARNING: I do not move the lead during an upgrade or a change of members. No client can renew"
-                                + " a lease while "
-                                + one.where() + " is blocked."));
+                        Remark.Kind.WARNING,
+                        one.where() + " stays the leader, because I do not move leadership during an upgrade or a"
+                                + " membership change. No client can renew a lease while it is being defragmented."));
         remarks.add(describeClientImpact());
-        return remarks;
+        return remarks.build();
     }
 
     private String describeGain(MemberPause one) {
         var file = one.of().fileBytes();
-        return one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of " + Amounts.bytes(file)
+        return "Defragmenting " + one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of "
+                + Amounts.bytes(file)
                 + (areSure
-                        ? ", and does not answer for about "
-                        : ", and all that the compaction drops. It does not answer for up to about ")
+                        ? ". That member will not answer clients for about "
+                        : ", plus whatever the compaction removes. That member will not answer clients for up to"
+                                + " about ")
                 + Amounts.seconds(one.duration()) + ".";
     }
 
-    private String describeClientImpact() {
+    private Remark describeClientImpact() {
         if (now.health().quorum().healthy() == 1) {
-            return "WARNING: No other member serves meanwhile, so all clients wait.";
+            return Remark.of(
+                    Remark.Kind.WARNING, "No other member is up, so all clients must wait during the defragmentation.");
         }
         var longest = all.stream()
                 .map(MemberPause::duration)
                 .filter(_ -> MemberDatabase.servesKubernetes(now.seen()).orElse(false))
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
-        return "A blocked member still votes, and its clients wait or go to another."
+        var words = "While a member is being defragmented, it still counts toward the quorum."
+                + " Its clients wait, or switch to another member."
                 + (longest.compareTo(API_SERVER_TIMEOUT) > 0
-                        ? " An API server that knows only its local member, as with kubeadm, is not ready meanwhile."
+                        ? " A Kubernetes API server that uses only its local member, as with kubeadm, is"
+                                + " not ready during that time."
                         : "")
                 + (longest.multipliedBy(2).compareTo(LEASE_RENEW_LIMIT) > 0
-                        ? " A pause of more than " + LEASE_RENEW_LIMIT.toSeconds()
-                                + " s can restart the controller manager and the scheduler beside it."
+                        ? " A pause of more than " + Amounts.duration(LEASE_RENEW_LIMIT)
+                                + " can restart the controller manager and the scheduler on that node."
                         : "")
-                + " If an election makes a member leader before its turn, I move the lead again.";
+                + " If a member becomes the leader before I defragment it, I first move leadership to"
+                + " another member.";
+        return Remark.of(Remark.Kind.NOTE, words);
     }
 
     /// Says why the other members get no turn.
@@ -290,10 +303,10 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         var taken = members().stream().map(MemberDatabase::member).toList();
         return now.health().members().stream()
                 .filter(member -> !taken.contains(member))
-                .map(member -> "I leave out " + member.where() + ": "
+                .map(member -> "I skip " + member.where() + ", because "
                         + (member.learner()
-                                ? "etcd defragments no learner."
-                                : now.health().healthy(member) ? "it would free too little." : "it is down."))
+                                ? "etcd cannot defragment a learner."
+                                : now.health().healthy(member) ? "it would free too little space." : "it is down."))
                 .toList();
     }
 }

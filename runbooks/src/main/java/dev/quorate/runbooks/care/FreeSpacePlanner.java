@@ -99,7 +99,7 @@ final class FreeSpacePlanner {
                 .findFirst()
                 .map(one -> refusals.refuse(
                         "Live keys take " + Amounts.bytes(live) + ", and the quota of " + one.where() + " is "
-                                + Amounts.bytes(one.quota().orElseThrow()) + ". No compaction frees them.",
+                                + Amounts.bytes(one.quota().orElseThrow()) + ". A compaction cannot free that space.",
                         Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuotaSetting(now.seen())
                                 + " on every member, and restart one after the other. Or delete keys, which etcd"
                                 + " still allows: `space` shows the largest prefixes.")));
@@ -136,7 +136,7 @@ final class FreeSpacePlanner {
                 ? Optional.empty()
                 : Optional.of(
                         MemberDatabase.servesKubernetes(now.seen()).isPresent()
-                                ? "I leave compaction to Kubernetes."
+                                ? "I do not compact, because Kubernetes does that itself."
                                 : "I do not compact, because I could not tell whether Kubernetes does that here.");
     }
 
@@ -172,10 +172,13 @@ final class FreeSpacePlanner {
                     .map(FreeSpacePlanner::warnOfDeletedKeys)
                     .ifPresent(remarks::add);
             remarks.add(
-                    "WARNING: The history before revision " + health.revision() + " is dropped. A client that watches"
-                            + " or reads from an older revision has to start over."
+                    Remark.Kind.DATA_RISK,
+                    "Every key keeps its current value, but the history before revision " + health.revision()
+                            + " is deleted. A client that watches or reads from an older revision has to start"
+                            + " over."
                             + (MemberDatabase.servesKubernetes(now.seen()).orElse(false)
-                                    ? " Kubernetes cannot compact while the alarm is raised; its API servers list anew."
+                                    ? " Kubernetes cannot compact by itself while the alarm is raised."
+                                            + " Its API servers will reload their caches."
                                     : ""));
         }
         explainNoCompaction().ifPresent(remarks::add);
@@ -192,7 +195,7 @@ final class FreeSpacePlanner {
                         + (loss.before().keys() - loss.history().now().keys())
                         + " keys that were deleted after revision "
                         + loss.before().revision()
-                        + " can still be read from etcd's history, and not after this plan. "
+                        + " can still be read from etcd's history. After this plan, that is no longer" + " possible. "
                         + loss.snapshot()
                                 .map(snapshot ->
                                         "The last snapshot before that has revision " + snapshot.revision() + ".")
@@ -230,7 +233,7 @@ final class FreeSpacePlanner {
                 new ClusterCheck.HealthyVoters(voters.size()),
                 new Action.Compact(one.endpoint(), health.revision()),
                 new SpaceCheck.Compacted(one.member().id(), health.revision()),
-                isFirst ? new Undo.Impossible("compacted revisions do not come back") : new Undo.NotNeeded(),
+                isFirst ? new Undo.Impossible("the compacted history is deleted for good") : new Undo.NotNeeded(),
                 1800);
     }
 }

@@ -71,7 +71,8 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
                 .map(StartTrial::untried)
                 .orElse(List.of()));
         if (place.facts().etcdVersion().isEmpty()) {
-            doubts.add("I cannot read which etcd is installed on " + at + ". The restart may change its version.");
+            doubts.add("I cannot read which version of etcd is installed on " + at
+                    + ". The restart may change its version.");
         }
         return doubts;
     }
@@ -82,7 +83,7 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
         var unit = place.unit().name();
         var version = versionChange().map(known -> known.to().toString()).orElse("");
         var stop = new Step(
-                "Stop and mask " + unit + " on " + at + ", if it will come back",
+                "Stop and mask " + unit + " on " + at + ", if it can start again",
                 Risk.CHANGING,
                 at.value(),
                 new RestartCheck.ComesBack(at, version, now.health().quorum().healthy()),

@@ -13,6 +13,7 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.DataLossGuards;
@@ -30,7 +31,6 @@ import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it.
 public final class RestartMember extends BuiltInRunbook {
@@ -67,8 +67,9 @@ public final class RestartMember extends BuiltInRunbook {
     private static Planned planOnHost(PlanContext now, Member member, EtcdHost place, RefusalFactory refusals) {
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.refuse(
-                    place.address() + " holds data from before a restore. It can never rejoin with that.",
-                    Remedy.ofCommand("A replacement sets that data aside.", BotCommand.replace(place.address())));
+                    place.address() + " holds data from before a restore. It cannot rejoin the cluster with that data.",
+                    Remedy.ofCommand(
+                            "Replace the member. That moves the old data aside.", BotCommand.replace(place.address())));
         }
         if (now.health().healthy(member)) {
             var restart = new MemberRestart(now, member, place);
@@ -80,8 +81,9 @@ public final class RestartMember extends BuiltInRunbook {
                 .or(() -> new HostGuards(refusals, now.seen(), place).checkMemberHost(member, now.health()))
                 .or(() -> refusals.refuseIf(
                         !hasIntactData(place),
-                        "The data on " + member.where() + " is gone, damaged or an older copy. Starting etcd like that"
-                                + " can lose acknowledged writes.",
+                        "The data on " + member.where()
+                                + " is gone, damaged or an older copy. Starting etcd in that state can lose"
+                                + " acknowledged writes.",
                         Remedy.ofCommand(BotCommand.replace(member.address()))));
         if (refusal.isPresent()) {
             return refusal.get();
@@ -106,20 +108,23 @@ public final class RestartMember extends BuiltInRunbook {
             steps.add(now.moveLeaderFrom(member));
         }
         steps.addAll(restart.steps(ends));
+        var remarks = new Remarks.Builder();
+        remarks.addAll(upgrade.remarks());
+        remarks.addAll(restart.describePreflightGaps());
+        remarks.addAll(remarks(now, member));
         return now.planWithoutComparison(
                 title(now, member) + upgrade.titleSuffix(),
                 List.of(restart.place().focus()),
-                Stream.of(upgrade.remarks(), restart.describePreflightGaps(), remarks(now, member))
-                        .flatMap(List::stream)
-                        .toList(),
+                remarks.build(),
                 steps);
     }
 
-    private static List<String> remarks(PlanContext now, Member member) {
-        var doubt = DataLossGuards.warnOfUnconfirmedWrites(now, member)
-                .map(words -> words + ". This start may then overwrite them.");
-        return Stream.concat(doubt.stream(), HostWarnings.of(now.seen()).stream())
-                .toList();
+    private static Remarks remarks(PlanContext now, Member member) {
+        var remarks = new Remarks.Builder();
+        DataLossGuards.warnOfUnconfirmedWrites(now, member, "In that case, this start may overwrite them.")
+                .ifPresent(remarks::add);
+        remarks.addAll(HostWarnings.of(now.seen()));
+        return remarks.build();
     }
 
     /// Checks that the member's data is intact. A wiped member that started from a static list has a log, but no keys.

@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
@@ -107,20 +108,22 @@ public final class RestartMembers extends BuiltInRunbook {
         }
         // A restart with a larger quota is a cure for NOSPACE, and leaves that alarm raised.
         var voters = restarts.size();
-        var title = "Verify that all " + voters + " voters are healthy";
+        var title = "Verify that all " + voters + " members are healthy";
         steps.add(
                 now.health().alarms().isEmpty()
                         ? now.verifyHealth(voters)
                         : VerifySteps.waitUntil(now.ask(), title, new ClusterCheck.HealthyVoters(voters), 60));
-        var remarks = new ArrayList<>(upgrade.remarks());
-        remarks.add("I stop at the first member that would not come back or does not catch up. Clients that know"
-                + " only one member, as kubeadm's API server does, get no answer while that one restarts.");
+        var remarks = new Remarks.Builder();
+        remarks.addAll(upgrade.remarks());
+        remarks.add("I stop the run if a member would fail to start again, or does not catch up after its"
+                + " restart. Clients that use only one member, as kubeadm's API server does, get no answer"
+                + " while that member restarts.");
         restarts.forEach(restart -> remarks.addAll(restart.describePreflightGaps()));
         remarks.addAll(HostWarnings.of(now.seen()));
         return now.planWithoutComparison(
                 "restart the members of " + now.ask().cluster() + upgrade.titleSuffix(),
                 restarts.stream().map(restart -> restart.place().focus()).toList(),
-                remarks,
+                remarks.build(),
                 steps);
     }
 }

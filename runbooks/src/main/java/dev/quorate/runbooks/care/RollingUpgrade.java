@@ -12,7 +12,10 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.cluster.VersionStep.Kind;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.settings.RenamedFlag;
+import dev.quorate.runbooks.guards.VersionHazards;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
@@ -95,16 +98,16 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
         }
         var installed = restarts.stream()
                 .map(one -> one.place().address() + " has "
-                        + one.versionChange().map(step -> step.to().toString()).orElse("one that I cannot read"))
+                        + one.versionChange().map(step -> step.to().toString()).orElse("a version that I cannot read"))
                 .sorted()
                 .collect(Collectors.joining(", "));
         return Optional.of(refusals.refuse(
                 "The hosts have different minor versions of etcd installed: " + installed + ".",
-                Remedy.beforeAskingAgain("Install the same one on all of them, without a restart.")));
+                Remedy.beforeAskingAgain("Install the same minor version on all hosts, but do not restart etcd.")));
     }
 
-    List<String> remarks() {
-        var remarks = new LinkedHashSet<String>();
+    Remarks remarks() {
+        var remarks = new LinkedHashSet<Remark>();
         versionChanges().forEach(step -> remarks.add(describeChange(step)));
         findMinorUpgrade().ifPresent(step -> {
             remarks.add(describeRollback(step));
@@ -116,64 +119,80 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
         versionChanges().stream()
                 .filter(step -> hasStrictAuth(step.to()) && !hasStrictAuth(step.from()))
                 .findFirst()
-                .ifPresent(step -> remarks.add("If authentication is on, etcd " + step.to()
-                        + " demands a login for the member list and for renewing leases. Patroni needs"
-                        + " 4.1.1 for that."));
+                .ifPresent(step -> remarks.add(Remark.of(
+                        Remark.Kind.NOTE,
+                        "If authentication is on, etcd " + step.to()
+                                + " requires a login to list the members and to renew leases."
+                                + " Patroni supports that from version 4.1.1.")));
         versionSteps()
                 .map(VersionStep::to)
                 .flatMap(to -> VersionEffect.of(to, VersionEffect.Moment.ANY_TIME).stream()
-                        .map(row -> row.words(to)))
-                .forEach(words -> remarks.add("WARNING: " + words + "."));
-        return List.copyOf(remarks);
+                        .map(row -> VersionHazards.warn(row, to)))
+                .forEach(remarks::add);
+        return new Remarks(List.copyOf(remarks));
     }
 
-    private String describeChange(VersionStep step) {
+    private Remark describeChange(VersionStep step) {
         var hosts = restarts.stream()
                 .filter(one -> one.versionChange().equals(Optional.of(step)))
                 .map(one -> one.place().address().value())
                 .sorted()
                 .collect(Collectors.joining(", "));
         var isOlder = step.to().compareTo(step.from()) < 0;
-        return (isOlder ? "WARNING: The older etcd " : "etcd ") + step.to() + " is installed on " + hosts
-                + ". The restart " + (isOlder ? "goes back" : "upgrades") + " from " + step.from() + "."
-                + (step.kind() == Kind.NEWER_PATCH ? " To go back, install that again and restart." : "");
+        var words = (isOlder ? "The older etcd " : "etcd ") + step.to() + " is installed on " + hosts + ". The restart "
+                + (isOlder ? "downgrades" : "upgrades") + " from " + step.from() + "."
+                + (step.kind() == Kind.NEWER_PATCH
+                        ? " To roll back, install " + step.from() + " again and restart."
+                        : "");
+        return Remark.of(isOlder ? Remark.Kind.WARNING : Remark.Kind.NOTE, words);
     }
 
-    private String describeRollback(VersionStep step) {
+    private Remark describeRollback(VersionStep step) {
         var line = VersionStep.line(step.to());
         var before = "install " + step.from() + " again and restart";
         return findFinalRestart()
-                .map(last -> "WARNING: The way back ends with the restart of "
-                        + last.place().address()
-                        + ". Before it is stopped, you can abort, " + before + ". `abort` alone changes no version."
-                        + " Afterwards it takes " + (step.to().isAtLeast(3, 6, 0) ? "`etcdctl downgrade` or " : "")
-                        + "a restore of this plan's snapshot.")
-                .orElse("The way back ends when the last member starts with " + line + ". Until then you can " + before
-                        + ".");
+                .map(last -> Remark.of(
+                        Remark.Kind.WARNING,
+                        "The upgrade becomes final with the restart of "
+                                + last.place().address()
+                                + ". Until that member is stopped, you can roll back: say `abort`, " + before
+                                + ". `abort` alone does not change the version. After that restart, a rollback needs "
+                                + (step.to().isAtLeast(3, 6, 0) ? "`etcdctl downgrade` or " : "")
+                                + "a restore of this plan's snapshot."))
+                .orElseGet(() -> Remark.of(
+                        Remark.Kind.NOTE,
+                        "The upgrade becomes final when the last member starts with " + line
+                                + ". To roll back before then, " + before + "."));
     }
 
     /// Leaves out the effect about v2 writes: where it applies, the plan is refused.
-    private static List<String> describePitfalls(VersionStep step) {
+    private static List<Remark> describePitfalls(VersionStep step) {
         var line = VersionStep.line(step.to());
-        var traps = new ArrayList<String>();
+        var traps = new ArrayList<Remark>();
         VersionEffect.of(step.from(), VersionEffect.Moment.UPGRADING).stream()
                 .filter(row -> row != VersionEffect.V2_WRITES_STOP_START)
-                .forEach(row -> traps.add("WARNING: " + row.words(step.from()) + "."));
+                .forEach(row -> traps.add(VersionHazards.warn(row, step.from())));
         switch (line) {
-            case "3.5" -> traps.add("etcd 3.5 logs in JSON. Alerts that match its old log lines stop working.");
+            case "3.5" ->
+                traps.add(Remark.of(
+                        Remark.Kind.NOTE, "etcd 3.5 logs in JSON. Alerts that match its old log lines stop working."));
             case "3.6" ->
-                traps.add("WARNING: etcd 3.6 has no v2 API. Clients that use it fail, such as Patroni with `etcd:` in"
-                        + " place of `etcd3:`.");
+                traps.add(Remark.of(
+                        Remark.Kind.WARNING,
+                        "etcd 3.6 has no v2 API. Clients that use it fail, such as Patroni with `etcd:` in place"
+                                + " of `etcd3:`."));
             default -> {}
         }
         if (DroppedFlags.by(step.to().major(), step.to().minor()).isEmpty()) {
-            traps.add("WARNING: I do not know what changes with etcd " + line + ". Read its upgrade guide first.");
+            traps.add(Remark.of(
+                    Remark.Kind.WARNING,
+                    "I do not know what changes with etcd " + line + ". Read its upgrade guide first."));
         }
         return traps;
     }
 
     /// etcd starts with such a setting, and no longer does what it says.
-    private static Optional<String> warnOfIgnoredSettings(MemberRestart restart) {
+    private static Optional<Remark> warnOfIgnoredSettings(MemberRestart restart) {
         var unit = restart.place().unit();
         return restart.versionChange().flatMap(step -> {
             var names = Stream.concat(
@@ -184,12 +203,14 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                     .toList();
             return names.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("WARNING: etcd " + step.to() + " ignores these settings on "
-                            + restart.place().address() + ": " + String.join(", ", names) + "."
-                            + names.stream()
-                                    .flatMap(name -> RenamedFlag.of(name).stream())
-                                    .map(flag -> " To keep it, " + flag.adviseReplacement(unit) + ".")
-                                    .collect(Collectors.joining()));
+                    : Optional.of(Remark.of(
+                            Remark.Kind.WARNING,
+                            "etcd " + step.to() + " ignores these settings on "
+                                    + restart.place().address() + ": " + String.join(", ", names) + "."
+                                    + names.stream()
+                                            .flatMap(name -> RenamedFlag.of(name).stream())
+                                            .map(flag -> " To keep it, " + flag.adviseReplacement(unit) + ".")
+                                            .collect(Collectors.joining())));
         });
     }
 

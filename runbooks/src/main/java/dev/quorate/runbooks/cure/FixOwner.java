@@ -35,8 +35,7 @@ public final class FixOwner extends BuiltInRunbook {
         var data = host.place().dataDirectory();
         if (host.wrongDataOwners().isEmpty()) {
             return Optional.of(refusals.refuse(
-                    "I see no file in " + data + " on " + at + " whose owner keeps etcd from it.",
-                    Remedy.diagnose(at)));
+                    "I found no file with a wrong owner in " + data + " on " + at + ".", Remedy.diagnose(at)));
         }
         var user = host.place().unit().user();
         return refusals.refuseIf(
@@ -53,7 +52,7 @@ public final class FixOwner extends BuiltInRunbook {
         var steps = new ArrayList<>(List.of(
                 host.holdStoppedStep(),
                 host.repairStep(
-                        "Give " + data + " on " + at + " to " + user,
+                        "Change the owner of " + data + " on " + at + " to " + user,
                         new Action.ChangeOwner(at, data, user),
                         new CureCheck.OwnedBy(at, user))));
         var remarks = new ArrayList<>(

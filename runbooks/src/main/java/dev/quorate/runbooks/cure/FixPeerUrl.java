@@ -52,15 +52,15 @@ public final class FixPeerUrl extends BuiltInRunbook {
         if (member.learner() || !member.started()) {
             return refusals.refuse(
                     member.learner()
-                            ? member.where()
-                                    + " is a learner, and some versions of etcd would make it a voter by that change."
+                            ? member.where() + " is a learner, and some versions of etcd would turn it into a voter"
+                                    + " when its peer URL changes."
                             : member.where() + " has never started, so it has no data to keep.",
                     Remedy.ofCommand("Remove it, and add its host again afterwards.", BotCommand.remove(member.id())));
         }
         var found = Whereabouts.of(now.seen(), now.health().id(), member).orElse(null);
         if (found == null) {
             return refusals.refuse(
-                    "I do not see exactly one host with the data of member " + member.id()
+                    "Either no host or more than one host has the data of member " + member.id()
                             + ", so I do not know its real address.",
                     Remedy.beforeAskingAgain("If its host has a new address, put that into the cluster's `endpoints`,"
                             + " and run `systemctl reload quorate`."));
@@ -69,7 +69,8 @@ public final class FixPeerUrl extends BuiltInRunbook {
         if (url.isEmpty()) {
             return refusals.refuse(
                     found.unit().name() + " on " + found.host()
-                            + " advertises no peer URL that it listens on and that other hosts can use.",
+                            + " has no usable peer URL. It must advertise a URL that it listens on and"
+                            + " that other hosts can reach.",
                     Remedy.beforeAskingAgain("Set initial-advertise-peer-urls and listen-peer-urls there,"
                             + " and run `systemctl daemon-reload`."));
         }
@@ -103,7 +104,8 @@ public final class FixPeerUrl extends BuiltInRunbook {
                 && now.health().quorum().failureTolerance() < 1
                 && !found.isMisaddressed()) {
             return Optional.of(refusals.refuse(
-                    "The listed URL may work, and the cluster would stop if " + url + " does not.",
+                    "The peer URL in the member list may still work. If " + url
+                            + " does not work, the change would cost the cluster its quorum.",
                     "Ask again when the cluster can lose a member."));
         }
         return now.health()
@@ -129,7 +131,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                 new Action.UpdatePeerUrl(member.id(), url),
                 new ClusterCheck.PeerUrlIs(member.id(), url),
                 new Undo.By(
-                        "change it back to " + old,
+                        "change the peer URL of " + found.host() + " back to " + old,
                         List.of(new Action.UpdatePeerUrl(member.id(), old)),
                         new ClusterCheck.PeerUrlIs(member.id(), old)),
                 60));
@@ -142,10 +144,12 @@ public final class FixPeerUrl extends BuiltInRunbook {
                     "Verify that " + found.host() + " is healthy",
                     new ClusterCheck.Answers(found.host(), found.unit().name(), url),
                     60));
-            remarks.add("I see the settings of the next start. If they were changed while etcd ran, ask "
-                    + BotCommand.restart(found.host()) + " first.");
+            remarks.add("I read this URL from the settings that etcd will use at its next start."
+                    + " If they were changed while etcd was running, ask " + BotCommand.restart(found.host())
+                    + " first.");
         } else {
-            remarks.add("etcd does not run there. Afterwards ask " + BotCommand.start(found.host()) + ".");
+            remarks.add("etcd is not running on " + found.host() + ". Afterwards, ask " + BotCommand.start(found.host())
+                    + ".");
         }
         return now.planWithoutComparison(
                 "fix peer url of " + found.host() + " in " + now.ask().cluster(), List.of(), remarks, steps);

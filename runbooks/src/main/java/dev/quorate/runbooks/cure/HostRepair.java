@@ -29,6 +29,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -44,7 +45,6 @@ import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -135,7 +135,7 @@ record HostRepair(
                 .toList();
         if (named.size() != 1) {
             return refusals.refuse(
-                    "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
+                    "`" + ask.target("X") + "` matches " + (named.isEmpty() ? "no host" : named.size() + " hosts")
                             + " of this cluster.",
                     "Use one of the addresses that `health` shows.");
         }
@@ -143,8 +143,8 @@ record HostRepair(
             var id = lost.clusterId();
             if (id.isEmpty()) {
                 return refusals.refuse(
-                        "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose data is"
-                                + " on " + place.address() + ".",
+                        "There is no quorum, and the hosts do not agree on a cluster id."
+                                + " So I cannot tell whose data is on " + place.address() + ".",
                         Remedy.diagnose().withCaution("Start nothing."));
             }
             var members = countRunningAsHealthy(lost.votingSeats(), seen, place, id.get());
@@ -198,8 +198,8 @@ record HostRepair(
         return Copies.growing(seen).stream()
                 .findFirst()
                 .map(host -> refusals.refuse(
-                        "The data on " + host
-                                + " grew while I read it. So the cluster has a quorum, and only I cannot reach it.",
+                        "The data on " + host + " grew while I read it. So the cluster has a quorum and accepts writes,"
+                                + " but I cannot reach it.",
                         Remedy.diagnose().withCaution("Stop nothing.")));
     }
 
@@ -294,11 +294,12 @@ record HostRepair(
     }
 
     Plan plan(String title, List<String> words, List<Step> steps) {
-        var remarks = new ArrayList<>(words);
+        var remarks = new Remarks.Builder();
+        remarks.addAll(words);
         var after = Forecast.of(members, steps).last();
         if (!after.holds()) {
-            remarks.add("The cluster has no quorum yet after this plan: " + after.healthy() + " of " + after.voters()
-                    + " members run, and it needs " + after.majority() + ".");
+            remarks.add("This plan alone does not bring the quorum back. Afterwards, only " + after.tally()
+                    + ", and a quorum needs " + after.majority() + ".");
         }
         remarks.addAll(HostWarnings.of(seen));
         var version = seen.answered().stream()
@@ -314,7 +315,7 @@ record HostRepair(
                 seen.fingerprint(),
                 members,
                 List.of(place.focus()),
-                remarks,
+                remarks.build(),
                 steps);
     }
 }

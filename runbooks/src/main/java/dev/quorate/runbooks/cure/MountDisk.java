@@ -58,7 +58,7 @@ public final class MountDisk extends BuiltInRunbook {
                 .findFirst()
                 .map(mount -> host.refusals()
                         .refuse(
-                                mount.source() + " puts " + mount.device() + " at " + mount.directory() + ", and "
+                                mount.source() + " mounts " + mount.device() + " at " + mount.directory() + ", but "
                                         + host.address() + " has no such device.",
                                 "Attach or unlock the disk, then ask again. If it is lost for good, correct "
                                         + mount.source() + " and ask " + BotCommand.diagnose(host.address()) + "."));
@@ -70,9 +70,10 @@ public final class MountDisk extends BuiltInRunbook {
                         .filter(BesideDisk::isMajority)
                         .map(found -> host.refusals()
                                 .refuse(
-                                        "The majority runs without its disks, on " + found.addresses()
-                                                + ". It may have begun empty, and would overwrite the data on"
-                                                + " this disk.",
+                                        "A majority of the members (" + found.addresses()
+                                                + ") is running without its data disks."
+                                                + " These members may have started with empty data directories, and"
+                                                + " would overwrite the data on this disk.",
                                         "Mount nothing while etcd runs. If the disks hold the data that you"
                                                 + " need, stop etcd on every host and ask `diagnose`."))
                 : Optional.empty();
@@ -93,10 +94,12 @@ public final class MountDisk extends BuiltInRunbook {
         var isOurs = Lineage.logOn(host.place().host())
                 .filter(host.cluster()::equals)
                 .isPresent();
-        var why = "etcd on " + at + " has data of this cluster in the folder below " + mount.directory()
-                + ". The mount would hide it, and the disk may lack those writes.";
+        var why = "etcd on " + at + " has written data of this cluster to " + mount.directory()
+                + " while the disk was not mounted. The mount would hide that data, and the disk may lack"
+                + " those writes.";
         var instead = "If the disk is not used any more, take it out of " + mount.source() + ". To use it, run `"
-                + host.place().unit().stopCommand() + "` on " + at + " when the cluster can spare it, then `"
+                + host.place().unit().stopCommand() + "` on " + at
+                + " when the cluster can afford to lose that member, then `"
                 + mount.command() + "`. Do not start etcd; ask " + BotCommand.diagnose(at) + ".";
         return host.refusals().refuseIf(host.servesClients() || (hasKeys && isOurs), why, instead);
     }
@@ -110,12 +113,13 @@ public final class MountDisk extends BuiltInRunbook {
                     "Mount " + mount.directory() + " on " + at,
                     new Action.Mount(at, mount.directory(), !mount.unit().isEmpty()),
                     new CureCheck.Mounted(at, mount.directory())));
-            remarks.add(mount.source() + " puts " + mount.device() + " at " + mount.directory()
+            remarks.add(mount.source() + " mounts " + mount.device() + " at " + mount.directory()
                     + ". The mount hides what is in that folder now, and `abort` leaves it mounted.");
         }
         steps.addAll(host.compareAndStartSteps());
-        remarks.add(
-                "etcd stays stopped if the disk is empty, is another member's, or has data that the cluster lacks.");
+        remarks.add("After the mount, I check the data on the disk."
+                + " I do not start etcd if the disk is empty, belongs to another member, or has data that"
+                + " the cluster lacks.");
         return host.plan("mount disk on " + at, remarks, steps);
     }
 }

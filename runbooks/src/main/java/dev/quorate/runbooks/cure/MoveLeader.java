@@ -61,8 +61,8 @@ public final class MoveLeader extends BuiltInRunbook {
                     at + " is not healthy.", "Choose another voter, or ask " + BotCommand.diagnose(at) + "."));
         }
         if (now.seen().answeringAs(now.health().leader()).isEmpty()) {
-            return Optional.of(
-                    refusals.refuse("Only the leader can hand over, and it does not answer me.", Remedy.diagnose()));
+            return Optional.of(refusals.refuse(
+                    "Only the current leader can hand over leadership, and it does not answer me.", Remedy.diagnose()));
         }
         return refusals.checkMemberChange(
                         new Change.MoveLeader(now.health().leader(), next.id()),

@@ -38,9 +38,9 @@ public final class StartMember extends BuiltInRunbook {
         var at = host.address();
         var remedy = host.servesClients()
                 ? Remedy.ofCommand("You can restart it.", BotCommand.restart(at))
-                : Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(at) + " to see why it does not serve.");
+                : Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(at) + " to see why it does not answer clients.");
         var runs = host.place().unit().running() || host.servesClients();
-        return host.refusals().refuseIf(runs, "etcd runs on " + at + " already.", remedy);
+        return host.refusals().refuseIf(runs, "etcd is already running on " + at + ".", remedy);
     }
 
     private static Optional<Refusal> refuseUnsafeStart(HostRepair host) {

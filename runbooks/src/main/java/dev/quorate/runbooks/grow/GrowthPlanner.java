@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.steps.JoinSteps;
@@ -26,17 +27,18 @@ final class GrowthPlanner {
         steps.addAll(new SequentialJoinPlanner(
                         now, places.stream().map(HostFocus::address).toList())
                 .steps(joinings, JoinSteps::joinAsNewHost));
-        var all = new ArrayList<>(remarks);
-        now.forecast(steps).warning().ifPresent(warning -> all.add(warning + " Add one more afterwards."));
+        var all = new Remarks.Builder();
+        all.addAll(remarks);
+        now.forecast(steps).warning().ifPresent(warning -> all.add(warning + " Add one more member afterwards."));
         all.addAll(HostWarnings.of(now.seen()));
-        return now.plan(title, places, all, steps);
+        return now.plan(title, places, all.build(), steps);
     }
 
     static Planned planUnlessProxy(RefusalFactory refusals, JoinSteps joining, Function<JoinSteps, Planned> plan) {
         var host = joining.place().address();
         return JoinPlanner.explainNotAProxy(joining.place()).isEmpty()
                 ? refusals.refuse(
-                        host + " is a proxy: its data directory holds `proxy`.",
+                        host + " is a proxy: its data directory has a `proxy` folder.",
                         Remedy.ofCommand(BotCommand.promoteProxy(host)))
                 : plan.apply(joining);
     }
@@ -46,7 +48,7 @@ final class GrowthPlanner {
         var lasting = joining.place().unit().memberName();
         return lasting.equals(name)
                 ? List.of()
-                : List.of("The member joins as " + name + ". After its next restart it is called " + lasting
-                        + ", as its own settings say.");
+                : List.of("The member joins as " + name + ". After its next restart, its name will be " + lasting
+                        + ", because that is the name in its own settings.");
     }
 }

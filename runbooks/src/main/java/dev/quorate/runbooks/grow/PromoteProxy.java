@@ -34,7 +34,7 @@ public final class PromoteProxy extends BuiltInRunbook {
             if (why.isPresent()) {
                 var add = BotCommand.add(address, now.seen());
                 return refusals.refuse(
-                        why.get(), Remedy.ofCommand("A host that was never a member is added instead.", add));
+                        why.get(), Remedy.ofCommand("To make a new host a member, add it instead.", add));
             }
             var title = "promote proxy " + address + " in " + now.ask().cluster();
             var remark = "Clients of the proxy at " + address + " get no answer until it has started as a member.";

@@ -28,7 +28,7 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
                                         .anyMatch(flag -> flags.contains(flag))
                                 && !unit.script().endsWith("/etcd-wrapper")),
                 "starts its container through a script, where I cannot change its settings",
-                "the script's command as `ExecStart=/usr/bin/docker run ...`");
+                "the script's command directly, as in `ExecStart=/usr/bin/docker run ...`");
     }
 
     private Optional<Refusal> checkContainer(Container container) {
@@ -40,10 +40,10 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
                 .or(() -> refuseIf(
                         unit.setting("ETCD_CONFIG_FILE").isPresent(),
                         "gives etcd a configuration file inside its container",
-                        "each `KEY: VALUE` of it as `--KEY=VALUE` in place of `--config-file`"))
+                        "a flag `--KEY=VALUE` for each `KEY: VALUE` in that file, in place of" + " `--config-file`"))
                 .or(() -> refuseIf(
                         unit.setting("ETCD_DATA_DIR").isEmpty(),
-                        "leaves the data directory to its image",
+                        "does not set a data directory, and relies on the image's default",
                         "`--data-dir=PATH` with the path that etcd uses now"))
                 .or(() -> refuseIf(
                         ContainerRun.of(unit.arguments())
@@ -69,6 +69,6 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
                 holds,
                 (place.unit().isPod() ? Container.MANIFEST : place.unit().name()) + " on " + place.address() + " "
                         + what + ".",
-                Remedy.beforeAskingAgain("Write " + line + ", and run `systemctl daemon-reload`."));
+                Remedy.beforeAskingAgain("Change it to use " + line + ", and run `systemctl daemon-reload`."));
     }
 }

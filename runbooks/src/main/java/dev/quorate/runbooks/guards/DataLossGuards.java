@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
@@ -34,14 +35,14 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                     "The cluster had revision " + then.revision() + " at " + copies.time(then.at())
                             + " and has " + now.health().revision() + " now. " + host
                             + " may hold what is missing, and I cannot read its data.",
-                    "Make that host reachable with etcd stopped, and ask `health`. If its disk is gone for"
-                            + " good, `health` names the snapshots that have more."));
+                    "Make that host reachable with etcd stopped, and ask `health`."
+                            + " If its disk is gone for good, `health` names the snapshots that have newer data."));
         }
         return refusals.refuseIf(
                 Copies.isUnique(copies.standing(host)),
                 host + " has data that the cluster lacks: " + copies.words(host) + ".",
                 copies.rescueRemedy(host)
-                        .thenByHand("To give that data up instead, move " + dataDirectory(host)
+                        .thenByHand("To discard that data instead, move " + dataDirectory(host)
                                 + "/member away yourself and ask again.")
                         .withCaution("Do not start etcd there" + adviseStop(host) + "."));
     }
@@ -55,13 +56,16 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 unit.flatMap(HostView.UnitFacts::walDirectory).orElse(""));
         return refusals.refuse(
                 "I cannot tell whether the cluster has all of this member's data: " + copies.words(host)
-                        + ". The cluster has compacted that revision, and I cannot tell how old its own data is. After"
-                        + " a power failure, members with empty disks may have founded a new cluster.",
-                "Look for a key that was written long before that. If the cluster has it, on " + host + ": `"
+                        + ". The cluster has compacted that revision, so I cannot compare the two."
+                        + " After a power failure, members with empty disks may have formed a new cluster"
+                        + " that lacks the old data.",
+                "Check whether the cluster has a key that was written long before the failure."
+                        + " If it does, run this on " + host + ": `"
                         + unit.map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd") + "`, then `"
                         + data.moveAside("old")
-                        + "`, which deletes nothing. Then ask again. If the key is missing, keep etcd stopped there:"
-                        + " that data is the copy to save.");
+                        + "`, which deletes nothing. Then ask again."
+                        + " If the key is missing, keep etcd stopped there, because that host has data"
+                        + " that you need to save.");
     }
 
     /// Refuses if the others lack data that this healthy voter has, or disagree about which data is right. A voter
@@ -96,7 +100,8 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     }
 
     /// Returns what a card must say before it gives up a down member's data that the cluster is not proven to have.
-    public static Optional<String> warnOfUnconfirmedWrites(PlanContext now, Member member) {
+    /// `outcome` says what the plan does with that data.
+    public static Optional<Remark> warnOfUnconfirmedWrites(PlanContext now, Member member, String outcome) {
         var host = member.address();
         if (now.health().healthy(member)
                 || now.generation() == Generation.V2
@@ -104,7 +109,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
             return Optional.empty();
         }
         var lead = "I cannot confirm that the cluster has the last writes of " + host;
-        var risk = ". They are only missing if the other members' disks were rolled back";
+        var risk = ". These writes can only be missing if the disks of the other members were rolled back. ";
         return now.seen()
                 .data(host)
                 .filter(data -> data.wal().isPresent())
@@ -113,7 +118,8 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                         : data.database()
                                 .filter(DataLossGuards::hasUnconfirmedWrites)
                                 .map(stored -> lead + " (revision " + stored.revision()
-                                        + "). That is normal after a compaction" + risk));
+                                        + "). That is normal after a compaction" + risk))
+                .map(doubt -> Remark.of(Remark.Kind.DATA_RISK, doubt + outcome));
     }
 
     public static boolean hasUnconfirmedWrites(DatabaseEnd stored) {
@@ -137,7 +143,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
         return now.seen()
                 .unit(host)
                 .filter(unit -> !unit.stopped())
-                .map(unit -> ": `" + unit.stopCommand() + "` ends its restarts")
+                .map(unit -> ", and run `" + unit.stopCommand() + "` there so that systemd stops restarting it")
                 .orElse("");
     }
 

@@ -123,22 +123,24 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
                 units -> units + " will stop with etcd, and be started again."));
         sentences.addAll(groupByUnits(
                 host -> host.unitsToRestart(unit -> unit.kind() == Kind.ONESHOT),
-                units -> "That repeats the commands of " + units + "."));
+                units -> "Starting " + units + " again runs the commands of these one-shot units a second time."));
         sentences.addAll(groupByUnits(
                 host -> host.dependents()
                         .listNames(unit ->
                                 host.lastStop() > 0 && unit.bound() && unit.isUp() && !unit.needsRestartAfterEtcd()),
-                units -> "The present run of " + units + " will stop with etcd, and not be repeated."));
+                units -> "The current run of " + units + " will stop with etcd, and will not be repeated."));
         sentences.addAll(groupByUnits(
                 host -> host.unitsToRestart(unit -> !unit.bound()),
-                units -> units + " will be left running without the local etcd, and be started again if needed."));
+                units -> units
+                        + " will keep running while the local etcd is stopped, and will be started again if needed."));
         hosts.stream()
                 .filter(host -> host.lastStop() > 0 && !host.dependents().complete())
                 .forEach(host -> sentences.add("I could not read all units that depend on etcd on " + host.at()
                         + ", so others may stop and stay stopped."));
         sentences.addAll(groupByUnits(
                 host -> plan.onlyClears() ? host.dependents().listEtcdStarters() : List.of(),
-                units -> "Without a mask, any restart of " + units + " starts etcd there, even if that is not safe."));
+                units -> "Once etcd is unmasked, any restart of " + units
+                        + " starts etcd there, even if that is not safe."));
         return sentences.isEmpty()
                 ? List.of()
                 : List.of(Remark.of(Remark.Kind.DEPENDENTS, String.join(" ", sentences)));
@@ -157,7 +159,8 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
                                 && unit.kind() == Kind.DAEMON
                                 && !unit.isUp()
                                 && (unit.enabled() || unit.state() == State.FAILED)),
-                units -> "Start " + units + " yourself, if needed. I start no unit that was down before this plan."));
+                units -> "Start " + units
+                        + " yourself, if needed. I do not start units that were already down before this plan."));
         return remarks.stream()
                 .map(words -> Remark.of(Remark.Kind.AFTERWARDS, words))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.guards;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -30,7 +31,6 @@ import java.util.stream.Collectors;
 
 /// The reasons on a host to refuse making it a member, for the first time or again.
 public final class HostGuards {
-    private static final long MIB = 1024 * 1024;
 
     private final RefusalFactory refusals;
     private final ClusterState seen;
@@ -64,7 +64,7 @@ public final class HostGuards {
                 unit.isPod() && !unit.startsAtBoot(),
                 "The manifest of etcd on " + host.address() + " is outside kubelet's folder.",
                 Remedy.beforeAskingAgain("On " + host.address() + ": `systemctl stop kubelet`, then `mv -n "
-                        + Container.PARKED + " " + Container.MANIFEST + "`, which starts nothing."));
+                        + Container.PARKED + " " + Container.MANIFEST + "`. That does not start etcd."));
     }
 
     /// Checks that the host has space for the cluster's database.
@@ -84,8 +84,9 @@ public final class HostGuards {
         var needed = generation == Generation.V2 ? 2 * copy + DiskSpace.LOG_BYTES / 2 : copy;
         return refusals.refuseIf(
                 host.facts().freeBytes() < needed,
-                "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
-                        + " MiB free. The backup of its data needs " + needed / MIB + " MiB.",
+                "The disk of " + host.address() + " has "
+                        + Amounts.bytes(host.facts().freeBytes()) + " free. The backup of its data needs "
+                        + Amounts.bytes(needed) + ".",
                 Remedy.beforeAskingAgain("Free space there, or choose another host that holds data."));
     }
 
@@ -101,7 +102,7 @@ public final class HostGuards {
         return refusals.refuseIf(
                 unit.masked(),
                 unit.name() + " on " + host.address() + " is masked, so I cannot read its settings.",
-                Remedy.beforeAskingAgain("Run `" + Mask.lift(unit) + "` there, which starts nothing."));
+                Remedy.beforeAskingAgain("Run `" + Mask.lift(unit) + "` there. That does not start etcd."));
     }
 
     /// This is the only directory that takes precedence over the one with our mask.
@@ -132,7 +133,7 @@ public final class HostGuards {
                 .findFirst()
                 .map(one -> refusals.refuse(
                         "force-new-cluster is still set on " + one.address()
-                                + ": its next restart would throw every other member out.",
+                                + ". At its next restart, it would remove all other members from the" + " cluster.",
                         Remedy.beforeAskingAgain(
                                 "On that host, take the setting out (look for 98-force-new-cluster.conf), and run"
                                         + " `systemctl daemon-reload`.")));
@@ -161,8 +162,9 @@ public final class HostGuards {
         if (log.isPresent() && !canMoveSeparateWal()) {
             return Optional.of(refusals.refuse(
                     "etcd on " + host.address() + " keeps its WAL in " + log.get()
-                            + ", which I cannot set aside together with its data. I can move a separate WAL"
-                            + " only if it has a subfolder of its own, and only for etcd 3.",
+                            + ", which I cannot move aside together with its data."
+                            + " I can move a separate WAL only if it has a subfolder of its own, and only"
+                            + " for etcd 3.",
                     Remedy.beforeAskingAgain("On " + host.address()
                             + ", stop etcd and move the WAL into such a subfolder, for example"
                             + " /wal/etcd. Set `ETCD_WAL_DIR=/wal/etcd`.")));
@@ -170,7 +172,8 @@ public final class HostGuards {
         var data = host.data();
         return refusals.refuseIf(
                 data.isEmpty() || !data.get().path().startsWith("/"),
-                "The settings of " + unit.name() + " on " + host.address() + " name no absolute data directory.",
+                "The settings of " + unit.name() + " on " + host.address()
+                        + " do not give an absolute path for the data directory.",
                 Remedy.beforeAskingAgain(
                         host.facts().symptoms().scriptFlags().isEmpty()
                                 ? "Set ETCD_DATA_DIR or --data-dir to an absolute path: the one where the data is now,"
@@ -228,7 +231,7 @@ public final class HostGuards {
                 .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()) && !holdsObsoleteWal())
                 .map(wal -> refusals.refuse(
                         describeWalOwner(wal) + ", not of member " + member
-                                + ". It is the wrong host, the wrong disk or an old copy.",
+                                + ". This may be the wrong host, the wrong disk or an old copy of the data.",
                         Remedy.beforeAskingAgain("Do not delete that data. Before you move it, check that "
                                 + host.address() + " is the right host and has the right disk mounted.")));
     }
@@ -269,7 +272,7 @@ public final class HostGuards {
     }
 
     private String describeWalOwner(HostView.WalIdentity wal) {
-        return host.data().orElseThrow().path() + " on " + host.address() + " holds the log of member " + wal.member()
+        return host.data().orElseThrow().path() + " on " + host.address() + " holds the data of member " + wal.member()
                 + " of cluster " + wal.cluster();
     }
 
@@ -278,9 +281,9 @@ public final class HostGuards {
         var needed = DiskSpace.forMember(databaseBytes);
         return refusals.refuseIf(
                 host.facts().freeBytes() < needed,
-                "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
-                        + " MiB free. A new member needs " + needed / MIB
-                        + " MiB: two WAL segments, twice the database, and a margin.",
+                "The disk of " + host.address() + " has "
+                        + Amounts.bytes(host.facts().freeBytes()) + " free. A new member needs " + Amounts.bytes(needed)
+                        + ": two WAL segments, twice the database, and a margin.",
                 "Free space there. Then ask `health`: if the full disk stopped etcd, a restart may be enough."
                         + " Otherwise ask again.");
     }

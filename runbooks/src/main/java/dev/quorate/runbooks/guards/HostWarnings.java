@@ -1,10 +1,13 @@
 package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,38 +19,39 @@ public final class HostWarnings {
 
     private HostWarnings() {}
 
-    public static List<String> of(ClusterState seen) {
+    public static Remarks of(ClusterState seen) {
         return of(seen, Optional.empty());
     }
 
     /// `survivor` is the host whose data the plan brings back, so that there is nothing to advise about that data.
-    public static List<String> of(ClusterState seen, Optional<Address> survivor) {
-        var remarks = new ArrayList<>(DataLossGuards.remarks(seen, survivor));
+    public static Remarks of(ClusterState seen, Optional<Address> survivor) {
+        var remarks = new Remarks.Builder();
+        DataLossGuards.remarks(seen, survivor).forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
 
         if (seen.health() instanceof ClusterHealth.Clear health) {
-            remarks.addAll(BesideDisk.in(seen, health).words());
+            BesideDisk.in(seen, health).words().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         }
         if (seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)) {
-            remarks.add(
-                    "etcd is a static pod, so I stop kubelet on each host that I change. Within a minute that node is"
-                            + " NotReady and its pods leave their Services. By default they are evicted five minutes"
-                            + " later. A halted run keeps kubelet stopped.");
+            remarks.add("etcd is a static pod, so I stop kubelet on each host that I change."
+                    + " Within a minute that node is NotReady and its pods leave their Services."
+                    + " By default they are evicted five minutes later."
+                    + " If the run stops halfway, kubelet stays stopped.");
         }
         for (var host : seen.hosts()) {
             switch (host) {
                 case HostView.Unreached unreached ->
-                    remarks.add("I could not inspect " + unreached.address() + " over SSH: " + unreached.why() + ".");
+                    remarks.add("I could not inspect " + unreached.address() + ": " + unreached.why() + ".");
                 case HostView.Reached reached -> remarks.addAll(of(reached));
             }
         }
-        return remarks;
+        return remarks.build();
     }
 
     private static List<String> of(HostView.Reached host) {
         var remarks = new ArrayList<String>();
         if (host.facts().skew().abs().compareTo(MAX_CLOCK_SKEW) > 0) {
-            remarks.add("The clock of " + host.address() + " is off by "
-                    + host.facts().skew().toMillis() + " ms.");
+            remarks.add("The clock of " + host.address() + " is "
+                    + Amounts.duration(host.facts().skew().abs()) + " off from mine.");
         }
         var strict = host.unit().flatMap(facts -> facts.setting("ETCD_STRICT_RECONFIG_CHECK"));
         if (strict.equals(Optional.of("false"))) {

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -37,14 +38,14 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                 .filter(member -> member.isAt(address))
                 .findFirst()
                 .map(member -> refusals.refuse(
-                        "A member is at " + address + " already"
-                                + (member.started() ? "." : ", added and never started."),
+                        address + " is already a member"
+                                + (member.started() ? "." : ". It was added, but has never started."),
                         member.started()
                                 ? Remedy.byHand("Choose a host that is not a member.")
                                         .orCommand(
                                                 "If the member there has failed, replace it.",
                                                 BotCommand.replace(address))
-                                : Remedy.ofCommand("Remove that entry first.", BotCommand.remove(member.id()))
+                                : Remedy.ofCommand("Remove that member first.", BotCommand.remove(member.id()))
                                         .thenAskAgain()));
     }
 
@@ -67,11 +68,11 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                 .toList();
         if (!sick.isEmpty()) {
             return Optional.of(refusals.refuse(
-                    "A voter is in trouble: " + String.join(", ", sick) + ". Only "
-                            + now.health().quorum().tally() + ", and I add a member only when all are.",
+                    Amounts.list(sick) + Amounts.plural(sick.size(), " is", " are") + " down, so only "
+                            + now.health().quorum().tally() + ". I add a member only when all members are up.",
                     Remedy.byHand("Bring " + sick.getFirst() + " back first.")
                             .orCommand(
-                                    "If its host is gone for good, give its place to " + address + ".",
+                                    "If its host is gone for good, replace it with " + address + ".",
                                     BotCommand.replace(new Address(sick.getFirst()), address))));
         }
         var url = now.peerUrlAt(address);
@@ -107,7 +108,8 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                         place.unit().name() + " on " + address + " " + problem + ".",
                         Remedy.beforeAskingAgain("Correct its settings; `quorate render "
                                 + now.ask().cluster() + " NAME " + address
-                                + "` on my host prints right ones. Run `systemctl daemon-reload` on " + address
+                                + "` on my host prints the correct settings." + " Run `systemctl daemon-reload` on "
+                                + address
                                 + ".")));
     }
 
@@ -134,7 +136,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
             return Optional.empty();
         }
         var entries = data.map(HostView.DataDirectory::entries).orElse(List.of());
-        return Optional.of(place.address() + " is not a proxy: its data directory holds no `proxy`"
-                + (entries.isEmpty() ? "" : ", but " + String.join(", ", entries)) + ".");
+        return Optional.of(place.address() + " is not a proxy: its data directory has no `proxy` folder"
+                + (entries.isEmpty() ? "" : ". It contains " + String.join(", ", entries)) + ".");
     }
 }

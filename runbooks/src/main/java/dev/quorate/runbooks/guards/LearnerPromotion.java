@@ -13,6 +13,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -20,7 +21,6 @@ import dev.quorate.core.plan.Verdict;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,14 +67,15 @@ public record LearnerPromotion(PlanContext now, RefusalFactory refusals) {
         var healthy = now.health().healthyVoters().size() + 1;
         var steps =
                 List.of(now.snapshotStep(), promoteStep(learner), VerifySteps.votersHealthy(now.ask(), healthy, 60));
-        var remarks = new ArrayList<String>();
+        var remarks = new Remarks.Builder();
         now.health().voters().stream()
                 .filter(member -> !now.health().healthy(member))
                 .forEach(member -> remarks.add(member.where() + " stays down and still counts as a voter. Next, ask "
                         + BotCommand.replace(member.address()) + " or " + BotCommand.remove(member.address()) + "."));
         now.forecast(steps).warning().ifPresent(remarks::add);
         remarks.addAll(HostWarnings.of(now.seen()));
-        return now.plan("promote member " + learner.where() + " in " + now.ask().cluster(), List.of(), remarks, steps);
+        return now.plan(
+                "promote member " + learner.where() + " in " + now.ask().cluster(), List.of(), remarks.build(), steps);
     }
 
     private static Step promoteStep(Member learner) {
@@ -119,7 +120,7 @@ public record LearnerPromotion(PlanContext now, RefusalFactory refusals) {
         var promotion = BotCommand.promote(learner.address());
         var healthy = now.health().healthyVoters().size() + 1;
         return isInSync(learner)
-                ? Remedy.ofCommand("Its promotion makes " + healthy + " healthy voters at once.", promotion)
+                ? Remedy.ofCommand("Promote it. The cluster then has " + healthy + " healthy voters.", promotion)
                         .thenAskAgain()
                 : Remedy.byHand("Wait a little. A learner does not affect the quorum.")
                         .thenCommand("Then promote it.", promotion);

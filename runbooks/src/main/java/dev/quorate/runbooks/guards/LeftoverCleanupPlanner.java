@@ -86,7 +86,7 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
 
     private Plan plan(List<HostLeftovers> left, ClusterId id, Arithmetic members) {
         return new Plan(
-                "clear what an earlier plan left on "
+                "clean up after an unfinished plan on "
                         + left.stream().map(one -> one.host().value()).collect(Collectors.joining(", ")) + " in "
                         + ask.cluster(),
                 ask,
@@ -101,8 +101,9 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
                 members,
                 List.of(),
                 List.of(
-                        "This is not yet what you asked for. I can plan that once these leftovers are gone.",
-                        "This plan starts nothing, stops nothing and touches no data."),
+                        "An earlier plan did not finish, and left a systemd mask or temporary settings"
+                                + " behind. This plan only removes them. When it is done, send your command again.",
+                        "This plan does not start or stop etcd, and does not change any data."),
                 left.stream().flatMap(one -> steps(one).stream()).toList());
     }
 

@@ -44,13 +44,13 @@ final class ListenUrlValidator {
                         && (url.host().equals(address.value()) || WILDCARD_HOSTS.contains(url.host())));
         return listening
                 ? Optional.empty()
-                : Optional.of(describeSetting(unit, variable) + ", and it must listen for " + wanted);
+                : Optional.of(describeSetting(unit, variable) + ", but it must listen on " + wanted);
     }
 
     private static Optional<String> checkAdvertises(HostView.UnitFacts unit, String variable, Url wanted) {
         return UnitUrls.of(unit, variable).contains(wanted)
                 ? Optional.empty()
-                : Optional.of(describeSetting(unit, variable) + ", and it must advertise " + wanted);
+                : Optional.of(describeSetting(unit, variable) + ", but it must advertise " + wanted);
     }
 
     private static String describeSetting(HostView.UnitFacts unit, String variable) {

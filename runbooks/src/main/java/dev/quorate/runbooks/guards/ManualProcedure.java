@@ -17,6 +17,8 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.steps.BootstrapSettings;
 import dev.quorate.runbooks.steps.FileTimestamp;
@@ -74,8 +76,9 @@ public final class ManualProcedure {
 
     private void addRevisionCheck(ClusterHealth.Clear health, Address host) {
         lines.add("On " + host + ": `" + ManualShellCommands.STOP_AND_SHOW_REVISION
-                + "`. A damaged database may make it fail. If it shows a revision above the cluster's, now "
-                + health.revision() + ", stop here: it has data that the others lack");
+                + "`. This may fail if the database is damaged. If it shows a revision above the cluster's"
+                + " current revision (" + health.revision()
+                + "), stop here, because that host has data that the others lack");
     }
 
     private Refusal joinCluster(PlanContext now, Url url, String name) {
@@ -88,15 +91,17 @@ public final class ManualProcedure {
         settings.put("ETCD_NAME", own);
         addHostCommand(url.address(), moveAsideCommand());
         addEtcdctlCommand(
-                now, "member add " + own + " --learner --peer-urls=" + url, ". Repeat it on \"unhealthy cluster\"");
+                now,
+                "member add " + own + " --learner --peer-urls=" + url,
+                ". If etcd answers \"unhealthy cluster\", run it again");
         addKubeadmOrUnitStep(
                 url.address(),
                 "down && " + ManualShellCommands.editManifest(settings) + " && " + ManualShellCommands.UNPARK_MANIFEST
                         + " && up",
-                describeSettings(settings) + ", take out any discovery, and type `up`");
+                describeSettings(settings) + ", remove any discovery settings, and type `up`");
         addBotCommand("promote member " + url.host());
-        return toRefusal("kubeadm's startup probe kills a learner after 250 s; for a large database raise its"
-                + " failureThreshold first."
+        return toRefusal("kubeadm's startup probe kills a learner after 250 s."
+                + " If the database is large, raise the probe's failureThreshold first."
                 + RaftLogReplay.warningFor(url.address(), seen).map(" "::concat).orElse(""));
     }
 
@@ -116,7 +121,7 @@ public final class ManualProcedure {
         addEtcdctlCommand(now, "member remove " + member.id(), "");
         addHostCommand(at, moveAsideCommand());
         addKubeadmOrUnitStep(at, "down && " + ManualShellCommands.PARK_MANIFEST, "type `systemctl disable $UNIT`");
-        return toRefusal("Ask me for its health afterwards.");
+        return toRefusal("Afterwards, ask me for the cluster's health.");
     }
 
     public Refusal restartMember(Member member) {
@@ -129,8 +134,8 @@ public final class ManualProcedure {
             addHostCommand(member.address(), "down && " + ManualShellCommands.START_IF_HAS_DATA);
             lines.add("Ask me `health`, and go on only when all members are up");
         });
-        return toRefusal("I cannot see whether they will come back: ask `certificates` first, and check which etcd is"
-                + " installed.");
+        return toRefusal("I cannot check whether the members will start again."
+                + " First ask `certificates`, and check which version of etcd is installed.");
     }
 
     /// `voters`: as a member without quorum lists them; none where none answers.
@@ -148,8 +153,8 @@ public final class ManualProcedure {
         addRecoverySteps(from, seats);
         return toRefusal(
                 "Writes that never reached " + from
-                        + " will be lost. By hand, the last writes before the failure can be"
-                        + " lost too; with an SSH login I would keep them. ",
+                        + " will be lost. With these manual steps, the last writes before the failure can"
+                        + " be lost too. With an SSH login, I would keep them. ",
                 "");
     }
 
@@ -163,9 +168,8 @@ public final class ManualProcedure {
                         .filter(view -> copy.apply(view).isAheadOf(mine))
                         .findFirst()
                         .map(best -> refusals.refuse(
-                                best.endpoint().host() + " is at "
-                                        + copy.apply(best).words() + ", " + from.host() + " only at " + mine.words()
-                                        + ".",
+                                best.endpoint().host() + " has newer data than " + from.host() + ": "
+                                        + copy.apply(best).words() + ", compared with " + mine.words() + ".",
                                 Remedy.ofCommand(
                                         BotCommand.recover(best.endpoint().address())))));
     }
@@ -181,13 +185,14 @@ public final class ManualProcedure {
         lines.add("If most members still have their data, repair the network or start them, and stop here");
         lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.STOP_AND_SHOW_REVISION
                 + "`. A host that you cannot reach must be off and stay off");
-        lines.add("If another host shows a higher revision than " + from + ", ask again with that one"
+        lines.add("If another host shows a higher revision than " + from + ", ask again with that host instead"
                 + Stream.concat(
                                 seen.before().stream().map(Sighting::revision),
                                 seen.catalog().all().stream().map(Snapshot::revision))
                         .max(Long::compare)
-                        .map(most -> ". I have seen revision " + most
-                                + "; if no host gets there, look for member.* in $DATA and for snapshots first")
+                        .map(most -> ". The highest revision that I have seen is " + most
+                                + ". If no host has it, first look for newer data in $DATA/member.* and in"
+                                + " snapshots")
                         .orElse(""));
     }
 
@@ -201,18 +206,19 @@ public final class ManualProcedure {
                 from,
                 "down && " + copied + ManualShellCommands.editForOneStart(alone) + " && up",
                 describeSettings(alone) + ", and type `" + copied + "up`");
-        lines.add("Wait until my answer to health shows one healthy voter. Do not skip the next step: each start"
-                + " with these settings throws all other members out");
+        lines.add("Wait until my answer to health shows one healthy member."
+                + " Do not skip the next step: every start with these settings removes all other members from"
+                + " the cluster");
         addKubeadmOrUnitStep(
                 from,
                 "down && " + ManualShellCommands.UNDO_MANIFEST_EDIT + " && up",
-                "take both back, and type `down && up`");
+                "remove both settings again, and type `down && up`");
         seats.stream()
                 .filter(peer -> !peer.host().equals(from))
                 .forEach(peer -> addBotCommand("add member " + peer.name() + " at " + peer.host()));
     }
 
-    public Refusal restoreCluster(Snapshot snapshot, List<Member> voters, List<Target> lost, List<String> warnings) {
+    public Refusal restoreCluster(Snapshot snapshot, List<Member> voters, List<Target> lost, Remarks warnings) {
         var all = listPeers(voters);
         var seats = all.stream()
                 .filter(peer -> lost.stream().noneMatch(target -> peer.isNamed(target.word())))
@@ -253,10 +259,14 @@ public final class ManualProcedure {
         return toRefusal(
                 "All writes after the snapshot of " + Utc.day(snapshot.at()) + " (revision " + snapshot.revision()
                         + ") will be lost."
-                        + (warnings.isEmpty() ? " " : "\n" + String.join("\n", warnings) + "\n"),
+                        + (warnings.all().isEmpty()
+                                ? " "
+                                : warnings.all().stream()
+                                        .map(Remark::text)
+                                        .collect(Collectors.joining("\n", "\n", "\n"))),
                 (voters.isEmpty() ? "I assume that the peer port is 2380. " : "")
-                        + "If the tool does not know --bump-revision, leave out that and --mark-compacted, and restart"
-                        + " all clients afterwards.");
+                        + "If the tool does not know --bump-revision, leave out both that flag and"
+                        + " --mark-compacted, and restart all clients afterwards.");
     }
 
     private record KnownPeer(String name, Url peerUrl, List<Url> clients) {
@@ -295,7 +305,7 @@ public final class ManualProcedure {
     private static String describeSettings(SortedMap<String, String> settings) {
         return settings.entrySet().stream()
                 .map(one -> "`" + one.getKey() + "=" + one.getValue() + "`")
-                .collect(Collectors.joining(", ", "set ", " in the form of its other settings"));
+                .collect(Collectors.joining(", ", "set ", " in the same place as etcd's other settings"));
     }
 
     private void addEtcdctlCommand(PlanContext now, String words, String note) {
@@ -337,14 +347,14 @@ public final class ManualProcedure {
                     "Give me an SSH login on its hosts. I can only print commands for etcd 3.4 or newer.");
         }
         var tls = seen.endpoints().getFirst().endpoint().scheme().equals("https");
-        lines.addFirst(
-                "On each host named below, open a root shell and keep it. Define down, up and tool in it, which the"
-                        + " later steps use. With kubeadm type `"
-                        + ManualShellCommands.kubeadmPreamble(tls) + "`. With a unit, put your own values into `"
-                        + ManualShellCommands.unitPreamble(tls) + "`");
+        lines.addFirst("On each host named below, open a root shell and keep it."
+                + " In that shell, define the functions down, up and tool, which the later steps use."
+                + " With kubeadm, type `"
+                + ManualShellCommands.kubeadmPreamble(tls) + "`. With a unit, put your own values into `"
+                + ManualShellCommands.unitPreamble(tls) + "`");
         var hasEtcdutl = anyMemberRuns(version -> version.isAtLeast(3, 6, 0));
-        var intro = loss + "These steps do it by hand and delete nothing. Stop if one fails. Do not use them if etcd"
-                + " runs with --wal-dir. "
+        var intro = loss + "You can do it by hand with these steps, which delete nothing. Stop if a step fails."
+                + " Do not use them if etcd runs with --wal-dir. "
                 + (hasEtcdutl ? "" : "Where there is no etcdutl, type etcdctl in its place. ") + note;
         var numbered = IntStream.range(0, lines.size()).mapToObj(at -> "\n" + (at + 1) + ". " + lines.get(at) + ".");
         return refusals.refuse(NO_SSH_REASON, intro.strip() + numbered.collect(Collectors.joining()));

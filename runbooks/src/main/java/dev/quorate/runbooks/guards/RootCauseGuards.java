@@ -39,9 +39,8 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
 
     private Refusal refuseRemovedMember(HostView.Reached host, HostView.UnitFacts unit) {
         return refusals.refuse(
-                host.address()
-                        + " holds the data of a member that somebody has removed from the cluster; a removed member"
-                        + " never comes back. The host can only join as a new member.",
+                host.address() + " holds the data of a member that somebody has removed from the cluster."
+                        + " A removed member cannot rejoin, so the host can only join as a new member.",
                 Remedy.byHand("On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
                                 + new EtcdHost(host, unit).focus().moveAside("removed") + "`, which deletes nothing.")
                         .thenCommand("Then add the host.", BotCommand.add(unit.memberName(), host.address())));

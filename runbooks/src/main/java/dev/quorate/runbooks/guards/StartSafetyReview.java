@@ -71,7 +71,7 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
 
     private static Refusal refuseWithoutRollback(StartVerdict.Final last, RefusalFactory refusals) {
         return refusals.refuse(
-                last.why() + " So `abort` could not start the present cluster as it is.",
+                last.why() + " So `abort` would not be able to bring back the current cluster unchanged.",
                 Remedy.beforeAskingAgain(last.instead()));
     }
 

@@ -17,10 +17,16 @@ import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Applies the known effects of the members' etcd version (`VersionEffect`) to a plan. Adds a remark to the card, or
 /// refuses the plan if there is a better option.
 public final class VersionHazards {
+    private static final Set<VersionEffect> DAMAGING = Set.of(
+            VersionEffect.CRASH_PARTS_DATA,
+            VersionEffect.DEFRAG_MEETS_SNAPSHOT,
+            VersionEffect.DEFRAG_CRASH_PARTS_REVISIONS);
+
     private VersionHazards() {}
 
     static Planned applyTo(PlanContext now, Planned planned) {
@@ -34,10 +40,16 @@ public final class VersionHazards {
         if (panicking.isPresent() && isAllHealthy(now)) {
             return refusePanickingVersion(now, panicking.get());
         }
-        var warning = panicking.map(version -> "WARNING: " + VersionEffect.RESTART_PANICS.words(version));
+        var warning = panicking.map(version -> warn(VersionEffect.RESTART_PANICS, version));
         return plan.withMoreRemarks(noteFinalUpgrade(now, plan.steps()).stream().toList())
-                .remarking(warning.stream().toList())
+                .withMoreRemarks(warning.stream().toList())
                 .remarking(remarks(now.health().versions(), plan.steps()));
+    }
+
+    /// Returns the card's warning about this effect. A bug that can damage the data is a risk to it.
+    public static Remark warn(VersionEffect effect, Version version) {
+        var kind = DAMAGING.contains(effect) ? Remark.Kind.DATA_RISK : Remark.Kind.WARNING;
+        return Remark.of(kind, effect.words(version) + ".");
     }
 
     /// etcd raises the cluster's version as soon as the last member that is down or on the old one has left.
@@ -70,7 +82,7 @@ public final class VersionHazards {
                 .filter(VersionEffect.PROMOTION_NOT_SAVED::in)
                 .filter(_ -> promotes)
                 .min(Version::compareTo)
-                .map(VersionEffect.PROMOTION_NOT_SAVED::words)
+                .map(version -> VersionEffect.PROMOTION_NOT_SAVED.words(version) + ".")
                 .stream()
                 .toList();
     }
@@ -95,7 +107,8 @@ public final class VersionHazards {
         return RefusalFactory.forRequest(now.ask())
                 .refuse(
                         "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
-                        Remedy.beforeAskingAgain("Nothing is wrong yet. First install the newest " + version.major()
-                                + "." + version.minor() + ", one member at a time."));
+                        Remedy.beforeAskingAgain("The cluster is healthy, so there is time to avoid this bug."
+                                + " First install the newest " + version.major() + "." + version.minor()
+                                + " release, one member at a time."));
     }
 }

@@ -68,7 +68,7 @@ public final class MoveMember extends BuiltInRunbook {
         }
         if (old.learner()) {
             return refusals.refuse(
-                    old.where() + " is a learner and has no vote to move.",
+                    old.where() + " is a learner, and I only move voters.",
                     Remedy.ofCommand("Remove it.", BotCommand.remove(old.address()))
                             .thenCommand("Then add the new host.", BotCommand.add(address, now.seen())));
         }
@@ -78,7 +78,7 @@ public final class MoveMember extends BuiltInRunbook {
                     old.where() + " is not healthy: " + why + ".",
                     Remedy.ofCommand(BotCommand.diagnose(old.address()))
                             .orCommand(
-                                    "If it is dead for good, give its place to the new host.",
+                                    "If it is dead for good, replace it with the new host.",
                                     BotCommand.replace(old.address(), address)));
         }
         if (now.nextLeader(old).isEmpty()) {
@@ -110,7 +110,7 @@ public final class MoveMember extends BuiltInRunbook {
         return BlockingFindings.findHostBlocker(member.address(), now.seen())
                 .map(refusals::forCause)
                 .orElseGet(() -> refusals.refuse(
-                        "A move is to another host.",
+                        "A member can only be moved to another host.",
                         Remedy.byHand("To give the member another address on this host, write that into its listen"
                                         + " and advertise URLs.")
                                 .thenCommand(

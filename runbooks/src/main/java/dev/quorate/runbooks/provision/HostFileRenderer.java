@@ -56,7 +56,7 @@ public final class HostFileRenderer {
             case ClusterHealth.Blind(var reasons) ->
                 refuse(
                         host,
-                        "My view of the cluster contradicts itself or is blocked: " + String.join(" ", reasons),
+                        "I cannot get a consistent view of the cluster: " + String.join(" ", reasons),
                         "Run `quorate check` and fix what it finds. Then render again.");
         };
     }
@@ -107,8 +107,9 @@ public final class HostFileRenderer {
         var all = urls.stream().flatMap(List::stream).map(Url::toString).collect(Collectors.joining(", "));
         return Optional.of(refuse(
                 host,
-                "The members' " + kind + " URLs have no scheme and port in common, so I cannot tell those of a new"
-                        + " one: " + all + ".",
+                "The members' " + kind
+                        + " URLs have no scheme and port in common, so I cannot tell which ones a new member"
+                        + " should use: " + all + ".",
                 "Write this host's files by hand, with another member's as the model. Then check them with"
                         + " `quorate check --config FILE FILES`."));
     }

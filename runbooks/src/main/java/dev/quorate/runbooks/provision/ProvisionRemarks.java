@@ -20,9 +20,8 @@ record ProvisionRemarks(
     List<String> toList() {
         var validity = "These files match the member list at " + seen.at().truncatedTo(ChronoUnit.SECONDS)
                 + ". If a member is added or removed, render them again.";
-        var firstStart =
-                "initial_cluster and its state only apply to the first start with an empty data directory. Once it"
-                        + " holds a write-ahead log (WAL), etcd ignores them.";
+        var firstStart = "initial_cluster and its state only apply to the first start with an empty data"
+                + " directory. Once that directory holds a write-ahead log (WAL), etcd ignores them.";
         return Stream.concat(Stream.of(explainHowToAdd(), validity, firstStart), explainTls().stream())
                 .toList();
     }
@@ -39,11 +38,13 @@ record ProvisionRemarks(
     private List<String> explainTls() {
         return Stream.concat(clientPorts.stream(), peerPorts.stream()).anyMatch(SchemeAndPort::isSecure)
                 ? List.of(
-                        "Put paths for <..._FILE> and true or false for <..._CLIENT_CERT_AUTH>, in each form, as the"
-                                + " other members have them. The certificates must name " + host.address()
-                                + "; those for peers must be good for server and client.",
-                        "Container Linux shows etcd's container one directory of certificates, /etc/ssl/certs;"
-                                + " Environment=\"ETCD_SSL_DIR=DIRECTORY\" in a drop-in names another.")
+                        "In each file, replace <..._FILE> with a path and <..._CLIENT_CERT_AUTH> with"
+                                + " true or false, as on the other members. The certificates must name "
+                                + host.address()
+                                + ". Peer certificates must allow both server and client authentication.",
+                        "Container Linux mounts only one directory of certificates into etcd's"
+                                + " container: /etc/ssl/certs. To use another one, put"
+                                + " Environment=\"ETCD_SSL_DIR=DIRECTORY\" into a drop-in.")
                 : List.of();
     }
 }

@@ -11,7 +11,6 @@ import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
@@ -20,6 +19,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -93,8 +92,8 @@ public record ClusterWithoutQuorum(ClusterState seen) {
         var survivors = survivors();
         var outdated = hostsWithWal().stream()
                 .filter(one -> !survivors.contains(one) && !one.isEmpty())
-                .map(one -> one.describeHostData() + " of cluster " + one.log().cluster()
-                        + ", from before a restore. That data is neither used nor deleted.");
+                .map(one -> one.address() + " has data from before a restore: " + one.describeDataExtent()
+                        + ". That data is neither used nor deleted.");
         return Stream.concat(outdated, describeRetiredHosts().stream()).toList();
     }
 
@@ -102,9 +101,8 @@ public record ClusterWithoutQuorum(ClusterState seen) {
         return seen.endpoints().stream()
                 .map(view -> view.endpoint().address())
                 .filter(this::hasLeftCluster)
-                .map(address -> address
-                        + " has left the cluster: its data is set aside and etcd is disabled. I leave it"
-                        + " alone. Remove it from `endpoints`.")
+                .map(address -> address + " has left the cluster: its data was moved aside, and etcd is disabled there."
+                        + " I do not change that host. Remove it from `endpoints` in my configuration.")
                 .toList();
     }
 
@@ -121,10 +119,14 @@ public record ClusterWithoutQuorum(ClusterState seen) {
                         .toList();
     }
 
-    String describeSurvivors(Function<SurvivingMember, String> describe) {
-        return survivors().stream()
-                .map(describe)
-                .collect(Collectors.joining("; ", "Survivors, most data first: ", "."));
+    String describeSurvivors() {
+        var all = survivors();
+        return all.stream()
+                .map(SurvivingMember::describe)
+                .collect(Collectors.joining(
+                        "; ",
+                        all.size() == 1 ? "I found data on one host: " : "I found data on these hosts, newest first: ",
+                        "."));
     }
 
     boolean hasSplitBrain() {
@@ -227,13 +229,13 @@ public record ClusterWithoutQuorum(ClusterState seen) {
     }
 
     /// Warns of snapshots and earlier observations that certainly have more data than all of these survivors.
-    List<String> warnOfNewerCopies(List<SurvivingMember> keptMembers) {
+    Remarks warnOfNewerCopies(List<SurvivingMember> keptMembers) {
         var most = keptMembers.stream()
                 .mapToLong(one -> one.dataExtent().map(DataExtent::atMost).orElse(Long.MAX_VALUE))
                 .max()
                 .orElse(0);
         var id = keptMembers.stream().map(one -> one.log().cluster()).findFirst();
-        return new KeptCopies(seen).warnings(Copy.atRevision(id, most, seen.lineage()));
+        return SnapshotWarnings.warnOfNewerCopies(seen, Copy.atRevision(id, most, seen.lineage()));
     }
 
     /// Whether these survivors are a majority of the voters.

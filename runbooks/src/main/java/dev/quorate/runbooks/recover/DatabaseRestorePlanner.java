@@ -47,7 +47,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return revision() > 0
                 ? Optional.empty()
                 : Optional.of(refusals.refuse(
-                        describeRole() + ", so only its database can be used, and I cannot read that.",
+                        describeRole() + ", so only its database file can be used. I cannot read that file.",
                         unit.running()
                                 ? Remedy.beforeAskingAgain("Run `" + unit.stopCommand() + "` on " + chosenHost() + ".")
                                 : Remedy.diagnose(chosenHost()).withCaution("Delete nothing.")));
@@ -62,9 +62,9 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         .filter(one -> one.dataExtent().isPresent() && !chosen.isAheadOf(one))
                         .findFirst()
                         .map(voter -> refusals.refuse(
-                                describeRole() + ", so only its database can be used. That lacks " + log.describe()
-                                        + ". The member on " + voter.address()
-                                        + " has them, and would keep them.",
+                                describeRole() + ", so only its database file can be used. That file lacks "
+                                        + log.describe() + ". " + voter.address()
+                                        + " has these writes, and a recovery from that host would keep them.",
                                 Remedy.ofCommand(
                                         BotCommand.recover(voter.address()).losing(cluster.unreachedAddresses())))));
     }
@@ -127,19 +127,24 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Remarks remarks(NewClusterSteps newCluster, Genesis genesis) {
         var remarks = new Remarks.Builder();
         remarks.addAll(describeLoss());
-        remarks.add(describeRole() + ", which etcd cannot start alone. I restore its database as a new cluster of"
-                + " one. Data of the v2 API is not restored.");
-        remarks.add(cluster.describeSurvivors(SurvivingMember::describe));
+        remarks.add(describeRole()
+                + ". etcd cannot start such a member alone, so I restore its database as a new one-member"
+                + " cluster. Data of the v2 API is not restored.");
+        remarks.add(cluster.describeSurvivors());
         remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
         StaleMajority.find(ask, cluster).map(StaleMajority::warning).ifPresent(remarks::add);
         remarks.addAll(newCluster.remarks(genesis));
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         cluster.unreachedAddresses()
-                .forEach(host -> remarks.add("WARNING: You named " + host + " as lost. If it is only cut off by the"
-                        + " network, it may still serve, and this plan discards the writes that only it has. It must"
-                        + " never start with its old data again."));
+                .forEach(host -> remarks.add(
+                        Remark.Kind.DATA_RISK,
+                        "You declared " + host
+                                + " lost. If it is only cut off by the network, it may still be serving clients, and"
+                                + " this plan discards the writes that only that host has. Never start etcd there with"
+                                + " its old data again."));
         cluster.hostsWithoutUnit()
-                .forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
+                .forEach(address ->
+                        remarks.add(address + " has no etcd unit, so I could not compare its data with the others."));
         remarks.addAll(newCluster.bootWarnings());
         var others = otherHosts().stream().map(EtcdHost::address).toList();
         remarks.add(
@@ -156,20 +161,21 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     private Remarks describeLoss() {
         var loss = "Writes that never reached " + chosenHost() + " will be lost. ";
-        var kept = loss + "Its database is kept, with revision " + revision() + " at least.";
+        var kept = loss + "Its database is kept, and has at least revision " + revision() + ".";
         var log = UnappliedLogEntries.of(chosen);
         if (log.isEmpty()) {
-            var why = chosen.unit().running() ? "etcd runs there." : "I cannot read that log.";
-            return Remarks.parseAll(List.of(
-                    kept + " Writes that are only in its log will be lost too. I cannot count them, because " + why));
+            var why = chosen.unit().running() ? "etcd is running there." : "I cannot read the WAL.";
+            var warning = "Writes that are only in the write-ahead log (WAL) of " + chosenHost()
+                    + " will be lost too. I cannot count them, because " + why;
+            return new Remarks(List.of(Remark.of(Remark.Kind.NOTE, kept), Remark.of(Remark.Kind.DATA_RISK, warning)));
         }
         if (log.get().isEmpty()) {
             var words = loss + "All writes on " + chosenHost() + " are kept, up to revision " + revision() + ".";
             return new Remarks(List.of(Remark.aboutHost(chosenHost().value(), Remark.Kind.KEEPS_ALL_WRITES, words)));
         }
-        var warning = "WARNING: The database on " + chosenHost() + " is behind its log. It lacks "
-                + log.get().describe() + ", which will be lost too. The log is moved aside, not deleted.";
-        return Remarks.parseAll(List.of(kept, warning));
+        var warning = "The database on " + chosenHost() + " is behind its write-ahead log (WAL). It lacks "
+                + log.get().describe() + ", which will be lost too. The WAL is moved aside, not deleted.";
+        return new Remarks(List.of(Remark.of(Remark.Kind.NOTE, kept), Remark.of(Remark.Kind.DATA_RISK, warning)));
     }
 
     private long revision() {
@@ -186,6 +192,8 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
     private String describeRole() {
         return chosenHost()
-                + (chosen.wasRemoved(cluster.seen()) ? " has a removed member" : " has a learner with a damaged log");
+                + (chosen.wasRemoved(cluster.seen())
+                        ? " has the data of a removed member"
+                        : " has the data of a learner whose write-ahead log is damaged");
     }
 }

@@ -138,7 +138,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             steps.add(
                     voters > joining.size()
                             ? compared
-                            : compared.sealing("removing a member now would leave fewer copies of the data"));
+                            : compared.sealing("from this step on, `abort` keeps "
+                                    + joiningHost.place().address()
+                                    + " in the cluster, so that no copy of the data is given up"));
         }
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + chosenHost(),
@@ -268,42 +270,41 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         remarks.add(describeLoss());
         remarks.addAll(findSplitRecovery()
                 .map(SplitBrainRecovery::remarks)
-                .orElseGet(() -> List.of(cluster.describeSurvivors(SurvivingMember::describe))));
+                .orElseGet(() -> new Remarks(List.of(Remark.of(Remark.Kind.NOTE, cluster.describeSurvivors())))));
         if (chosen.isLearner(cluster.seen())) {
-            remarks.add(
-                    chosenHost() + " is a learner, which etcd cannot start alone. I append its promotion to its log.");
+            remarks.add(chosenHost() + " is a learner, and etcd cannot start a learner alone."
+                    + " So I first make it a voter by adding an entry to its write-ahead log.");
         }
         if (cluster.hasOutdatedPeerUrls()) {
-            remarks.add(
-                    "The member list has old peer URLs, so the members cannot find each other. Afterwards it has those"
-                            + " of their settings.");
+            remarks.add("The member list has old peer URLs, so the members cannot find each other."
+                    + " This plan replaces them with the peer URLs from the members' own settings.");
         }
         remarks.addAll(cluster.warnOfNewerCopies(List.of(chosen)));
         if (StaleMajority.find(ask, cluster).isEmpty() && !cluster.hasSplitBrain()) {
-            remarks.addAll(warnOfOtherHistories());
+            warnOfOtherHistories().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         }
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
-        jointStartWarning().ifPresent(remarks::add);
-        panicWarning().ifPresent(remarks::add);
+        jointStartWarning().ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
+        panicWarning().ifPresent(words -> remarks.add(Remark.Kind.WARNING, words));
         StaleMajority.find(ask, cluster).map(StaleMajority::warning).ifPresent(remarks::add);
         cluster.unreachedHosts()
                 .forEach(host -> remarks.add(
-                        "You named " + host.address() + " as lost. It must never start with its old data again."));
-        partitionWarning().ifPresent(remarks::add);
+                        "You declared " + host.address() + " lost. Never start etcd there with its old data again."));
+        partitionWarning().ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         cluster.hostsWithoutUnit()
-                .forEach(address -> remarks.add(
-                        address + " has no etcd unit, so it does not come back. I could not compare its data."));
+                .forEach(address -> remarks.add(address + " has no etcd unit, so it will not rejoin the cluster."
+                        + " I could not compare its data with the others."));
         Forecast.of(cluster.votingSeatsWith(chosen), steps)
                 .warning()
-                .ifPresent(warning -> remarks.add(warning + " Add one more afterwards."));
+                .ifPresent(warning -> remarks.add(warning + " Add one more member afterwards."));
         if (isEtcd2()) {
             remarks.add("etcd " + version()
                     + " has no snapshots or learners. So I also run `etcdctl backup`, and add new members as voters.");
             remarks.add("Proxies find the new members by themselves (proxy-refresh-interval, 30 s by default).");
         }
         if (!version().hasLearners() && !otherHosts().isEmpty()) {
-            remarks.add("Writes pause between adding the second voter and its start, because etcd " + version()
-                    + " has no learners. I prepare its host first, so the start follows at once.");
+            remarks.add("Writes pause from the moment the second member is added until it has started, because etcd "
+                    + version() + " has no learners. I prepare its host first to keep that pause short.");
         }
         remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
         remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
@@ -320,28 +321,30 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         || Stream.of(one, chosen)
                                 .anyMatch(either -> !either.wasRemoved(cluster.seen())
                                         && BlockingFindings.isRejectedByPeer(either.address(), cluster.seen())))
-                .map(one -> "WARNING: " + one.address()
-                        + " may have served with another history, and may have writes of its own. That data is"
-                        + " neither used nor deleted.")
+                .map(one -> one.address() + " may have served clients separately from " + chosenHost()
+                        + ", so it may have writes that " + chosenHost()
+                        + " lacks. That data is neither used nor deleted.")
                 .toList();
     }
 
     /// Describes what `lost` does to members that are only unreachable.
     private Optional<String> partitionWarning() {
         var lost = cluster.unreachedHosts();
-        var hosts = String.join(
-                ", ", lost.stream().map(host -> host.address().value()).toList());
+        var hosts = Amounts.list(cluster.unreachedAddresses());
         if (lost.isEmpty()) {
             return Optional.empty();
         }
         if (2 * lost.size() > cluster.voterCount()) {
-            return Optional.of("WARNING: If " + hosts + " are only cut off by the network, they are the majority and"
-                    + " still serve. This plan throws them out, and discards all writes made there since.");
+            return Optional.of("If " + hosts
+                    + " are only cut off by the network, they are the majority and are still serving clients."
+                    + " This plan removes them from the cluster, and discards all writes that they have accepted"
+                    + " since the network failed.");
         }
         var effect = lost.size() == 1
-                ? " is only cut off by the network, this plan throws it out, and discards writes that only it has."
-                : " are only cut off by the network, this plan throws them out, and discards writes that only they"
-                        + " have.";
+                ? " is only cut off by the network, this plan still removes it from the cluster, and"
+                        + " discards any writes that only that host has."
+                : " are only cut off by the network, this plan still removes them from the cluster, and"
+                        + " discards any writes that only those hosts have.";
         return Optional.of("If " + hosts + effect);
     }
 
@@ -354,10 +357,10 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         && !cluster.hasSplitBrain()
                         && cluster.voters().isEmpty()
                         && !cluster.wouldOutvoteNewestData(cluster.survivors())
-                ? Optional.of(
-                        "WARNING: " + whole + " hosts have intact data. If the cluster had at most " + (2 * whole - 1)
-                                + " voters, remove former members from `endpoints` and ask again. Then I start these"
-                                + " hosts together, and nothing is lost.")
+                ? Optional.of(whole + " hosts have intact data, so this plan may lose writes needlessly."
+                        + " If the cluster had at most " + (2 * whole - 1)
+                        + " members, remove former members from `endpoints` in my configuration and ask"
+                        + " again. Then I start these hosts together, and nothing is lost.")
                 : Optional.empty();
     }
 
@@ -366,7 +369,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .facts()
                 .etcdVersion()
                 .filter(installed -> !installed.isForcedDespiteLearners())
-                .map(installed -> "WARNING: etcd " + installed + " " + VersionEffect.LONE_START_PANICS.effect() + " ("
+                .map(installed -> "etcd " + installed + " " + VersionEffect.LONE_START_PANICS.effect() + " ("
                         + VersionEffect.LONE_START_PANICS.source() + "): "
                         + VersionEffect.LONE_START_PANICS.remedy() + " on " + chosenHost()
                         + " first. If it panics during the run, say `abort` and ask `restore cluster`.");
@@ -382,8 +385,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         }
         var dropped = chosen.walEnd()
                 .map(end -> "Up to " + Amounts.count(end.uncommitted(), "entry", "entries")
-                        + " at the end of its own log will be lost too.")
-                .orElse("I cannot tell how much of the log on " + chosenHost() + " is discarded.");
+                        + " at the end of the write-ahead log on " + chosenHost() + " will be lost too.")
+                .orElse("I cannot tell how many entries at the end of the write-ahead log on " + chosenHost()
+                        + " will be lost too.");
         return Remark.of(Remark.Kind.NOTE, loss + dropped);
     }
 

@@ -54,7 +54,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         Check committed =
                 reliesOnWalAlone() ? new RecoveryCheck.Reproducible(address()) : new DataCheck.LogCommitted(address());
         return new Step(
-                "Mark the whole log on " + address() + " as committed" + (isLearner ? ", and promote it there" : ""),
+                "Mark all WAL entries on " + address() + " as committed" + (isLearner ? ", and make it a voter" : ""),
                 Risk.DISASTER,
                 address().value(),
                 copyExistsCheck(),
@@ -68,13 +68,14 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         var url = cluster.peerUrl(place());
         var steps = new ArrayList<>(HostSteps.installOverride(place(), forced, copyExistsCheck(), Risk.DISASTER));
         steps.add(new Step(
-                "Start " + unit() + " on " + address() + " as a cluster of one",
+                "Start " + unit() + " on " + address() + " as a one-member cluster",
                 Risk.DISASTER,
                 address().value(),
                 new ClusterCheck.NoneAnswers(),
                 new Action.StartAlone(address(), unit(), url),
                 new RecoveryCheck.MayServe(member(), address()),
-                undoRestoringCopy("stop etcd on " + address() + " and restore its backup, unless etcd came up"),
+                undoRestoringCopy("stop etcd on " + address()
+                        + " and restore its backup, unless etcd may already have served clients"),
                 120));
         steps.add(new Step(
                 "Verify that " + address() + " is the only member",
@@ -89,7 +90,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
             // Also where none was read: an alarm may still be in the log, and a member that answers does not tell it.
             steps.add(new StoredAlarms(ask, List.of(chosen)).disarmStep());
             steps.add(VerifySteps.waitUntil(
-                    ask, "Wait until " + address() + " takes writes", new DataCheck.WritesAlone(member()), 600));
+                    ask, "Wait until " + address() + " accepts writes", new DataCheck.WritesAlone(member()), 600));
         }
         steps.addAll(removeOverrideSteps());
         steps.add(new Step(
@@ -112,7 +113,9 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                         ? StaticPodSteps.restartWithoutOverride(
                                 place(), forced, cluster.peerUrl(place()), soleMemberCheck(), Risk.DISASTER)
                         : HostSteps.removeOverride(place(), forced, soleMemberCheck(), Risk.CHANGING));
-        steps.add(steps.removeLast().sealing("the backup lacks the writes made since " + address() + " started alone"));
+        steps.add(steps.removeLast()
+                .sealing("from this step on, `abort` keeps the recovered cluster, because the backup of " + address()
+                        + " lacks the writes made since then"));
         if (needsSnapshot(cluster, chosen) && !pod) {
             steps.addAll(HostSteps.restartWithCurrentSettings(place(), soleMemberCheck()));
         }
@@ -137,7 +140,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
         forced.companion().ifPresent(file -> actions.add(new Action.RemoveSettings(address(), file.path())));
         actions.add(new Action.UnmaskAndStart(address(), unit()));
         return new Undo.By(
-                "restart " + address() + " alone with all its data, without force-new-cluster",
+                "restart etcd on " + address() + " as the only member, with all its data and without force-new-cluster",
                 actions,
                 new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(address(), place().unit())));
     }

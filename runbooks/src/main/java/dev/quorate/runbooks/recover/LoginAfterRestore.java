@@ -18,29 +18,30 @@ record LoginAfterRestore(Snapshot snapshot) {
     }
 
     /// For a restore by a plan or by hand.
-    Optional<String> warning() {
-        return snapshot.login().equals(new SnapshotLogin.NotNeeded(true))
-                ? Optional.of(
-                        "WARNING: Authentication is disabled in this snapshot. After the restore, every client that"
-                            + " can connect may read and write all keys, until you set up the users and run `etcdctl"
-                            + " auth enable`.")
+    Optional<Remark> warning() {
+        var words = snapshot.login().equals(new SnapshotLogin.NotNeeded(true))
+                ? Optional.of("Authentication is disabled in this snapshot."
+                        + " After the restore, every client that can connect may read and write all keys,"
+                        + " until you set up the users and run `etcdctl auth enable`.")
                 : describeLockout()
-                        .map(why ->
-                                "WARNING: " + why + ". Clients also need the passwords from the time of the snapshot.");
+                        .map(why -> why + ". Clients also need the passwords from the time of the snapshot.");
+        return words.map(text -> Remark.of(Remark.Kind.WARNING, text));
     }
 
     Remarks remarks() {
         var remarks = new Remarks.Builder();
-        remarks.addAll(warning().stream().toList());
+        warning().ifPresent(remarks::add);
         if (!canBotLogIn()) {
             remarks.add(
                     "I start all members without logging in, so I cannot verify their health or compare their data.");
             snapshot.alarms().stream()
                     .map(Alarm::kind)
                     .distinct()
-                    .forEach(kind -> remarks.add("WARNING: The snapshot has a " + kind
-                            + " alarm, which I cannot disarm without a login. etcd refuses writes"
-                            + " until you run `etcdctl alarm disarm`."));
+                    .forEach(kind -> remarks.add(
+                            Remark.Kind.WARNING,
+                            "The snapshot has a " + kind
+                                    + " alarm, which I cannot disarm without a login. etcd refuses writes"
+                                    + " until you run `etcdctl alarm disarm`."));
             remarks.add(
                     Remark.Kind.AFTERWARDS,
                     "etcd has the users and passwords of the snapshot. " + describeCure() + " Then ask "
@@ -60,7 +61,8 @@ record LoginAfterRestore(Snapshot snapshot) {
 
     private String describeCure() {
         if (!(snapshot.login() instanceof SnapshotLogin.Fails(var cause, var name))) {
-            return "If my password was another one then, put that into my auth.password-file.";
+            return "If I had a different password when the snapshot was saved, put that password into my"
+                    + " auth.password-file.";
         }
         var user = Formats.quoteForShell(name);
         var grant = "`etcdctl --user=root user grant-role " + user + " root`";
@@ -71,7 +73,8 @@ record LoginAfterRestore(Snapshot snapshot) {
                         "To let me in, run `etcdctl --user=root user add " + user + "` and " + grant + ".";
                     case OTHER_PASSWORD ->
                         "To let me in, run `etcdctl --user=root user passwd " + user
-                                + "`: log in with root's old password, and set my present one.";
+                                + "`. Log in with root's old password, and enter my current password as"
+                                + " the new one.";
                     case NOT_ROOT -> "To let me in, run " + grant + ".";
                 }
                 + " If root's old password is lost, a client certificate with the common name root logs in without it,"

@@ -6,8 +6,9 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.RefusalFactory;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +30,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
     Optional<Refusal> findRefusal(Snapshot snapshot) {
         if (cluster.usableHosts().isEmpty()) {
             return Optional.of(refusals.refuse(
-                    "I reach no host that has etcd's unit. The hosts are " + cluster.hostList() + ".",
+                    "I cannot reach any host that has an etcd unit. The hosts are " + cluster.hostList() + ".",
                     Remedy.beforeAskingAgain("Make at least one of them reachable, with etcd's unit installed.")));
         }
         var gone = unreachedMemberHosts();
@@ -48,24 +49,32 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
                         .orCommand(leaveOut, BotCommand.restore(snapshot).losing(gone)));
     }
 
-    List<String> remarks() {
-        var remarks = new ArrayList<String>();
+    Remarks remarks() {
+        var remarks = new Remarks.Builder();
         var gone = unreachedMemberHosts();
-        gone.forEach(host -> remarks.add("WARNING: You named " + host + " as lost, so it is not in the restored"
-                + " cluster. It may have newer data than the snapshot. It must never start with that data again."));
+        gone.forEach(host -> remarks.add(
+                Remark.Kind.DATA_RISK,
+                "You declared " + host
+                        + " lost, so it will not be in the restored cluster. It may have newer data than the snapshot."
+                        + " Never start etcd there with that data again."));
         if (2 * gone.size() > cluster.voterCount()) {
             remarks.add(
-                    "WARNING: If " + joinWithAnd(gone) + " are only cut off by the network, they are the majority and"
-                            + " still serve. Clients would then write to two clusters.");
+                    Remark.Kind.DATA_RISK,
+                    "If " + joinWithAnd(gone)
+                            + " are only cut off by the network, they are the majority and are still serving"
+                            + " clients. Clients would then write to two clusters.");
         }
         cluster.unreachedAddresses().stream()
                 .filter(host -> !gone.contains(host))
-                .forEach(host -> remarks.add("WARNING: I cannot see the data on " + host
-                        + ". If it is only cut off by the network, it may still serve newer data than the snapshot."));
+                .forEach(host -> remarks.add(
+                        Remark.Kind.DATA_RISK,
+                        "I cannot see the data on " + host
+                                + ". If it is only cut off by the network, it may still serve newer data than"
+                                + " the snapshot."));
         cluster.hostsWithoutUnit()
-                .forEach(host ->
-                        remarks.add("WARNING: " + host + " has no etcd unit, so it is not in the restored cluster."));
-        return remarks;
+                .forEach(host -> remarks.add(
+                        Remark.Kind.WARNING, host + " has no etcd unit, so it will not be in the restored cluster."));
+        return remarks.build();
     }
 
     private List<Address> unreachedMemberHosts() {

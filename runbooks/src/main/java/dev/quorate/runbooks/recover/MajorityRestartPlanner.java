@@ -9,6 +9,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostWarnings;
@@ -89,7 +90,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         var steps = new ArrayList<Step>();
         running.forEach(place -> steps.add(HostSteps.holdStopped(place, Risk.DISASTER, new Check.Anything())));
         var check = new DataCheck.NotOverruled(furthest.address(), SurvivingMember.hostsOf(lacking));
-        steps.add(VerifySteps.waitUntil(ask, "Compare the logs of the stopped members", check, 120));
+        steps.add(VerifySteps.waitUntil(ask, "Compare the WALs of the stopped members", check, 120));
         running.forEach(place -> steps.add(HostSteps.unmaskWithoutUndo(place, new Check.Anything(), Risk.DISASTER)));
         return steps;
     }
@@ -122,13 +123,14 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                         .toList();
     }
 
-    private List<String> remarks(List<SurvivingMember> survivors) {
-        var remarks = new ArrayList<String>();
+    private Remarks remarks(List<SurvivingMember> survivors) {
+        var remarks = new Remarks.Builder();
         remarks.add(survivors.size() + " of " + cluster.voterCount()
-                + " members have their data and are started together. That loses nothing.");
+                + " members still have their data, and I start them together. Nothing is lost.");
         survivors.forEach(one -> remarks.add(one.describe() + "."));
         findLaggingMembers(survivors)
-                .forEach(one -> remarks.add(one.address() + " starts last, and only if the others have all its data."));
+                .forEach(one -> remarks.add(one.address() + " has older data than the others, so it starts last."
+                        + " I first check that the others have all of its writes."));
         remarks.addAll(cluster.warnOfNewerCopies(survivors));
         remarks.addAll(new StoredAlarms(ask, survivors).remarks());
         cluster.memberHosts().stream()
@@ -142,7 +144,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         }
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
-        return remarks;
+        return remarks.build();
     }
 
     private Version version(List<SurvivingMember> survivors) {

@@ -16,6 +16,8 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -75,7 +77,7 @@ record NewClusterSteps(
         if (unowned.isPresent()) {
             return Optional.of(refusals.refuse(
                     "etcd answers on " + unowned.get() + ", but no systemd unit runs it there, so I cannot stop it.",
-                    Remedy.beforeAskingAgain("Run it from a unit, or end that process.")));
+                    Remedy.beforeAskingAgain("Run etcd there from a systemd unit, or stop that process.")));
         }
         return places.stream()
                 .flatMap(place -> refuseWithoutEtcdutl(refusals, place)
@@ -115,26 +117,28 @@ record NewClusterSteps(
         return steps;
     }
 
-    List<String> remarks(Genesis genesis) {
-        var remarks = new ArrayList<String>();
+    Remarks remarks(Genesis genesis) {
+        var remarks = new Remarks.Builder();
         remarks.add("The cluster gets new member ids and the new cluster id " + genesis.clusterId()
-                + ". You need not change `cluster-id` in my configuration.");
+                + ". You do not need to change `cluster-id` in my configuration.");
         if (cluster.seen().clusterVersion().filter(version()::sameMinor).isEmpty()) {
             remarks.add("The cluster will run etcd " + VersionStep.line(version())
                     + ", which is installed. You cannot go back to an older etcd afterwards.");
         }
         remarks.addAll(revisionBump().remarks());
-        return remarks;
+        return remarks.build();
     }
 
     /// Names the hosts that would start etcd on an empty data directory if they booted during the run.
-    List<String> bootWarnings() {
-        return cluster.usableHosts().stream()
+    Remarks bootWarnings() {
+        return new Remarks(cluster.usableHosts().stream()
                 .filter(place -> !canBeEnabled(place))
-                .map(place -> "WARNING: " + place.unit().name() + " on " + place.address() + " is "
-                        + place.unit().enablement()
-                        + ", so I cannot disable it. Do not reboot that host during the run.")
-                .toList();
+                .map(place -> Remark.of(
+                        Remark.Kind.WARNING,
+                        place.unit().name() + " on " + place.address() + " is "
+                                + place.unit().enablement()
+                                + ", so I cannot disable it. Do not reboot that host during the run."))
+                .toList());
     }
 
     /// The source brings its alarms along. A database that is at its quota keeps NOSPACE, and is restored all the
@@ -201,8 +205,10 @@ record NewClusterSteps(
         var majority = places.size() / 2 + 1;
         var steps = new ArrayList<Step>();
         places.subList(0, majority).forEach(place -> steps.addAll(enableAndStart(place, genesis)));
-        steps.add(VerifySteps.waitUntil(ask, "Verify that a majority answers", answersCheck(majority), 120)
-                .sealing("clients write to the restored cluster from here on"));
+        steps.add(
+                VerifySteps.waitUntil(ask, "Verify that a majority of the members answers", answersCheck(majority), 120)
+                        .sealing("from this step on, clients write to the restored cluster, so `abort` does not bring"
+                                + " back the old data"));
         places.subList(majority, places.size())
                 .forEach(place -> enableAndStart(place, genesis).forEach(step -> steps.add(step.forGood())));
         return steps;

@@ -33,8 +33,8 @@ public final class RecoverCluster extends BuiltInRunbook {
         super(
                 "recover-cluster",
                 "recover cluster from X:MEMBER [lost Y,Z:MEMBERS]",
-                "bring back a cluster without quorum: start its members together, or X alone and the others as new"
-                        + " members");
+                "bring back a cluster without quorum: start its members together, or X alone and the"
+                        + " others as new members");
     }
 
     @Override
@@ -71,16 +71,18 @@ public final class RecoverCluster extends BuiltInRunbook {
         for (var place : cluster.usableHosts()) {
             if (named.contains(place.address()) && odd.stream().anyMatch(member -> member.isAt(place.address()))) {
                 return refusals.refuse(
-                        place.address() + " holds different data from the majority, but it runs and votes. " + why,
-                        "To go on from its data, run `" + place.unit().stopCommand() + "` on " + place.address()
+                        place.address() + " holds different data from the majority, but it is running and voting. "
+                                + why,
+                        "To rebuild the cluster from its data, run `"
+                                + place.unit().stopCommand() + "` on " + place.address()
                                 + " and ask again. The card then says what the others would lose.");
             }
             if (named.contains(place.address()) && place.unit().masked()) {
                 return refusals.refuse(
                         why + " " + place.unit().name() + " on " + place.address()
-                                + " is masked, so I cannot tell where its data lies.",
-                        "Type `" + Mask.lift(place.unit())
-                                + "` there, which starts nothing. Then ask again, and I compare the data.");
+                                + " is masked, so I cannot read where its data directory is.",
+                        "Run `" + Mask.lift(place.unit())
+                                + "` there, which does not start etcd. Then ask again, and I compare the data.");
             }
         }
         return cluster.survivors().stream()
@@ -88,7 +90,7 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .filter(one -> one.dataExtent().isEmpty() && one.isUnresponsive(cluster.seen()))
                 .findFirst()
                 .map(one -> refusals.refuse(
-                        why + " What " + one.address() + " holds could not be read.",
+                        why + " I could not read the data on " + one.address() + ".",
                         "If it may hold data that the others have lost, run `"
                                 + one.unit().stopCommand()
                                 + "` there. Then ask again, and I compare the data."))
@@ -109,14 +111,14 @@ public final class RecoverCluster extends BuiltInRunbook {
         var named = cluster.findHosts(ask.target("X"));
         if (named.size() != 1) {
             return refusals.refuse(
-                    "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
+                    "`" + ask.target("X") + "` matches " + (named.isEmpty() ? "no host" : named.size() + " hosts")
                             + " of this cluster. The hosts are " + cluster.hostList() + ".",
                     "Ask again with one of these addresses.");
         }
         var host = named.getFirst();
         if (cluster.seen().facts(host).isEmpty()) {
             return refusals.refuse(
-                    host + " is named after `lost`, so I can neither read its data nor start it.",
+                    "You listed " + host + " as `lost`, so I can neither read its data nor start it.",
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
         var survivors = cluster.survivors();
@@ -125,17 +127,17 @@ public final class RecoverCluster extends BuiltInRunbook {
                 && SurvivingMember.findAt(host, cluster.hostsWithWal()).isPresent()) {
             var best = survivors.getFirst();
             return refusals.refuse(
-                    "What " + host + " holds is empty or from before a restore. " + best.describeHostData()
-                            + " of cluster " + best.log().cluster() + ".",
+                    "The data on " + host + " is empty or from before a restore. The newest data is on "
+                            + best.address() + ": " + best.describeDataExtent() + ".",
                     Remedy.ofCommand(new RebuildSource(cluster.seen()).recoverCommand(best.address())));
         }
         if (chosen.isEmpty()) {
             return refusals.refuse(
-                    host + " holds no data of any member.",
+                    host + " has no etcd data.",
                     survivors.isEmpty()
                             ? adviseRestore(cluster)
                             : Remedy.ofCommand(
-                                    cluster.describeSurvivors(SurvivingMember::describeHostData),
+                                    cluster.describeSurvivors(),
                                     new RebuildSource(cluster.seen())
                                             .recoverCommand(survivors.getFirst().address())));
         }
@@ -209,12 +211,12 @@ public final class RecoverCluster extends BuiltInRunbook {
     private static Remedy adviseRestore(ClusterWithoutQuorum cluster) {
         return cluster.unreachedHosts().isEmpty()
                 ? Remedy.ofCommand(
-                        "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost.",
+                        "No other host has any data either, so only a snapshot is left."
+                                + " Writes since that snapshot will be lost.",
                         BotCommand.RESTORE_LATEST)
-                : Remedy.byHand(
-                        "No host that I reach holds any. Bring the others back if you can: they may have the only data"
-                                + " that is left. Otherwise ask `restore cluster`, which loses the writes since that"
-                                + " snapshot.");
+                : Remedy.byHand("No host that I can reach has any data. Bring the others back if you can: they"
+                        + " may have the only data that is left. Otherwise ask `restore cluster`, which"
+                        + " restores a snapshot and loses all writes since then.");
     }
 
     /// The others give up their data for the chosen member's, so none of them may have more than it has.
@@ -234,11 +236,12 @@ public final class RecoverCluster extends BuiltInRunbook {
         var chosen = start.chosen();
         for (var more : others) {
             if (more.isAheadOf(chosen)) {
-                var why = more.address() + " holds more than " + chosen.address() + ": " + more.describeDataExtent()
-                        + ", against " + chosen.describeDataExtent() + ".";
+                var why = more.address() + " has newer data than " + chosen.address() + ": " + more.describeDataExtent()
+                        + ", compared with " + chosen.describeDataExtent() + ".";
                 var recover = new RebuildSource(start.cluster().seen()).recoverCommand(more.address());
-                var otherwise =
-                        "If its data turns out to be unusable, rename its `member` directory, keep it, and ask again.";
+                var otherwise = "If the data on " + more.address()
+                        + " turns out to be unusable, rename its `member` directory (do not delete it), and ask"
+                        + " again.";
                 return start.refusals().refuse(why, Remedy.ofCommand(recover).thenByHand(otherwise));
             }
         }
@@ -256,9 +259,11 @@ public final class RecoverCluster extends BuiltInRunbook {
                 Remedy.beforeAskingAgain(
                         unit.running()
                                 ? "Run `" + unit.stopCommand() + "` on " + at
-                                        + ", which serves no clients now, so that I can read its log."
-                                : "It may have the newest data, so inspect its log first. If the log is unreadable,"
-                                        + " rename its `member` directory, and keep it."));
+                                        + ", so that I can read its write-ahead log."
+                                        + " That member serves no clients now."
+                                : at + " may have the newest data, so inspect its write-ahead log first."
+                                        + " If that is unreadable, rename the `member` directory there, but do not"
+                                        + " delete it."));
     }
 
     /// Another start would change nothing, and force-new-cluster on one member would discard what the others have.
@@ -266,9 +271,10 @@ public final class RecoverCluster extends BuiltInRunbook {
             List<SurvivingMember> started, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         return refusals.refuse(
                 started.size() + " of " + cluster.voterCount()
-                        + " members have their data and are started, on "
+                        + " members have their data and have been started: "
                         + started.stream().map(one -> one.address().value()).collect(Collectors.joining(", "))
-                        + ". They form no quorum: they exit again or do not find each other. Nothing is lost yet.",
+                        + ". But they do not form a quorum: either they exit again, or they cannot reach"
+                        + " each other. Nothing is lost yet.",
                 adviseHealthCheck(started, cluster) + describeKnownData(started) + " their journals (`journalctl -u "
                         + started.getFirst().unit().name()
                         + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
@@ -285,8 +291,9 @@ public final class RecoverCluster extends BuiltInRunbook {
         return cluster.isMajority(silent)
                 ? "First run `etcdctl endpoint health` on "
                         + silent.getFirst().address()
-                        + ". If it says healthy, only I cannot reach the cluster: stop nothing, and check the network"
-                        + " from my host to etcd's client ports. If it fails, go on. "
+                        + ". If it reports healthy, the cluster works and I just cannot reach it."
+                        + " In that case stop nothing, and check the network from my host to etcd's client"
+                        + " ports. If it fails, continue as follows. "
                 : "";
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.BlockingFindings;
@@ -40,10 +41,15 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .filter(host -> !lost.contains(host.address()))
                 .findFirst()
                 .map(host -> refusals.refuse(
-                        host.address() + " is out of my reach: " + host.why()
-                                + ". If a member is there, it could come back in the middle of the recovery.",
+                        "I cannot reach " + host.address() + ": " + host.why()
+                                + ". If a member is on that host, it could come back in the middle of the recovery.",
                         "Make it reachable, then ask again. " + explainLostOption()
-                                + " So only if you know that it is off and stays off, ask again and add `lost "
+                                + " So only if you know that "
+                                + Amounts.plural(
+                                        cluster.unreachedHosts().size(),
+                                        "the host is off and stays off",
+                                        "the hosts are off and stay off")
+                                + ", ask again and add `lost "
                                 + unreached
                                 + "`."));
     }
@@ -51,11 +57,13 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
     private String explainLostOption() {
         var gone = cluster.unreachedHosts().size();
         return gone == 1
-                ? "To go on without it, you can declare it `lost`. If it is only cut off by the network, that discards"
-                        + " writes that only it has."
-                : "Hosts that vanish together suggest a network partition. These " + gone
-                        + " may be the majority and still serve. `lost` would throw them out and discard all writes"
-                        + " made there since.";
+                ? "To go on without it, you can declare it `lost`."
+                        + " But if it is only cut off by the network, that discards any writes that only that host"
+                        + " has."
+                : gone + " hosts are unreachable at once, which suggests a network partition."
+                        + " They may be the majority and still be serving clients."
+                        + " Declaring them `lost` would remove them from the cluster, and discard all writes that"
+                        + " they have accepted since then.";
     }
 
     private Optional<Refusal> refuseWrongLostHost(Set<Address> lost) {
@@ -65,10 +73,10 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .findFirst()
                 .map(address -> cluster.memberHosts().contains(address)
                         ? refusals.refuse(
-                                address + " is named after `lost`, but its host answers me over SSH.",
+                                "You listed " + address + " as `lost`, but I can reach it over SSH.",
                                 "Leave it out of `lost` and ask again. The plan then stops and masks etcd there.")
                         : refusals.refuse(
-                                address + " is named after `lost`, but it is not in this cluster. The hosts are "
+                                "You listed " + address + " as `lost`, but it is not in this cluster. The hosts are "
                                         + cluster.hostList() + ".",
                                 Remedy.beforeAskingAgain("Leave it out of `lost`, or correct it.")));
     }
@@ -143,9 +151,11 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .collect(Collectors.joining(", "));
         return refusals.refuseIf(
                 cluster.clusterIds().size() > 1,
-                "The hosts hold logs of different clusters: " + ids + ".",
-                Remedy.beforeAskingAgain("Delete nothing. Find out which id belongs to this cluster, from an old log"
-                        + " of etcd. Check that the other host has the right disk and belongs in my configuration."));
+                "The hosts hold data of different clusters: " + ids + ".",
+                Remedy.beforeAskingAgain(
+                        "Delete nothing. Find out which id belongs to this cluster, from old entries in etcd's"
+                                + " journal. Check that the other host has the right disk and belongs in my"
+                                + " configuration."));
     }
 
     /// Two copies of one member would be two voters with one id.
@@ -159,7 +169,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .map(one -> one.log().member())
                 .findFirst()
                 .map(member -> refusals.refuse(
-                        "More than one host holds the log of member " + member + ": "
+                        "More than one host holds the data of member " + member + ": "
                                 + survivors.stream()
                                         .filter(one -> one.log().member().equals(member))
                                         .map(one -> one.address().value())

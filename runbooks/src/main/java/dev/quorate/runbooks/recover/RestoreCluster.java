@@ -8,11 +8,11 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.RefusalFactory;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 
@@ -55,9 +55,10 @@ public final class RestoreCluster extends BuiltInRunbook {
         return refusals.refuse(
                 "The cluster runs etcd " + cluster.versions().oldest()
                         + ", which has no snapshots. Its backups are data directories written by `etcdctl backup`.",
-                "Find a backup: `backup.quorate-...` in the data directory of the host that made it. Stop etcd on one"
-                    + " host, and move its `member` directory aside. Put the backup's `member` directory there, with"
-                    + " the same owner. Then ask `recover cluster from` that host.");
+                "Find a backup: `backup.quorate-...` in the data directory of the host that made it."
+                        + " Stop etcd on one host, and move its `member` directory aside."
+                        + " Put the backup's `member` directory there, with the same owner."
+                        + " Then ask `recover cluster from HOST`, with the address of that host.");
     }
 
     private static Planned planFromSnapshot(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
@@ -72,10 +73,12 @@ public final class RestoreCluster extends BuiltInRunbook {
             Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, Snapshot snapshot) {
         var hands = ManualProcedure.ifNoSshLogin(cluster.seen(), refusals);
         if (hands.isPresent()) {
-            var warnings = new ArrayList<>(new SnapshotWarnings(snapshot, cluster.seen()).remarks());
+            var warnings = new Remarks.Builder();
+            warnings.addAll(new SnapshotWarnings(snapshot, cluster.seen()).remarks());
             new LoginAfterRestore(snapshot).warning().ifPresent(warnings::add);
             return hands.get()
-                    .restoreCluster(snapshot, cluster.voters(), ask.targets(LostHosts.HOSTS_PLACEHOLDER), warnings);
+                    .restoreCluster(
+                            snapshot, cluster.voters(), ask.targets(LostHosts.HOSTS_PLACEHOLDER), warnings.build());
         }
         var lost = new LostHosts(ask, cluster, refusals);
         var refusal = new RecoveryGuards(refusals, cluster)
@@ -102,7 +105,8 @@ public final class RestoreCluster extends BuiltInRunbook {
         return refusals.refuse(
                 "I have no verified snapshot `" + word + "` of this cluster.",
                 known.isEmpty()
-                        ? "I have none at all. If `etcdctl` made one, copy it to `snapshots/" + seen.name()
+                        ? "I have no snapshots of it at all. If you made one with `etcdctl`, copy it to"
+                                + " `snapshots/" + seen.name()
                                 + "/` in my store's folder, and ask again with its name. But first ask `diagnose`: a"
                                 + " member may still have its data."
                         : "The newest are " + String.join(", ", known) + ". Ask again with one of these names"

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.EtcdHost;
 import java.time.Duration;
 import java.util.List;
@@ -29,20 +31,25 @@ record RevisionBump(
                 : highestRevision() - source.revision() + (weeks + 1) * WEEKLY_MARGIN;
     }
 
-    List<String> remarks() {
-        return findHostWithOldTool()
-                .map(place -> List.of(warnOfLowerRevisions(), explainNoBump(place)))
-                .orElseGet(() -> List.of("Revisions jump ahead to " + (source.revision() + amount())
-                        + ", so that no watcher sees a revision twice. The highest that I have seen is "
-                        + highestRevision()
-                        + "."));
+    Remarks remarks() {
+        return new Remarks(findHostWithOldTool()
+                .map(place -> List.of(
+                        Remark.of(Remark.Kind.WARNING, warnOfLowerRevisions()),
+                        Remark.of(Remark.Kind.NOTE, explainNoBump(place))))
+                .orElseGet(() -> List.of(Remark.of(Remark.Kind.NOTE, describeBump()))));
+    }
+
+    private String describeBump() {
+        return "I raise the revision of the restored cluster to " + (source.revision() + amount())
+                + ", so that clients with a watch notice the change."
+                + " The highest revision that I have seen so far is " + highestRevision() + ".";
     }
 
     private String warnOfLowerRevisions() {
-        return "WARNING: revisions go back to " + source.revision()
+        return "The cluster's revision goes back to " + source.revision()
                 + (highestRevision() > source.revision() ? ", from " + highestRevision() + " or more" : "")
-                + ". Afterwards restart every client that watches or caches keys (each kube-apiserver, Patroni,"
-                + " Calico, CoreDNS). Otherwise it serves stale data without an error.";
+                + ". Afterwards, restart every client that watches or caches keys (each kube-apiserver,"
+                + " Patroni, Calico, CoreDNS). Otherwise those clients serve stale data without an error.";
     }
 
     private String explainNoBump(EtcdHost place) {
@@ -51,7 +58,7 @@ record RevisionBump(
         return facts.restorerVersion()
                         .map(version -> facts.restorer().orElseThrow() + " " + version + " on " + place.address())
                         .orElse("etcd " + etcd)
-                + " " + row.effect() + ": " + row.remedy();
+                + " " + row.effect() + ": " + row.remedy() + ".";
     }
 
     /// The tool's own version decides; it may be older or newer than etcd.

@@ -40,8 +40,8 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
         return copies.unique().stream()
                 .findFirst()
                 .map(host -> refusals.refuse(
-                        "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host)
-                                + ".",
+                        "The cluster has a quorum, and " + host + " has data that the cluster lacks: "
+                                + copies.words(host) + ".",
                         copies.rescueRemedy(host).withCaution("Keep etcd stopped there.")));
     }
 
@@ -50,13 +50,14 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
             return Optional.of(refusals.refuse(
                     "The cluster has a quorum with members that do not answer me, so I could not tell when it has"
                             + " stopped.",
-                    Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.")));
+                    Remedy.beforeAskingAgain("Stop nothing. Check the network from my host to their client ports.")));
         }
         return membersLeftOut()
                 .filter(health::healthy)
                 .findFirst()
                 .map(member -> refusals.refuse(
-                        "The member " + member.where() + " serves, and I find its data on no host that I can work on."
+                        "The member " + member.where()
+                                + " is running, but its data is not on any host that I can work on."
                                 + " So I could not stop it.",
                         Remedy.beforeAskingAgain(
                                 "Add its host to `endpoints` or `hosts` in my configuration, and make it reachable.")))
@@ -86,12 +87,13 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                 Remark.Kind.REVISIONS,
                 "The cluster was at revision " + health.revision() + " when I planned this; the snapshot has revision "
                         + snapshot.revision() + ".");
-        remarks.add("The present data is moved aside on each host, not deleted. Until a majority has started from the"
-                + " snapshot, `abort` starts the present cluster again, with all its writes.");
+        remarks.add("The current data is moved aside on each host, not deleted."
+                + " Until a majority of the members has started from the snapshot, `abort` brings back the"
+                + " current cluster with all its writes.");
         remarks.add(
                 Remark.Kind.SAVES_FIRST,
-                "I save a snapshot of the present data first. It is never `latest`, and lacks what clients write until"
-                        + " etcd stops.");
+                "I save a snapshot of the current data first. That snapshot will lack the writes that"
+                        + " clients make between then and the stop of etcd. `latest` never selects it.");
         remarks.add(
                 Remark.Kind.AFTERWARDS,
                 "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the restored cluster.");
@@ -99,13 +101,16 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
         cluster.usableHosts().stream()
                 .filter(place -> health.voters().stream().noneMatch(voter -> isMemberOnHost(voter, place)))
                 .forEach(place -> remarks.add(
-                        "WARNING: " + place.address() + " is no voter now, and becomes one of the restored cluster."));
+                        Remark.Kind.WARNING,
+                        place.address() + " is not a voting member now, but it will be one in the restored cluster."));
         membersLeftOut()
                 .filter(member -> Stream.concat(
                                 cluster.unreachedAddresses().stream(), cluster.hostsWithoutUnit().stream())
                         .noneMatch(member::isAt))
-                .forEach(member -> remarks.add("WARNING: I do not work on " + member.where()
-                        + ", so that member is not in the restored cluster. Keep etcd stopped there."));
+                .forEach(member -> remarks.add(
+                        Remark.Kind.WARNING,
+                        "This plan does not change " + member.where()
+                                + ", so that member will not be in the restored cluster. Keep etcd stopped there."));
         return remarks.build();
     }
 
@@ -116,7 +121,8 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
             return loss.filter(KeyLoss::isInHistory)
                     .map(lost -> "etcd's history still has the deleted keys at revision "
                             + lost.before().revision() + ". Reading them needs no outage and loses no write; "
-                            + BotCommand.DIAGNOSE + " shows how. The restore ends that history.");
+                            + BotCommand.DIAGNOSE
+                            + " shows how. After the restore, that history is no longer available.");
         }
         var isNeeded = Findings.detect(seen()).stream().anyMatch(Finding::matters)
                 || snapshot.provenance().held().isPresent()

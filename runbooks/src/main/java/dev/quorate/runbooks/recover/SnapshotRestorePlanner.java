@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
@@ -14,6 +15,7 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -82,16 +84,22 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 steps);
     }
 
-    private Stream<String> describeAlarms(List<EtcdHost> places) {
+    private Stream<Remark> describeAlarms(List<EtcdHost> places) {
         return snapshot.alarms().stream().map(Alarm::kind).distinct().map(kind -> switch (kind) {
             case NOSPACE ->
-                "The snapshot has a NOSPACE alarm, which I disarm. If its " + snapshot.bytes()
-                        + " bytes fill the quota of " + StoredAlarms.smallestQuota(places)
-                        + ", the alarm stays. Then etcd refuses writes until you free space; `health` says how.";
+                Remark.of(
+                        Remark.Kind.NOTE,
+                        "The snapshot has a NOSPACE alarm, which I disarm. If the restored database ("
+                                + Amounts.bytes(snapshot.bytes()) + ") fills the quota of "
+                                + Amounts.bytes(StoredAlarms.smallestQuota(places))
+                                + ", the alarm stays. Then etcd refuses writes until you free space; `health` says"
+                                + " how.");
             case CORRUPT ->
-                "WARNING: The snapshot has a CORRUPT alarm. The members had different data when it was saved, so it"
-                        + " may hold the wrong data. I disarm the alarm, and all members get this data.";
-            case UNKNOWN -> "The snapshot has an alarm that I do not know. I disarm it.";
+                Remark.of(
+                        Remark.Kind.DATA_RISK,
+                        "The snapshot has a CORRUPT alarm. The members had different data when it was saved, so"
+                                + " it may hold the wrong data. I disarm the alarm, and all members get this data.");
+            case UNKNOWN -> Remark.of(Remark.Kind.NOTE, "The snapshot has an alarm that I do not know. I disarm it.");
         });
     }
 
@@ -112,7 +120,7 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
         var remarks = new Remarks.Builder();
         remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
-                + snapshot.describeAge(cluster.seen().at()) + ", revision " + snapshot.revision()
+                + snapshot.describeAge(cluster.seen().at()) + ", and has revision " + snapshot.revision()
                 + SnapshotWarnings.describeKeyCount(snapshot)
                 + ".");
         remarks.addAll(new LoginAfterRestore(snapshot).remarks());
@@ -142,19 +150,26 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         || new Copies(seen, health).standing(one.address()) instanceof Copies.Covered);
     }
 
-    private String describeDiscardedData(SurvivingMember one) {
+    private Remark describeDiscardedData(SurvivingMember one) {
         var warnings = new SnapshotWarnings(snapshot, cluster.seen());
         if (one.copy().filter(warnings::isFromAfterKeyLoss).isPresent()) {
-            return one.describeHostData()
-                    + ", from after the keys were deleted. That data is moved aside, with all writes since.";
+            return Remark.of(
+                    Remark.Kind.NOTE,
+                    one.address() + " has data from after the keys were deleted: " + one.describeDataExtent()
+                            + ". That data is moved aside, including all writes since the deletion.");
         }
         var isLess = one.copy()
                 .filter(Copy.of(snapshot, cluster.seen().lineage())::isAheadOf)
                 .isPresent();
         return isLess
-                ? one.describeHostData() + ", less than the snapshot. That data is moved aside."
-                : "WARNING: " + one.describe() + " still has data. " + BotCommand.recover(one.address())
-                        + " may lose less.";
+                ? Remark.of(
+                        Remark.Kind.NOTE,
+                        one.address() + " has older data than the snapshot: " + one.describeDataExtent()
+                                + ". That data is moved aside.")
+                : Remark.of(
+                        Remark.Kind.DATA_RISK,
+                        one.describe() + ". That data may be newer than the snapshot, so "
+                                + BotCommand.recover(one.address()) + " may lose fewer writes than this restore.");
     }
 
     private Optional<ServingClusterRestore> servingCluster() {

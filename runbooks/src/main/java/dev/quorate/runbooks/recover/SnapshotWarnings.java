@@ -12,87 +12,108 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// What somebody must know about a snapshot before it is restored, by a plan or by hand.
 record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
-    List<String> remarks() {
-        var doubts = new ArrayList<String>();
+    Remarks remarks() {
+        var doubts = new Remarks.Builder();
         snapshot.proof()
                 .filter(proof -> proof.kind() == Proof.Kind.DAMAGED)
-                .ifPresent(
-                        proof -> doubts.add("WARNING: A drill found this snapshot damaged: " + proof.detail() + "."));
+                .ifPresent(proof -> doubts.add(
+                        Remark.Kind.DATA_RISK, "A restore test found this snapshot damaged: " + proof.detail() + "."));
         if (snapshot.isOfAnotherTool()) {
-            doubts.add("WARNING: Another tool made this snapshot. I cannot tell whether it is of " + seen.name()
-                    + ". Its age is that of the file, so the data may be older.");
+            doubts.add(
+                    Remark.Kind.DATA_RISK,
+                    "Another tool made this snapshot, so I cannot tell whether it belongs to " + seen.name()
+                            + ". I took its age from the file's timestamp, so the data may be older.");
         }
         if (snapshot.provenance().maker() == Provenance.Maker.FETCH) {
-            doubts.add("I fetched this snapshot from " + snapshot.copy().orElse("the second place") + ".");
+            doubts.add("I fetched this snapshot from " + snapshot.copy().orElse("the off-site copy") + ".");
         }
         var catalog = seen.catalog();
-        doubts.addAll(warnOfSnapshotData(catalog));
+        warnOfSnapshotData(catalog).forEach(words -> doubts.add(Remark.Kind.DATA_RISK, words));
         doubts.addAll(compareWithOthers(catalog));
         var loss = KeyLoss.in(seen);
         loss.filter(lost -> lost.isBefore(snapshot))
-                .ifPresent(lost -> doubts.add("WARNING: This snapshot was saved after the keys were deleted, so it does"
-                        + " not bring them back."
-                        + lost.snapshot()
-                                .map(earlier -> " " + BotCommand.restore(earlier)
-                                        + (lost.likelyHasLostKeys(earlier) ? " does." : " may."))
-                                .orElse("")));
-        doubts.addAll(new KeptCopies(keepOnlyAlternatives(catalog, loss)).warnings(Copy.of(snapshot, seen.lineage())));
-        return doubts;
+                .ifPresent(lost -> doubts.add(
+                        Remark.Kind.DATA_RISK,
+                        "This snapshot was saved after the keys were deleted, so it does not bring them back."
+                                + lost.snapshot()
+                                        .map(earlier -> " " + BotCommand.restore(earlier)
+                                                + (lost.likelyHasLostKeys(earlier)
+                                                        ? " brings them back."
+                                                        : " may bring them back."))
+                                        .orElse("")));
+        doubts.addAll(warnOfNewerCopies(keepOnlyAlternatives(catalog, loss), Copy.of(snapshot, seen.lineage())));
+        return doubts.build();
+    }
+
+    /// Warns of each copy outside the members that has newer data than the one that a plan keeps.
+    static Remarks warnOfNewerCopies(ClusterState seen, Copy kept) {
+        return new Remarks(new KeptCopies(seen)
+                .warnings(kept).stream()
+                        .map(text -> Remark.of(
+                                Remark.Kind.DATA_RISK, Remark.parse(text).words()))
+                        .toList());
     }
 
     private List<String> warnOfSnapshotData(SnapshotCatalog catalog) {
         var doubts = new ArrayList<String>();
         var isSafetyCopy = snapshot.provenance().purpose() == Provenance.Purpose.BEFORE_RESTORE;
         if (catalog.wasReplacedByRestore(snapshot)) {
-            doubts.add("WARNING: This snapshot holds the data that an earlier restore has replaced."
+            doubts.add("This snapshot holds the data that an earlier restore has replaced."
                     + (isSafetyCopy ? " I saved it right before that restore." : ""));
         } else if (isSafetyCopy) {
-            doubts.add("WARNING: I saved this snapshot right before a restore. It holds the data that was to be"
-                    + " replaced.");
+            doubts.add("I saved this snapshot right before a restore. It holds the data that the restore was meant"
+                    + " to replace.");
         }
         if (catalog.isOfAnotherCluster(snapshot)) {
-            doubts.add("WARNING: This snapshot is of cluster "
+            doubts.add("This snapshot may belong to another cluster. It has the cluster id "
                     + snapshot.provenance().cluster().orElseThrow() + ", and I know " + seen.name() + " as "
                     + seen.lineage().words() + ".");
         }
         var agreement = snapshot.provenance().agreement();
         if (agreement.filter(MemberAgreement::isDisputed).isPresent()) {
-            doubts.add("WARNING: The members' data differed when this snapshot was saved, and no majority had its data."
+            doubts.add("The members had different data when this snapshot was saved, and no majority had the data"
+                    + " that is in it."
                     + catalog.lastMajorityAgreed()
-                            .map(one ->
-                                    " A majority had that of `" + one.fileName() + "` " + describeAgeAndKeys(one) + ".")
+                            .map(one -> " The last snapshot that a majority agreed on is `" + one.fileName() + "` "
+                                    + describeAgeAndKeys(one) + ".")
                             .orElse(""));
         }
         return doubts;
     }
 
-    private List<String> compareWithOthers(SnapshotCatalog catalog) {
-        var doubts = new ArrayList<String>();
+    private Remarks compareWithOthers(SnapshotCatalog catalog) {
+        var doubts = new Remarks.Builder();
         var losses = catalog.listPreLossSnapshots(snapshot);
         losses.forEach(one -> doubts.add(
-                "WARNING: This snapshot may lack data that `" + one.fileName() + "` has " + describeAgeAndKeys(one)
-                        + ". After that one, " + one.provenance().held().orElseThrow() + "."));
+                Remark.Kind.DATA_RISK,
+                "This snapshot may lack data that is in the older snapshot `" + one.fileName() + "` "
+                        + describeAgeAndKeys(one) + ". After the older one was saved, "
+                        + one.provenance().held().orElseThrow() + "."));
         catalog.findWithMoreKeys(snapshot).filter(one -> !losses.contains(one)).ifPresent(one -> {
             var isHalved =
                     one.keyCount().orElseThrow().isHalvedAt(snapshot.keyCount().orElseThrow());
-            doubts.add((isHalved ? "WARNING: " : "") + "The older snapshot `" + one.fileName() + "` has more keys "
-                    + describeAgeAndKeys(one) + ".");
+            doubts.add(
+                    isHalved ? Remark.Kind.DATA_RISK : Remark.Kind.NOTE,
+                    "The older snapshot `" + one.fileName() + "` has more keys " + describeAgeAndKeys(one) + ".");
         });
         catalog.newerThan(snapshot).stream()
                 .findFirst()
                 .ifPresent(newest -> catalog.findFlaw(newest)
                         .map(SnapshotCatalog.Flaw::clause)
                         .or(() -> catalog.findBeforeLoss(newest).map(_ -> "it is from after a loss of data"))
-                        .ifPresent(why -> doubts.add((catalog.isOfAnotherCluster(newest) ? "WARNING: " : "")
-                                + "The newest snapshot is `" + newest.fileName() + "` " + describeAgeAndKeys(newest)
-                                + ", but " + why + ".")));
-        return doubts;
+                        .ifPresent(why -> doubts.add(
+                                catalog.isOfAnotherCluster(newest) ? Remark.Kind.DATA_RISK : Remark.Kind.NOTE,
+                                "The newest snapshot is `" + newest.fileName() + "` " + describeAgeAndKeys(newest)
+                                        + ", but " + why + ".")));
+        return doubts.build();
     }
 
     /// Whether this copy lacks the snapshot's keys: it is from after their deletion, and they have not come back.

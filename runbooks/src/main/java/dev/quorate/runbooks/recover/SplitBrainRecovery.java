@@ -12,6 +12,8 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostGuards;
@@ -54,7 +56,8 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
         if (!split.sidesWorthKeeping().contains(side)) {
             var best = split.sidesWorthKeeping().getFirst();
             return Optional.of(refusals.refuse(
-                    "I see no data to keep on " + side.joinHosts() + ". The sides are " + describeSides() + ".",
+                    "I see no data to keep on " + side.joinHosts() + ". The cluster is split into these sides: "
+                            + describeSides() + ".",
                     Remedy.ofCommand(new RebuildSource(seen()).recoverCommand(best.source()))));
         }
         return split.sides().stream()
@@ -75,9 +78,8 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                         .isEmpty())
                 .findFirst()
                 .map(view -> refusals.refuse(
-                        view.endpoint()
-                                + " answers, and I do not find its data and its unit on that host. So I could"
-                                + " not stop it.",
+                        view.endpoint() + " answers, but I cannot find its data directory and its unit on that"
+                                + " host. So I could not stop it.",
                         Remedy.beforeAskingAgain("If it belongs to another cluster, take it out of `endpoints` in my"
                                 + " configuration. Otherwise stop it by hand.")));
     }
@@ -122,24 +124,27 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
         var sides = split.sides().stream().map(SplitBrain.Side::hosts).toList();
         var isFurthest =
                 new RecoveryCheck.FurthestOfSide(at, sides, seen().lineage().current());
-        steps.add(VerifySteps.waitUntil(ask, "Verify that " + at + " has all data of its side", isFurthest, 120));
+        steps.add(VerifySteps.waitUntil(
+                ask, "Verify that " + at + " has the newest data on its side of the split", isFurthest, 120));
         hostsToBackUp()
                 .forEach(place ->
                         steps.add(HostSteps.copyData(place, FileTimestamp.suffix(seen()) + "-copy", Risk.DISASTER)));
         return steps;
     }
 
-    List<String> remarks() {
-        var remarks = new ArrayList<>(List.of("The sides are " + describeSides() + "."));
+    Remarks remarks() {
+        var remarks = new Remarks.Builder();
+        remarks.add("The cluster is split into these sides: " + describeSides() + ".");
         otherSides()
                 .filter(other -> other.copy()
                                 .flatMap(theirs -> side.copy().filter(theirs::isAheadOf))
                                 .isPresent()
                         && !other.isEmpty())
                 .forEach(other -> remarks.add(
-                        "WARNING: The data on " + other.joinHosts() + " goes further than the data that you keep."));
-        remarks.add("Each side is backed up in its own data directory, and nothing is deleted.");
-        return remarks;
+                        Remark.Kind.DATA_RISK,
+                        "The data on " + other.joinHosts() + " is newer than the data that this plan keeps."));
+        remarks.add("I keep a backup of each side's data in that side's data directory. Nothing is deleted.");
+        return remarks.build();
     }
 
     private String describeSides() {

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Remark;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,9 +39,12 @@ record StaleMajority(SurvivingMember chosen, Copies copies) {
     }
 
     /// Warns the approvers that everything written to the healthy majority since then will be lost from the cluster.
-    String warning() {
-        return "WARNING: " + copies.words(chosen.address())
-                + ". I stop the healthy members. All that clients wrote to them since they lost their data is not in"
-                + " the cluster afterwards. That data is moved aside, not deleted.";
+    Remark warning() {
+        return Remark.of(
+                Remark.Kind.DATA_RISK,
+                "The running members have lost data that " + chosen.address() + " still has: "
+                        + copies.words(chosen.address())
+                        + ". I stop the running members. Anything that clients wrote to them since that loss will not"
+                        + " be in the recovered cluster. Their data is moved aside, not deleted.");
     }
 }

@@ -1,16 +1,18 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.EtcdHost;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The alarms in the databases of the members that go on. etcd raises them again at every start, even if they name a
@@ -37,24 +39,30 @@ record StoredAlarms(Ask ask, List<SurvivingMember> goingOn) {
                 120);
     }
 
-    List<String> remarks() {
-        var remarks = new ArrayList<String>();
+    Remarks remarks() {
+        var remarks = new Remarks.Builder();
         if (hasAlarm(Alarm.Kind.NOSPACE)) {
             remarks.add("The data has a NOSPACE alarm, which I disarm. If the database is still at its quota of "
-                    + smallestQuota()
-                    + " bytes, the alarm stays. Then all members come back, but etcd refuses writes until you"
+                    + Amounts.bytes(smallestQuota())
+                    + ", the alarm stays. Then all members come back, but etcd refuses writes until you"
                     + " free space; `health` says how.");
         }
         if (hasAlarm(Alarm.Kind.CORRUPT)) {
             remarks.add(
                     goingOn.size() == 1 && mayBeCorrupt(goingOn.getFirst())
-                            ? "WARNING: The data has a CORRUPT alarm, and "
-                                    + goingOn.getFirst().address()
-                                    + " itself may be the corrupt member. I disarm the alarm, and all members get this"
-                                    + " data. If you trust a snapshot more, ask `restore cluster from SNAPSHOT`."
-                            : "The data has a CORRUPT alarm. I disarm it when no member with different data is left.");
+                            ? Remark.of(
+                                    Remark.Kind.DATA_RISK,
+                                    "The data has a CORRUPT alarm, and "
+                                            + goingOn.getFirst().address()
+                                            + " itself may be the corrupt member. I disarm the alarm, and all"
+                                            + " members get this data. If you trust a snapshot more, ask `restore"
+                                            + " cluster from SNAPSHOT`.")
+                            : Remark.of(
+                                    Remark.Kind.NOTE,
+                                    "The data has a CORRUPT alarm. I disarm it once no member with"
+                                            + " different data is left."));
         }
-        return remarks;
+        return remarks.build();
     }
 
     private boolean mayBeCorrupt(SurvivingMember one) {

@@ -101,27 +101,22 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
         return !wasRemoved(seen) && !(isLearner(seen) && isDamaged);
     }
 
+    /// A clause that says which data the host has, and whether its etcd is running.
     String describe() {
-        return place.address() + " (" + log.member() + "): " + describeRaftPosition();
-    }
-
-    private String describeRaftPosition() {
-        if (walEnd().isPresent()) {
-            var known = walEnd().get();
-            return dataExtent().map(DataExtent::words).orElse("log index " + known.index()) + ", term " + known.term()
-                    + ", known committed " + known.commit() + (known.torn() ? ", its last record is torn" : "");
+        if (dataExtent().isEmpty()) {
+            return address()
+                    + (unit().running()
+                            ? " has data that I cannot read while etcd is running there"
+                            : " has data that I could not read");
         }
-        return dataExtent()
-                .map(known -> known.words() + ", and it runs")
-                .orElse(
-                        place.unit().running()
-                                ? "its revision cannot be read while etcd runs"
-                                : "its revision could not be read");
+        return describeHostData()
+                + walEnd().map(end -> end.torn() ? ", and its last WAL entry is incomplete" : "")
+                        .orElse(unit().running() ? ", and etcd is running there" : "");
     }
 
     /// How far its data goes, for a sentence that compares two.
     String describeHostData() {
-        return place.address() + " holds " + describeDataExtent();
+        return place.address() + " has " + describeDataExtent();
     }
 
     String describeDataExtent() {

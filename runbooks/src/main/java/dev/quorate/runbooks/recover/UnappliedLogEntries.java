@@ -8,10 +8,9 @@ import java.util.stream.Stream;
 
 /// The end of a member's log that its database lacks. A start would apply it, but a restore reads only the database.
 ///
-/// - `applied`: the index that the database has reached
-/// - `committed`: how many committed entries follow, up to the last one that may write keys
+/// - `committed`: how many committed entries follow those in the database, up to the last one that may write keys
 /// - `uncommitted`: how many entries follow those that are marked as committed. They may have been acknowledged
-record UnappliedLogEntries(long applied, long committed, long uncommitted) {
+record UnappliedLogEntries(long committed, long uncommitted) {
     /// Returns nothing while etcd runs, and for a log that cannot be read.
     static Optional<UnappliedLogEntries> of(SurvivingMember one) {
         return one.walEnd()
@@ -20,7 +19,6 @@ record UnappliedLogEntries(long applied, long committed, long uncommitted) {
                     // known.
                     var lastWrite = database.lastWrite().map(LogEntry::index).orElse(end.commit());
                     return new UnappliedLogEntries(
-                            database.index(),
                             Math.max(0, lastWrite - database.index()),
                             Math.max(0, end.index() - Math.max(end.commit(), database.index())));
                 }));
@@ -30,14 +28,13 @@ record UnappliedLogEntries(long applied, long committed, long uncommitted) {
         return committed == 0 && uncommitted == 0;
     }
 
-    /// For people: `up to 3 committed writes and 1 possibly acknowledged write after log index 310`.
+    /// For people: `up to 3 committed writes and 1 possibly acknowledged write`.
     String describe() {
         return "up to "
                 + Stream.concat(
                                 describeWrites(committed, "committed"),
                                 describeWrites(uncommitted, "possibly acknowledged"))
-                        .collect(Collectors.joining(" and "))
-                + " after log index " + applied;
+                        .collect(Collectors.joining(" and "));
     }
 
     private static Stream<String> describeWrites(long count, String kind) {

@@ -71,8 +71,8 @@ public final class RenewCertificates extends BuiltInRunbook {
                         .map(fault -> refuseForFault(fault, refusals)))
                 .or(() -> refusals.refuseIf(
                         cluster.isEmpty(),
-                        "There is no quorum, and the hosts do not show one cluster id. New certificates could"
-                                + " connect members that do not belong together.",
+                        "There is no quorum, and the hosts do not agree on a cluster id."
+                                + " New certificates could connect members that do not belong together.",
                         Remedy.diagnose()));
         return refusal.isPresent()
                 ? refusal.get()
@@ -105,8 +105,9 @@ public final class RenewCertificates extends BuiltInRunbook {
         return fault.kind() == CertificateValidator.Fault.Kind.AUTHORITY
                 ? refusals.refuse(
                         why + " " + CertificateCheck.NEW_CA_REFUSAL + ".",
-                        Remedy.beforeAskingAgain("Put the cluster's present authority back on that host, or have it"
-                                + " sign the new certificates."))
+                        Remedy.beforeAskingAgain(
+                                "Put the cluster's current CA certificate back on that host, or have that CA"
+                                        + " sign the new certificates."))
                 : refusals.refuse(
                         why,
                         Remedy.beforeAskingAgain("Correct that file. If its name ends with " + TlsFiles.STAGED_SUFFIX

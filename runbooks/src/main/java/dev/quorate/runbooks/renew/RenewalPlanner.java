@@ -84,7 +84,9 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                 .filter(host -> !host.place().unit().stopped() && hasLostData(host))
                 .findFirst()
                 .map(host -> refusals.refuse(
-                        why + host.address() + " would vote in it without the data that it has acknowledged.",
+                        why + host.address()
+                                + " would take part in that election, although it has lost writes that it had"
+                                + " acknowledged.",
                         Remedy.beforeAskingAgain(
                                 "Run `" + host.place().unit().stopCommand() + "` on " + host.address() + ".")))
                 .orElseGet(() -> refusals.refuse(why + unsafe.why(), unsafe.remedy()));
@@ -146,7 +148,7 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
         if (!quorum.holds()) {
             return steps;
         }
-        var title = "Verify that " + Amounts.count(quorum.healthy(), "voter is", "voters are") + " healthy";
+        var title = "Verify that " + Amounts.count(quorum.healthy(), "member is", "members are") + " healthy";
         if (hasBotCertExpired()) {
             var voting = end.seats().stream()
                     .filter(seat -> seat.voter() && seat.healthy())

@@ -42,14 +42,14 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         var remarks = new Remarks.Builder();
         describeSkippedHosts().forEach(words -> remarks.add(Remark.Kind.WARNING, words));
         if (renewal.isHealthUnknown()) {
-            var words = "I cannot tell whether the cluster has a quorum. etcd turns me away, and its hosts have"
-                    + " neither openssl nor etcdctl.";
+            var words = "I cannot tell whether the cluster has a quorum."
+                    + " etcd rejects my connections, and its hosts have neither openssl nor etcdctl.";
             remarks.add(Remark.Kind.WARNING, words);
         } else if (!end.holds()) {
             remarks.add(
                     Remark.Kind.WARNING,
-                    "The cluster has no quorum yet after this plan: " + end.healthy() + " of " + end.voters()
-                            + " members are back, and it needs " + end.majority() + ".");
+                    "This plan alone does not bring the quorum back. Afterwards, only " + end.tally()
+                            + ", and a quorum needs " + end.majority() + ".");
         }
         remarks.addAll(groupByHosts(this::describeExpiryDates));
         if (renewal.hosts().stream()
@@ -87,8 +87,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .map(pair -> pair.files().certificate())
                 .distinct()
                 .toList();
-        var obstacle =
-                first.explainKubeadmObstacle().orElse("My configuration names no `renew-command` that makes them.");
+        var obstacle = first.explainKubeadmObstacle().orElse("My configuration has no `renew-command` to create them.");
         var sign = new Cure.ByHand(
                 "Have the same CA sign new ones for the same names and usages. Put each beside its old file, as "
                         + files.getFirst() + TlsFiles.STAGED_SUFFIX
@@ -134,13 +133,15 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         var old = "On " + HOSTS_MARK + ", the old certificates " + describeOldExpiry(host) + ". ";
         return switch (host.certificateSource()) {
             case STAGED ->
-                Optional.of(old + "The new ones, which you have put beside them, end on "
+                Optional.of(old + "The new ones, which you have put beside them, expire on "
                         + expiryDate(host, KeyPair::stagedOrCurrent) + ".");
             case COMMAND ->
-                Optional.of(old + "The command decides when the new ones end. I only take ones that" + " last longer.");
+                Optional.of(old + "The renewal command decides when the new ones expire."
+                        + " I accept them only if they expire later than the old ones.");
             case KUBEADM ->
-                Optional.of(old + "The new ones end on " + Utc.date(seen().at().plus(RenewalHost.KUBEADM_VALIDITY))
-                        + ", unless kubeadm's configuration sets another validity. They are " + listKubeadmFiles(host)
+                Optional.of(old + "The new ones expire on "
+                        + Utc.date(seen().at().plus(RenewalHost.KUBEADM_VALIDITY))
+                        + ", unless kubeadm's configuration sets another validity. I renew " + listKubeadmFiles(host)
                         + ".");
             case NONE ->
                 Optional.of("On " + HOSTS_MARK + ", I check the certificates that are in place. They "
@@ -161,7 +162,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .earliestExpiry(KeyPair::current)
                 .filter(seen().at()::isAfter)
                 .isPresent();
-        return (isOver ? "expired on " : "end on ") + expiryDate(host, KeyPair::current);
+        return (isOver ? "expired on " : "expire on ") + expiryDate(host, KeyPair::current);
     }
 
     private static String expiryDate(RenewalHost host, Function<KeyPair, HostCertificates.CertificateFile> which) {
@@ -169,7 +170,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     }
 
     private Optional<String> describeOldFiles(RenewalHost host) {
-        return Optional.of("I keep the old files on " + HOSTS_MARK + " with the ending ." + FileTimestamp.suffix(seen())
+        return Optional.of("I keep the old files on " + HOSTS_MARK + " with the suffix ." + FileTimestamp.suffix(seen())
                         + (host.hasExpired()
                                 ? ". `abort` does not put them back, because they have expired."
                                 : ". `abort` puts them back."))
@@ -182,7 +183,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                     + (host.isHealthy() ? "" : " That ends the connections that are still open."));
         }
         if (renewal.rejoinsByItself(host)) {
-            var delay = " If kubelet has ended the pod, it may take five minutes to start it again.";
+            var delay = "If kubelet has stopped the pod, it may take five minutes to start it again.";
             return Optional.of("etcd on " + HOSTS_MARK + " needs no restart."
                     + (host.place().unit().isPod() ? delay : ""));
         }
@@ -198,8 +199,8 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                         && !host.inspectedPorts().contains(use));
         return Optional.of("etcd on " + HOSTS_MARK + " needs no restart."
                 + (isUnseen
-                        ? " I cannot verify what each of its ports serves: one is closed to"
-                                + " me, and the host has no openssl."
+                        ? " I cannot verify the certificate on each of its ports, because I cannot connect"
+                                + " to one of them and the host has no openssl."
                         : ""));
     }
 
@@ -209,8 +210,8 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         }
         return host.needsRestart()
                 ? starts.explainNoRestart(host)
-                        .map(why -> "etcd on " + HOSTS_MARK
-                                + " shows its old certificates until you restart it. I do not: " + why)
+                        .map(why -> "etcd on " + HOSTS_MARK + " serves its old certificates until you restart it."
+                                + " I do not restart it myself. " + why)
                 : Optional.of("etcd on " + HOSTS_MARK + " stays stopped. Ask " + BotCommand.DIAGNOSE
                                 + " how to bring it back.")
                         .filter(_ -> host.place().unit().stopped());
@@ -229,7 +230,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .min(Instant::compareTo)
                 .map(end -> "I do not renew these certificates of Kubernetes on " + HOSTS_MARK + ": "
                         + String.join(", ", others.keySet()) + ". The first "
-                        + (end.isBefore(seen().at()) ? "expired on " : "ends on ") + Utc.date(end)
+                        + (end.isBefore(seen().at()) ? "expired on " : "expires on ") + Utc.date(end)
                         + ". On one node after the other, run `kubeadm certs renew all`, and restart the pods"
                         + " kube-apiserver, kube-controller-manager and kube-scheduler. Then copy the new admin.conf to"
                         + " where you use it.");
@@ -248,8 +249,8 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .map(bundle -> bundle.reliedOnBy(signed).until())
                 .min(Instant::compareTo)
                 .filter(end -> host.getsNewFiles() && end.isBefore(relied.minus(ClusterCertificates.RENEWAL_WINDOW)))
-                .map(end -> "The authority on " + HOSTS_MARK + " ends on " + Utc.date(end)
-                        + ", and the new certificates stop working with it. I do not renew an" + " authority.");
+                .map(end -> "The CA certificate on " + HOSTS_MARK + " expires on " + Utc.date(end)
+                        + ", and the new certificates stop working on that day. I do not renew a CA certificate.");
     }
 
     /// A bot on a node may use that node's own files, which the plan renews.
@@ -266,7 +267,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                 .map(own -> "My own certificate "
                         + (renewal.hasBotCertExpired()
                                 ? "has expired too, so I cannot use etcd's API. "
-                                : "ends within 30 days. ")
+                                : "expires within 30 days. ")
                         + Remedy.of(List.of(BotCertificateRenewal.advise(own, seen())))
                                 .inOneLine())
                 .toList();

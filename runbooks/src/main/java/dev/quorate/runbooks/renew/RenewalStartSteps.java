@@ -57,7 +57,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
         if (!(seen().health() instanceof ClusterHealth.Clear health)
                 || renewal.hasBotCertExpired()
                 || !host.seat().healthy()) {
-            return Optional.of("I could not watch it come back, because etcd turns me away.");
+            return Optional.of("I could not verify the restart, because etcd rejects my connections.");
         }
         var member = health.member(host.seat().id()).orElseThrow();
         if (VersionStep.of(seen(), member, host.address())
@@ -70,8 +70,8 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
                 .filter(other ->
                         !other.equals(host) && other.hasExpired() && (other.needsRestart() || other.staysUnrenewed()))
                 .findFirst()
-                .map(other ->
-                        "It could not connect to " + other.address() + " again, which shows an expired certificate.")
+                .map(other -> "After a restart it could not reconnect to " + other.address()
+                        + ", which serves an expired certificate.")
                 .or(() -> Guard.objection(new Change.Stop(member.id()), health, url)
                         .filter(objection -> objection.reason() != Guard.Reason.LEADER)
                         .map(Guard.Objection::why));

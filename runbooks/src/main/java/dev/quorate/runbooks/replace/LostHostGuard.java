@@ -52,7 +52,7 @@ final class LostHostGuard {
         return Spares.in(now.seen()).stream()
                 .findFirst()
                 .map(spare -> Remedy.byHand(repair)
-                        .orCommand(ifLost + ", give its place to " + spare + ".", BotCommand.replace(at, spare)))
+                        .orCommand(ifLost + ", replace it with " + spare + ".", BotCommand.replace(at, spare)))
                 .orElse(Remedy.byHand(repair + " " + ifLost + ", put a new host into my configuration, and ask again."))
                 .orCommand(
                         "Without a new host, remove the lost member now, and use `add member` later.",

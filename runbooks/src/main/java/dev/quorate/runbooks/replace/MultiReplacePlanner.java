@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Generation;
@@ -12,6 +13,7 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostGuards;
@@ -158,16 +160,18 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                 + " in " + now.ask().cluster();
     }
 
-    private List<String> remarks() {
-        var remarks = new ArrayList<String>();
+    private Remarks remarks() {
+        var remarks = new Remarks.Builder();
         for (var member : dead) {
             if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
                 remarks.add(member.where() + " is down: " + why + ".");
             }
-            DataLossGuards.warnOfUnconfirmedWrites(now, member).ifPresent(doubt -> remarks.add(doubt + "."));
+            DataLossGuards.warnOfUnconfirmedWrites(now, member, "The old data is not deleted.")
+                    .ifPresent(remarks::add);
             if (!hosts.contains(member.address()) && findHostToRetire(member).isEmpty()) {
                 remarks.add("I cannot stop etcd on " + member.where()
-                        + " or compare its data. If that host returns, the cluster rejects its old member.");
+                        + " or compare its data. If that host comes back later, the cluster will reject"
+                        + " the etcd on it, because that member was removed.");
             }
         }
         var newcomers = hosts.stream()
@@ -175,8 +179,8 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                 .map(Address::value)
                 .toList();
         if (!newcomers.isEmpty()) {
-            remarks.add("Afterwards put " + String.join(" and ", newcomers)
-                    + " into the endpoints of your clients and of my configuration, and take out "
+            remarks.add("Afterwards, update the endpoints in your clients and in my configuration: add "
+                    + Amounts.list(newcomers) + ", and remove "
                     + dead.stream()
                             .filter(member -> !hosts.contains(member.address()))
                             .map(Member::where)
@@ -184,6 +188,6 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                     + ".");
         }
         remarks.addAll(HostWarnings.of(now.seen()));
-        return remarks;
+        return remarks.build();
     }
 }

@@ -116,7 +116,8 @@ public final class ReplaceMember extends BuiltInRunbook {
                 "The member was added with the peer URL " + member.peerUrls().getFirst()
                         + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
                 Remedy.ofCommand(
-                        "Remove the entry, and use `add member` for " + member.where() + " afterwards.",
+                        "Remove that member from the member list, and use `add member` for " + member.where()
+                                + " afterwards.",
                         BotCommand.remove(member.id())));
     }
 

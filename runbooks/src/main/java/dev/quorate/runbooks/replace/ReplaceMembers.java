@@ -89,22 +89,23 @@ public final class ReplaceMembers extends BuiltInRunbook {
         return refusals.refuseIf(
                 dead.size() != hosts.size(),
                 "Each member needs exactly one host after `with`.",
-                "Name as many hosts as members, with commas between. A member's own host may be one of them.");
+                "Name as many hosts as members, separated by commas." + " A member's own host may be one of them.");
     }
 
     private static Optional<Refusal> refuseUnlessDead(PlanContext now, RefusalFactory refusals, Member member) {
         var at = member.address();
         if (member.learner()) {
             return Optional.of(refusals.refuse(
-                    at + " is a learner and has no vote to replace.", Remedy.ofCommand(BotCommand.remove(at))));
+                    at + " is a learner, and I only replace voters.", Remedy.ofCommand(BotCommand.remove(at))));
         }
         if (now.seen().answeringAs(member.id()).isPresent()) {
             var hosts = now.ask().targets("Y");
             return Optional.of(refusals.refuse(
-                    at + " answers, and this plan is for dead members.",
+                    at + " is running, and this command only replaces members that are down.",
                     hosts.size() == 1 && now.health().healthy(member)
                             ? Remedy.ofCommand(
-                                    "A move adds the new host first.",
+                                    "To move a healthy member to another host, use `move member`."
+                                            + " It adds the new host first.",
                                     BotCommand.move(at, now.resolveHost(hosts.getFirst())))
                             : Remedy.diagnose(at)));
         }
@@ -114,7 +115,8 @@ public final class ReplaceMembers extends BuiltInRunbook {
         }
         return refusals.refuseIf(
                 member.started() && !RemoveMember.mayHaveEndpoint(now, member),
-                "No endpoint in my configuration is at " + at + ", so it may be alive.",
+                "My configuration has no endpoint for " + at
+                        + ", so I cannot check whether that member is still running.",
                 Remedy.beforeAskingAgain("Add it to the cluster's `endpoints`, and run `systemctl reload quorate`."));
     }
 
@@ -126,7 +128,8 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 .map(other -> refusals.refuse(
                         other.where() + " is down too, and no member can join until it is back or removed.",
                         "Ask " + BotCommand.diagnose(other.address())
-                                + ". If it is lost too, name it with the others, with commas between."));
+                                + ". If it is lost too, add it to the comma-separated list of members to"
+                                + " replace."));
     }
 
     private static Optional<Refusal> checkQuorumGuard(PlanContext now, RefusalFactory refusals, List<Member> dead) {

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -52,22 +53,22 @@ final class ReplacementGuards {
         if (DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
                 && different.odd().isEmpty()) {
             return refuse(
-                    failed, failed.where() + " answers and votes, but " + different.words() + ".", different.remedy());
+                    failed, failed.where() + " is up and voting, but " + different.words() + ".", different.remedy());
         }
         var sick = health.voters().stream()
                 .filter(member -> !health.healthy(member))
                 .map(Member::where)
                 .toList();
-        var why = failed.where() + " answers and votes. Replacing it would take a healthy voter out of the cluster.";
+        var why = failed.where() + " is up and voting. Replacing it would take a healthy member out of the cluster.";
         if (!sick.isEmpty()) {
             return refuse(
                     failed,
-                    why + " The one in trouble is " + String.join(", ", sick) + ".",
+                    why + " " + Amounts.list(sick) + Amounts.plural(sick.size(), " is", " are") + " down.",
                     Remedy.diagnose(new Address(sick.getFirst())));
         }
         return DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
                 ? refuse(failed, why + " But " + different.words() + ".", different.remedy())
-                : refuse(failed, why, Remedy.byHand("Every voter is healthy. Ask `health` to see them."));
+                : refuse(failed, why, Remedy.byHand("All members are healthy. Ask `health` for details."));
     }
 
     private static Optional<Refusal> refuseIfLearner(Member failed) {
@@ -75,7 +76,7 @@ final class ReplacementGuards {
                 ? refuse(
                         failed,
                         failed.where() + " is a learner, and I only replace voters.",
-                        Remedy.ofCommand("If it answers, promote it.", BotCommand.promote(failed.address()))
+                        Remedy.ofCommand("If it is running, promote it.", BotCommand.promote(failed.address()))
                                 .orCommand("If nobody needs it, remove it.", BotCommand.remove(failed.address())))
                 : Optional.empty();
     }
@@ -104,8 +105,9 @@ final class ReplacementGuards {
         var why = health.health().get(other.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
         return refuse(
                 failed,
-                "Another voter is in trouble too: " + other.where() + ", " + why + ". Only "
-                        + health.quorum().tally() + ", and etcd adds no member while two voters are down.",
+                other.where() + " is down too: " + why + ". Only "
+                        + health.quorum().tally() + ". etcd would refuse to add the new member while " + other.where()
+                        + " is down.",
                 Remedy.byHand(
                                 other.started()
                                         ? "Bring " + other.where() + " back first."
@@ -143,8 +145,9 @@ final class ReplacementGuards {
                         failed,
                         "A new member could not join in its place. " + objection.why(),
                         Remedy.ofCommand(
-                                "Remove it instead. Once that obstacle is gone, `add member` brings the host"
-                                        + " back.",
+                                "You can remove " + failed.where()
+                                        + " without replacing it. Once that problem is fixed, `add member` brings"
+                                        + " the host back.",
                                 BotCommand.remove(failed.address())))));
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
@@ -29,8 +30,8 @@ final class ReplacementRemarks {
             place.dataFacts()
                     .flatMap(data -> adviseOnManualStart(new Copies(now.seen(), now.health()), place, data))
                     .ifPresent(remarks::add);
-            DataLossGuards.warnOfUnconfirmedWrites(now, failed)
-                    .ifPresent(doubt -> remarks.add(doubt + ". The old data is moved aside, not deleted."));
+            DataLossGuards.warnOfUnconfirmedWrites(now, failed, "The old data is moved aside, not deleted.")
+                    .ifPresent(remarks::add);
         }
         if (failed.peerUrls().size() > 1) {
             remarks.add("The old member has several peer URLs. The new one gets only "
@@ -43,7 +44,7 @@ final class ReplacementRemarks {
     private static Remarks describeDivergentData(PlanContext now, Member divergent) {
         var remarks = new Remarks.Builder();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
-            remarks.add(different.words() + ".");
+            remarks.add("The members hold different data: " + different.words() + ".");
             if (different
                     .furthest()
                     .filter(most -> most.members().contains(divergent))
@@ -70,25 +71,26 @@ final class ReplacementRemarks {
         var log = data.end().filter(_ -> copies.standing(place.address()) instanceof Copies.Covered);
 
         if (place.unit().crashLoops()) {
-            return log.map(end -> "etcd exits at each start, and its log ends at index " + end.index()
-                    + ". If somebody put back an old copy of its data, do not start it again: that copy lacks"
-                    + " writes that it had acknowledged.");
+            return log.map(_ -> "etcd on " + place.address()
+                    + " is in a crash loop. If somebody restored an old copy of its data directory, do not" + " start etcd from that copy by hand, because that can lose acknowledged writes." + " This plan does not use the old data.");
         }
         var isConfirmed =
                 data.database().filter(DataLossGuards::hasUnconfirmedWrites).isEmpty();
         return log.map(_ -> DataLossGuards.isOlderCopy(data)
-                ? "The data on " + place.address()
-                        + " is an older copy that was put back. Do not start etcd there: it lacks writes that it had"
-                        + " acknowledged."
-                : "The log on " + place.address() + " is intact" + (isConfirmed ? " and the cluster has all of it" : "")
+                ? "The data on " + place.address() + " is an older copy that somebody has put back." + " Do not start etcd from that copy by hand, because that can lose acknowledged writes."
+                : "The write-ahead log on " + place.address() + " is intact"
+                        + (isConfirmed ? ", and the cluster has all of its writes" : "")
                         + ". If etcd was only stopped, `systemctl restart "
-                        + place.unit().name() + "` there may be enough" + (isConfirmed ? ", and costs nothing." : "."));
+                        + place.unit().name() + "` on that host may be enough"
+                        + (isConfirmed ? ", and loses no data." : "."));
     }
 
     private static String describeCause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {
         var why = health.health().get(failed.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
         return failed.peerUrls().getFirst().host() + " is down: " + why + ". " + unit.name() + " is "
                 + unit.activeState() + " (" + unit.subState() + ")"
-                + (unit.restarts() > 0 ? ", restarted " + unit.restarts() + " times." : ".");
+                + (unit.restarts() > 0
+                        ? ", and systemd has restarted it " + Amounts.count(unit.restarts(), "time") + "."
+                        : ".");
     }
 }

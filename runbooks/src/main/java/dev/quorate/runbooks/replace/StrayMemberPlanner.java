@@ -8,6 +8,8 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.HostGuards;
@@ -73,16 +75,18 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
         steps.addAll(joining.joinAsReplacement());
         steps.add(now.verifyHealth(now.health().voters().size()));
         steps.addAll(joining.cleanUpSteps());
-        var remarks = new ArrayList<>(List.of(
-                at + " runs a cluster of its own. " + stray.words(),
-                "What clients wrote to " + at
-                        + " since it left will not be in the cluster. Its data is set aside, not deleted.",
-                "If somebody restored a snapshot there on purpose, ask them before you approve."));
+        var remarks = new Remarks.Builder();
+        remarks.add(at + " runs a cluster of its own. " + stray.words());
+        remarks.add(
+                Remark.Kind.DATA_RISK,
+                "Anything that clients wrote to " + at + " since it left the cluster will not be in the cluster."
+                        + " Its data is moved aside, not deleted. If somebody restored a snapshot there on purpose,"
+                        + " ask them before you approve.");
         remarks.addAll(HostWarnings.of(stray.rest()));
         var plan = now.plan(
                 "replace member " + at + " in " + ask.cluster(),
                 List.of(joining.place().focus()),
-                remarks,
+                remarks.build(),
                 steps);
         // The run begins in the state that was really seen, with the stray answering.
         return new Plan(

@@ -19,6 +19,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostGuards;
@@ -158,8 +159,8 @@ public final class RemoveMember extends BuiltInRunbook {
         }
         return member.started() && !mayHaveEndpoint(now, member)
                 ? refusals.refuse(
-                        "No endpoint in my configuration is at " + member.where()
-                                + ". So I cannot ask that member, and it may be alive.",
+                        "My configuration has no endpoint for " + member.where()
+                                + ", so I cannot check whether that member is still running.",
                         Remedy.beforeAskingAgain(
                                 "Add it to the cluster's `endpoints` and reload me (`systemctl reload quorate`)."))
                 : plan(now, member, Optional.empty());
@@ -213,13 +214,13 @@ public final class RemoveMember extends BuiltInRunbook {
                 .orElseGet(() -> new ClusterCheck.StillDown(member.id()));
     }
 
-    private static List<String> remarks(PlanContext now, Member member, List<Step> steps, boolean onHost) {
-        var remarks = new ArrayList<String>();
+    private static Remarks remarks(PlanContext now, Member member, List<Step> steps, boolean onHost) {
+        var remarks = new Remarks.Builder();
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
             remarks.add(member.where() + " is down: " + why + ".");
         }
-        DataLossGuards.warnOfUnconfirmedWrites(now, member)
-                .ifPresent(doubt -> remarks.add(doubt + ". The old data is moved aside, not deleted."));
+        DataLossGuards.warnOfUnconfirmedWrites(now, member, "The old data is moved aside, not deleted.")
+                .ifPresent(remarks::add);
         if (member.learner()) {
             remarks.add(member.where() + " is a learner and has no vote.");
         }
@@ -238,6 +239,6 @@ public final class RemoveMember extends BuiltInRunbook {
             remarks.add(member.where() + " was added and has never started.");
         }
         remarks.addAll(HostWarnings.of(now.seen()));
-        return remarks;
+        return remarks.build();
     }
 }

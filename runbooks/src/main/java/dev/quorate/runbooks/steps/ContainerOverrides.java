@@ -28,7 +28,7 @@ record ContainerOverrides(
                 .forEach(variable -> settings.putIfAbsent(variable, ""));
         return Address.isValid(bootstrap.name())
                 ? buildOverrides(settings, BootstrapSettings::isBootstrapFlag)
-                : refuse("gives the member a name that would have to be quoted");
+                : refuse("gives the member a name with special characters, which I cannot pass on safely");
     }
 
     UnitOverrides.Result forSingleStart(SortedMap<String, String> settings) {
@@ -98,7 +98,7 @@ record ContainerOverrides(
     private UnitOverrides.Result refuse(String why) {
         return new UnitOverrides.Refused(refusals.refuse(
                 unit.name() + " on " + at + " " + why + ".",
-                Remedy.beforeAskingAgain(
-                        "Write the container's command as `etcd --name=NAME --initial-cluster=LIST ...`.")));
+                Remedy.beforeAskingAgain("Change the container's command to the plain form `etcd --name=NAME"
+                        + " --initial-cluster=LIST ...`.")));
     }
 }

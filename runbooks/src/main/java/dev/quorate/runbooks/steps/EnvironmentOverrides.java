@@ -19,9 +19,8 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
     UnitOverrides.Result forJoining(BootstrapSettings bootstrap) {
         if (!Address.isValid(bootstrap.name())) {
             return new UnitOverrides.Refused(refusals.refuse(
-                    unit.name() + " on " + at
-                            + " gives the member a name that would have to be quoted. I cannot write such a"
-                            + " name into its settings safely.",
+                    unit.name() + " on " + at + " gives the member a name with special characters."
+                            + " I cannot write such a name into its settings safely.",
                     Remedy.beforeAskingAgain(
                             "Set ETCD_NAME or --name there to a name of letters, digits, dots and dashes. Run"
                                     + " `systemctl daemon-reload`.")));
@@ -42,7 +41,7 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
 
     UnitOverrides.Result forSingleStart(SortedMap<String, String> settings) {
         Predicate<String> dropped = flag -> settings.containsKey(BootstrapSettings.toVariable(flag));
-        return buildWithoutFlags(dropped, "flags of the lone start", settings, List.of());
+        return buildWithoutFlags(dropped, "flags that a recovery must set", settings, List.of());
     }
 
     /// Makes the override with these flags removed from ExecStart, wherever they appear in it.
@@ -60,13 +59,13 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
         if (left.isEmpty()) {
             return buildOverrides(settings, unset, arguments);
         }
-        var where = unit.shellText().isPresent() ? "the text of its `sh -c`." : "a variable that its ExecStart names.";
+        var where = unit.shellText().isPresent() ? "its `sh -c` command." : "a variable that its ExecStart uses.";
         var lines = left.stream()
                 .map(flag -> "`Environment=\"" + BootstrapSettings.toVariable(flag) + "=VALUE\"`")
                 .collect(Collectors.joining(", "));
         return new UnitOverrides.Refused(refusals.refuse(
                 unit.name() + " on " + at + " has " + what + " in " + where
-                        + " I have to change them for one start, and cannot do that there.",
+                        + " I have to change these flags for one start, but I cannot edit them in that" + " place.",
                 Remedy.beforeAskingAgain("Take " + String.join(", ", left) + " out of there, and write " + lines
                         + " with the same value into a drop-in (`systemctl edit " + unit.name() + "`).")));
     }

@@ -50,7 +50,7 @@ public final class HostSteps {
                 new Undo.By("start etcd on " + at + " again", List.of(new Action.UnmaskAndStart(at, unit)), serves);
         return List.of(
                 new Step(
-                        "Stop " + unit + " on " + at + " once more",
+                        "Stop " + unit + " on " + at + " to drop its temporary settings",
                         Risk.DISASTER,
                         at.value(),
                         serves,

@@ -58,7 +58,7 @@ public record JoinSteps(
         var release = new Undo.By(
                 isPod()
                         ? "start kubelet on " + address() + " without etcd"
-                        : "unmask " + unit() + " on " + address() + " and leave its data aside",
+                        : "unmask " + unit() + " on " + address() + " without moving its old data back",
                 isPod()
                         ? List.of(new Action.Disable(address(), unit()), new Action.UnmaskAndStart(address(), unit()))
                         : List.of(new Action.UnmaskAndReload(address(), unit())),
@@ -117,7 +117,7 @@ public record JoinSteps(
     private List<Step> defragmentSteps(QuotaOverride quotaOverride) {
         var steps = new ArrayList<Step>();
         steps.add(waitStep(
-                "Wait until the learner on " + address() + " has replayed the log",
+                "Wait until the learner on " + address() + " has replayed the raft log",
                 new SpaceCheck.Replayed(peerUrl),
                 3600));
         steps.add(stopAndMask(answersCheck()).forGood());
@@ -141,7 +141,7 @@ public record JoinSteps(
         overrides.companion().ifPresent(file -> steps.add(HostSteps.removeSettings(place, file, Risk.CHANGING)));
         steps.add(HostSteps.unmaskWithoutUndo(
                 place, new HostCheck.DropInGone(address(), overrides.path()), Risk.CHANGING));
-        steps.add(startAgain("Start " + unit() + " on " + address() + " with its own quota"));
+        steps.add(startAgain("Start " + unit() + " on " + address() + " with its usual quota"));
         return steps;
     }
 
@@ -186,7 +186,8 @@ public record JoinSteps(
                 new Undo.Impossible("etcd cannot remove a member while it has no quorum"),
                 60));
         steps.add(startStep(
-                Risk.DISASTER, new Undo.Impossible("the cluster would lose its quorum if " + address() + " stopped")));
+                Risk.DISASTER,
+                new Undo.Impossible("stopping " + address() + " again would cost the cluster its quorum")));
         return steps;
     }
 

@@ -281,7 +281,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                 before,
                 new Action.RemoveMember(member.id()),
                 new ClusterCheck.Absent(member.id()),
-                new Undo.Impossible("a removed member can only rejoin as a new one"),
+                new Undo.Impossible("a removed member can only rejoin as a new member"),
                 60);
     }
 
@@ -307,7 +307,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                 ? verifyHealth(left.members().size())
                 : VerifySteps.waitUntil(
                         ask,
-                        "Verify that " + left.healthyVoters().size() + " voters are still healthy",
+                        "Verify that " + left.healthyVoters().size() + " members are still healthy",
                         new ClusterCheck.HealthyVoters(left.healthyVoters().size()),
                         60);
     }

@@ -68,12 +68,13 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
         var free = place.facts().freeBytes();
         return refusals.refuseIf(
                         !version.hasLearners(),
-                        why + "etcd " + version + " has no learners, so I cannot shrink it before it votes.",
+                        why + "etcd " + version
+                                + " has no learners, so I cannot defragment the member before it starts voting.",
                         raise)
                 .or(() -> refusals.refuseIf(
                         !defragmentsItself() && !place.dataDirectory().matches("[\\w./@+-]+"),
                         why + "I cannot defragment it, because the path " + place.dataDirectory()
-                                + " would have to be quoted.",
+                                + " contains special characters.",
                         raise))
                 .or(() -> refusals.refuseIf(
                         !defragmentsItself() && findEtcdctl().isEmpty(),
@@ -90,9 +91,10 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
     }
 
     public String remark() {
-        return place.address() + " may replay the whole raft log, outgrow its quota of " + Amounts.bytes(quota)
-                + " and raise NOSPACE. So it joins without a quota. Before it votes, I restart it twice: to defragment"
-                + " it, and to give it its quota back.";
+        return "While it joins, " + place.address() + " may replay the whole raft log, outgrow its quota of "
+                + Amounts.bytes(quota) + " and raise NOSPACE. To prevent that, it joins with its quota turned off."
+                + " Before it is promoted, I restart it twice: once to defragment it, and once to turn the"
+                + " quota back on.";
     }
 
     private boolean defragmentsItself() {

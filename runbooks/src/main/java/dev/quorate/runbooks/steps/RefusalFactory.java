@@ -98,8 +98,8 @@ public record RefusalFactory(String what) {
     public Refusal noHostForV2Backup(Version version) {
         return refuse(
                 "The cluster runs etcd " + version
-                        + ", so I need to run `etcdctl backup` on the host of a healthy voter. I cannot see the data"
-                        + " on any such host.",
+                        + ", so I need to run `etcdctl backup` on the host of a healthy member."
+                        + " I cannot read the data directory on any of those hosts.",
                 Remedy.beforeAskingAgain("Make one of these hosts reachable for me (see `health`)."));
     }
 
@@ -107,7 +107,7 @@ public record RefusalFactory(String what) {
     public Optional<Refusal> refuseIfNoneHealthy(ClusterHealth.Clear health) {
         return refuseIf(
                 health.healthyVoters().isEmpty(),
-                "I see no healthy voter, so the cluster may have lost its quorum.",
+                "I see no healthy member, so the cluster may have lost its quorum.",
                 Remedy.unlessDiagnosed("Ask `health` to see what is wrong with each member."));
     }
 
@@ -148,8 +148,9 @@ public record RefusalFactory(String what) {
                 at,
                 manager,
                 Distribution::recovering,
-                "First copy etcd's data on every host to a safe place, and find the newest. Then use the tool that set"
-                        + " up this etcd, or work by hand. etcd's guide \"Disaster recovery\" has the steps.");
+                "First copy etcd's data on every host to a safe place, and find out which host has the"
+                        + " newest data. Then use the tool that set up this etcd, or work by hand."
+                        + " etcd's guide \"Disaster recovery\" has the steps.");
     }
 
     public Refusal noUnit(Address at, String why) {

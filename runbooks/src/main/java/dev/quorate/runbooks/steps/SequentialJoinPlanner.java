@@ -36,7 +36,8 @@ public record SequentialJoinPlanner(PlanContext first, List<Address> hosts) {
             steps.addAll(joining.cleanUpSteps());
             if (!joining.equals(joinings.getLast())) {
                 steps.add(steps.removeLast()
-                        .sealing("the new member on " + joining.place().address() + " stays"));
+                        .sealing("from this step on, `abort` keeps the new member "
+                                + joining.place().address() + " in the cluster"));
             }
         }
         return steps;

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -14,7 +15,7 @@ import java.util.Optional;
 
 /// Read-only steps that observe the cluster until a condition holds.
 public final class VerifySteps {
-    private static final long CHEAP_COMPARE_MIB = 64;
+    private static final long CHEAP_COMPARE_BYTES = 64L << 20;
 
     private VerifySteps() {}
 
@@ -31,33 +32,32 @@ public final class VerifySteps {
     /// Verifies that at least this many voters are healthy.
     public static Step votersHealthy(Ask ask, int voters, int waitSeconds) {
         var check = new ClusterCheck.HealthyVoters(voters);
-        return waitUntil(ask, "Verify that " + voters + " voters are healthy", check, waitSeconds);
+        return waitUntil(ask, "Verify that " + voters + " members are healthy", check, waitSeconds);
     }
 
     private static String allHealthyTitle(int voters) {
         return switch (voters) {
-            case 1 -> "Verify that the only voter is healthy";
-            case 2 -> "Verify that both voters are healthy";
-            default -> "Verify that all " + voters + " voters are healthy";
+            case 1 -> "Verify that the only member is healthy";
+            case 2 -> "Verify that both members are healthy";
+            default -> "Verify that all " + voters + " members are healthy";
         };
     }
 
     /// Returns the last step of every membership change: this many voters exist and hold the same data. Hashing a
     /// large database is slow, and a compaction in between requires another try.
     public static Step compareData(Ask ask, int voters) {
-        return waitUntil(ask, "Compare the data of all voters", new DataCheck.SameData(voters), 600);
+        return waitUntil(ask, "Compare the data of all members", new DataCheck.SameData(voters), 600);
     }
 
     /// Returns a remark on the comparison's cost if clients would notice it. etcd applies no write while it hashes.
     static Optional<String> describeCompareCost(ClusterState seen) {
         var inUse = seen.answered().stream()
-                        .mapToLong(view -> view.status().dbInUseBytes())
-                        .max()
-                        .orElse(0)
-                >> 20;
-        return inUse > CHEAP_COMPARE_MIB
-                ? Optional.of("Writes pause while I compare the data: each member in turn reads all " + inUse
-                        + " MiB in use. That takes longer on a slow disk.")
+                .mapToLong(view -> view.status().dbInUseBytes())
+                .max()
+                .orElse(0);
+        return inUse > CHEAP_COMPARE_BYTES
+                ? Optional.of("Writes pause while I compare the data, because each member in turn reads its whole"
+                        + " database (" + Amounts.bytes(inUse) + " in use). The pause is longer on a slow disk.")
                 : Optional.empty();
     }
 

@@ -17,8 +17,9 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
                 .filter(BootstrapSettings::isBootstrapFlag)
                 .findFirst()
                 .map(flag -> refuse(
-                        "hands etcd " + flag
-                                + ". I have to set another value for the new member, and etcd exits if it gets both.",
+                        "starts etcd with " + flag
+                                + ". I have to set another value for the new member, and etcd exits if it gets"
+                                + " both.",
                         "the flag",
                         environmentLine(BootstrapSettings.toVariable(flag))));
     }
@@ -58,7 +59,7 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
                 && unit.setting(variable).isEmpty();
         return unknown || BootstrapSettings.isBootstrapVariable(word)
                 ? Optional.of(refuse(
-                        "sets " + word + ", where I can neither read nor change it.",
+                        "sets " + word + ". I can neither read nor change a setting inside a script.",
                         "that setting",
                         environmentLine(variable)))
                 : Optional.empty();

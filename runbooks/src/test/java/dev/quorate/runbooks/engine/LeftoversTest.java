@@ -64,7 +64,7 @@ class LeftoversTest {
             bot.cluster.kill(2);
             assertThat(abortedAfter("Remove", bot, REPLACE)).startsWith("aborted");
             assertThat(run(bot, ADD))
-                    .startsWith("done: clear what an earlier plan left on 10.0.1.2")
+                    .startsWith("done: clean up after an unfinished plan on 10.0.1.2")
                     .contains("say `ask again ");
             assertThat(run(bot, ADD)).startsWith("done: add member").contains("The old data of 10.0.1.2 stays in");
         }
@@ -76,7 +76,7 @@ class LeftoversTest {
             var ask = "recover cluster from 10.0.1.1";
             assertThat(abortedAfter("Add", bot, ask)).startsWith("aborted");
             bot.cluster.kill(1);
-            assertThat(run(bot, ask)).startsWith("done: clear what an earlier plan left on 10.0.1.2, 10.0.1.3");
+            assertThat(run(bot, ask)).startsWith("done: clean up after an unfinished plan on 10.0.1.2, 10.0.1.3");
             assertThat(run(bot, ask)).startsWith("done: ").doesNotContain("clear what");
         }
     }
@@ -98,7 +98,7 @@ class LeftoversTest {
             bot.cluster.leave(2, "/run/systemd/system/etcd2.service.d/zz-quorate-1.conf", "[Service]\n");
 
             assertThat(run(bot, REPLACE)).startsWith("done: promote member 10.0.1.2");
-            assertThat(run(bot, "restart member 10.0.1.2")).startsWith("done: clear what an earlier plan left");
+            assertThat(run(bot, "restart member 10.0.1.2")).startsWith("done: clean up after an unfinished plan");
             assertThat(run(bot, "restart member 10.0.1.2")).startsWith("done: restart member");
         }
     }

@@ -38,8 +38,7 @@ class AddMembersTest {
     void one_unfit_host_refuses_the_whole_plan() throws InterruptedException {
         try (var bot = new TestBot(new Size(3, 0, 2))) {
             assertThat(bot.refusal("alice", "add members 10.0.1.4,10.0.1.4")).contains("A host is named twice.");
-            assertThat(bot.refusal("alice", "add members 10.0.1.4,10.0.1.2"))
-                    .contains("A member is at 10.0.1.2 already.");
+            assertThat(bot.refusal("alice", "add members 10.0.1.4,10.0.1.2")).contains("10.0.1.2 is already a member.");
             assertThat(bot.cluster.acts()).isEmpty();
         }
     }

@@ -56,7 +56,7 @@ class GrowRefusalsTest {
 
     private static Stream<Refused> who() {
         return Stream.of(
-                Refused.no("a member", PROMOTE, "promote proxy 10.0.1.2", proxy(), "A member is at 10.0.1.2 already"),
+                Refused.no("a member", PROMOTE, "promote proxy 10.0.1.2", proxy(), "10.0.1.2 is already a member"),
                 add("one that was added and never started", spare().unstarted(4), "added and never started"),
                 Refused.no(
                         "a name that is taken",
@@ -70,7 +70,7 @@ class GrowRefusalsTest {
 
     private static Stream<Refused> cluster() {
         return Stream.of(
-                add("a voter that is down", spare().silent(2), "A voter is in trouble: 10.0.1.2"),
+                add("a voter that is down", spare().silent(2), "10.0.1.2 is down, so only"),
                 add("a learner in the making", spare().learner(5), "learner"),
                 add("a full database", spare().alarm(Scene.id(3), Alarm.Kind.NOSPACE), "NOSPACE"),
                 add("corrupt data", spare().alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT), "CORRUPT"),
@@ -104,7 +104,7 @@ class GrowRefusalsTest {
                         host -> host.fragmentPath = "/etc/systemd/system.control/etcd2.service",
                         "mask has no effect"),
                 onSpare("a unit that needs a reload", host -> host.needsReload = true, "has not read them yet"),
-                onSpare("no data directory", host -> host.dataKnown = false, "no absolute data directory"),
+                onSpare("no data directory", host -> host.dataKnown = false, "do not give an absolute path"),
                 onSpare("a full disk", host -> host.freeBytes = 4096, "0 MiB free"),
                 onSpare(
                         "another minor version installed",
@@ -161,12 +161,12 @@ class GrowRefusalsTest {
                 onSpare(
                         "clients that nobody would hear",
                         host -> host.environment.put("ETCD_LISTEN_CLIENT_URLS", "http://127.0.0.1:2379"),
-                        "it must listen for http://10.0.1.4:2379"),
+                        "it must listen on http://10.0.1.4:2379"),
                 onSpare(
                         "another member's address",
                         host -> host.environment.put("ETCD_INITIAL_ADVERTISE_PEER_URLS", "http://10.0.1.3:2380"),
                         "it must advertise http://10.0.1.4:2380"),
-                add("http where the others speak https", spare().secure(), "it must listen for https"),
+                add("http where the others speak https", spare().secure(), "it must listen on https"),
                 onSpare(
                         "a separate WAL directory",
                         host -> host.environment.put("ETCD_WAL_DIR", "/wal"),

@@ -39,13 +39,13 @@ class MoveRefusalsTest {
                         "a learner",
                         "move member 10.0.1.5 to 10.0.1.4",
                         spare().learner(5),
-                        "10.0.1.5 is a learner and has no vote to move"),
-                no("another voter that is down", MOVING, spare().silent(3), "A voter is in trouble: 10.0.1.3"),
+                        "10.0.1.5 is a learner, and I only move voters"),
+                no("another voter that is down", MOVING, spare().silent(3), "10.0.1.3 is down, so only"),
                 no(
                         "another member's host",
                         "move member 10.0.1.2 to 10.0.1.3",
                         spare(),
-                        "already. Choose a host that is not a member"),
+                        "is already a member. Choose a host that is not a member"),
                 no("its own host", "move member 10.0.1.2 to 10.0.1.2", spare(), "you named its own host"),
                 no(
                         "the only voter",

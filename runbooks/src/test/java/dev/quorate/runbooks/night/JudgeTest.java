@@ -53,7 +53,7 @@ class JudgeTest {
         run(
                 serving(OLD, OLD, ALL),
                 RECOVERY,
-                "If 10.0.1.2 is only cut off by the network, this plan throws it out, and discards writes.");
+                "If 10.0.1.2 is only cut off by the network, this plan still removes it, and discards" + " writes.");
         assertThat(judge.violations()).isEmpty();
     }
 
@@ -152,7 +152,7 @@ class JudgeTest {
                 serving(upTo(6), upTo(6), wentOn),
                 List.of(),
                 RECOVERY,
-                "What they took is not in the cluster afterwards.");
+                "What they took will not be in the recovered cluster.");
 
         assertThat(judge.violations()).isEmpty();
     }

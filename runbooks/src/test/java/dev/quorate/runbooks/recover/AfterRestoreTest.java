@@ -238,8 +238,9 @@ class AfterRestoreTest {
 
             assertThat(bot.answer("alice", "preview " + RESTORE))
                     .contains(
-                            "/var/lib/etcd2/member.old on 10.0.1.1 has revision 5000000000", "jump ahead to 6000000000")
-                    .doesNotContain("still has data");
+                            "/var/lib/etcd2/member.old on 10.0.1.1 has revision 5000000000",
+                            "restored cluster to 6000000000")
+                    .doesNotContain("may be newer than the snapshot");
         }
     }
 

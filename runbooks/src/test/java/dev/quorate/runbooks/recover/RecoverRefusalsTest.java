@@ -68,7 +68,7 @@ class RecoverRefusalsTest {
                         "a host that is not lost",
                         FROM + " lost 10.0.1.2",
                         lone(),
-                        "10.0.1.2 is named after `lost`, but its host answers me"),
+                        "You listed 10.0.1.2 as `lost`, but I can reach it"),
                 no("a host of nobody's", FROM + " lost 10.0.1.9", lone(), "it is not in this cluster"),
                 no(
                         "a lost host whose etcd answers",
@@ -80,8 +80,8 @@ class RecoverRefusalsTest {
 
     private static Stream<Refused> who() {
         return Stream.of(
-                no("an unknown word", "recover cluster from node9", lone(), "names no host"),
-                no("a host without data", "recover cluster from 10.0.1.2", lone(), "10.0.1.2 holds no data"),
+                no("an unknown word", "recover cluster from node9", lone(), "matches no host"),
+                no("a host without data", "recover cluster from 10.0.1.2", lone(), "10.0.1.2 has no etcd data"),
                 no(
                         "no data anywhere",
                         FROM,
@@ -92,7 +92,7 @@ class RecoverRefusalsTest {
                         "recover cluster from 10.0.1.2",
                         lone().host(2, host -> holds(host, new HostView.WalIdentity(Scene.id(2), Scene.CLUSTER)))
                                 .host(2, host -> host.end = Optional.of(new LogEnd(0, 0, 0, 9, false))),
-                        "10.0.1.2 holds no data"));
+                        "10.0.1.2 has no etcd data"));
     }
 
     private static Stream<Refused> whole() {
@@ -101,7 +101,7 @@ class RecoverRefusalsTest {
                         "members that run and do not find each other",
                         FROM,
                         SceneFactory.OLD.of(3).silent(1).silent(2).silent(3),
-                        "3 of 3 members have their data and are started"),
+                        "3 of 3 members have their data and have been started"),
                 no(
                         "members that systemd starts in vain and whose logs are whole",
                         FROM,
@@ -109,7 +109,7 @@ class RecoverRefusalsTest {
                                 .stopped(3)
                                 .host(2, SceneHost::crashLoops)
                                 .host(3, SceneHost::crashLoops),
-                        "2 of 3 members have their data and are started"));
+                        "2 of 3 members have their data and have been started"));
     }
 
     private static Stream<Refused> logs() {
@@ -118,7 +118,7 @@ class RecoverRefusalsTest {
                         "a log of another cluster",
                         FROM,
                         lone().host(2, host -> holds(host, new HostView.WalIdentity(Scene.id(2), new ClusterId(77)))),
-                        "logs of different clusters"),
+                        "data of different clusters"),
                 no(
                         "one member's log on two hosts",
                         FROM,
@@ -143,7 +143,7 @@ class RecoverRefusalsTest {
                         FROM,
                         lone().host(2, host -> host.freeBytes = 300L << 20)
                                 .host(1, host -> host.memberBytes = (2L << 30) + (128L << 20)),
-                        "300 MiB free. A new member needs 4256 MiB"),
+                        "300 MiB free. A new member needs 4.2 GiB"),
                 onSurvivor(
                         "too little room for the copy of the survivor's data",
                         host -> host.freeBytes = 150L << 20,

@@ -39,7 +39,7 @@ final class UpgradeByRecoveryTest {
             installNewer(bot);
 
             assertThat(bot.refusal("alice", RESTORE + " because of bad data"))
-                    .contains("`abort` could not", "install etcd 3.4");
+                    .contains("`abort` would not be able", "install etcd 3.4");
         }
     }
 

@@ -61,8 +61,8 @@ class HashCostRemarkTest {
     @Test
     void the_card_says_that_writes_wait_while_it_is_compared() {
         assertThat(replacing(300).remarks())
-                .contains("Writes pause while I compare the data: each member in turn reads all 300 MiB in use. That"
-                        + " takes longer on a slow disk.");
+                .contains("Writes pause while I compare the data, because each member in turn reads its whole"
+                        + " database (300 MiB in use). The pause is longer on a slow disk.");
         assertThat(replacing(64).remarks()).noneMatch(remark -> remark.contains("writes wait"));
     }
 }

@@ -150,7 +150,7 @@ class ReplacePlansTest {
         var plan = plan("10.0.1.2", scene.state());
         assertThat(plan.remarks())
                 .anyMatch(remark -> remark.startsWith("strict-reconfig-check is off on 10.0.1.1"))
-                .anyMatch(remark -> remark.equals("The clock of 10.0.1.3 is off by -90000 ms."));
+                .anyMatch(remark -> remark.equals("The clock of 10.0.1.3 is 1 min 30 s off from mine."));
         Golden.matches("replace-strict-check-off", PlanText.of(plan));
     }
 

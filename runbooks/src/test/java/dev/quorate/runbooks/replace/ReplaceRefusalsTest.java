@@ -91,8 +91,8 @@ class ReplaceRefusalsTest {
 
     private static Stream<Case> who() {
         return Stream.of(
-                no("a healthy target", "10.0.1.2", Scene.of(3), "Every voter is healthy"),
-                no("the healthy neighbor of the sick one", "10.0.1.3", dead(), "The one in trouble is 10.0.1.2"),
+                no("a healthy target", "10.0.1.2", Scene.of(3), "All members are healthy"),
+                no("the healthy neighbor of the sick one", "10.0.1.3", dead(), "10.0.1.2 is down."),
                 no("an unknown word", "node9", dead(), "No member has that"),
                 no("half an address", "10.0.1", dead(), "half an address"),
                 no("an ambiguous name", "node2", dead().with(3, "node2", false), "more than one member"),
@@ -112,7 +112,7 @@ class ReplaceRefusalsTest {
                         "10.0.1.2",
                         dead().silent(3, EndpointView.Silence.DENIED, "permission denied"),
                         "refuses my requests"),
-                no("nobody healthy", "10.0.1.1", Scene.of(1).member(1, stranger()), "no healthy voter"),
+                no("nobody healthy", "10.0.1.1", Scene.of(1).member(1, stranger()), "no healthy member"),
                 no("a second voter down", "10.0.1.2", Scene.of(5).silent(2).silent(3), "10.0.1.3 back first"),
                 no("an alarm", "10.0.1.2", dead().alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT), "CORRUPT"),
                 no("a full database", "10.0.1.2", dead().alarm(Scene.id(3), Alarm.Kind.NOSPACE), "NOSPACE"),
@@ -168,7 +168,7 @@ class ReplaceRefusalsTest {
                         "a unit that was guessed by its name",
                         ReplaceRefusalsTest::guessed,
                         "may not be this member's unit"),
-                onHost("no data directory", host -> host.dataKnown = false, "no absolute data directory"),
+                onHost("no data directory", host -> host.dataKnown = false, "do not give an absolute path"),
                 onHost("a full disk", host -> host.freeBytes = 4096, "0 MiB free"),
                 onHost(
                         "another minor version installed",
@@ -203,12 +203,15 @@ class ReplaceRefusalsTest {
                 onHost(
                         "bootstrap flags in a variable",
                         host -> inVariable(host, "--initial-cluster=a=http://10.0.1.1:2380"),
-                        "in a variable that its ExecStart names"),
+                        "in a variable that its ExecStart uses"),
                 onHost(
                         "a configuration file",
                         host -> host.arguments = List.of("/usr/bin/etcd2", "--config-file=/etc/etcd.yml"),
                         "configuration file"),
-                onHost("a name that would need quotes", host -> host.environment.put("ETCD_NAME", "my node"), "quoted"),
+                onHost(
+                        "a name that would need quotes",
+                        host -> host.environment.put("ETCD_NAME", "my node"),
+                        "special characters"),
                 onHost(
                         "bootstrap flags beside a word that no file can hold",
                         host -> host.arguments = List.of("/usr/bin/etcd2", "--a=\u0007", "--discovery=http://d"),

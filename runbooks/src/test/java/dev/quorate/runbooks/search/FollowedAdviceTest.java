@@ -211,7 +211,7 @@ class FollowedAdviceTest {
     /// Only one of two histories can continue: the most advanced one, or the one that a healthy majority lacks. In the
     /// latter case the approver sees both with their numbers.
     private static Disk mustStay(Members members, Plan plan, String line) {
-        return plan.remarks().stream().anyMatch(remark -> remark.contains("is not in the cluster afterwards"))
+        return plan.remarks().stream().anyMatch(remark -> remark.contains("will not be in the recovered cluster"))
                 ? members.disks.get(number(line) - 1)
                 : members.disks.stream()
                         .filter(Disk::isReached)

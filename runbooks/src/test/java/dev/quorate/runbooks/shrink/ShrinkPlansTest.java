@@ -85,7 +85,7 @@ class ShrinkPlansTest {
         var plan = removing("10.0.1.2", SceneFactory.OLD.of(5).silent(2).silent(3));
         assertThat(plan.steps())
                 .extracting(Step::title)
-                .endsWith("Verify that 3 voters are still healthy", "Compare the data of all voters");
+                .endsWith("Verify that 3 members are still healthy", "Compare the data of all members");
         assertThat(plan.steps().getLast().after()).isEqualTo(new DataCheck.SameData(3));
     }
 

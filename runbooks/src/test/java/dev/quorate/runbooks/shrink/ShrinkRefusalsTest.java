@@ -50,7 +50,7 @@ class ShrinkRefusalsTest {
                         "one that nobody asked",
                         "10.0.1.5",
                         SceneFactory.OLD.of(5).silent(1).leads(2).unconfigured(5),
-                        "it may be alive"),
+                        "whether that member is still running"),
                 no("one that others need", "10.0.1.3", SceneFactory.OLD.of(3).silent(2), "would lose quorum"),
                 no(
                         "corrupt data",
@@ -80,7 +80,7 @@ class ShrinkRefusalsTest {
                         host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
                         "the wrong host, the wrong disk or an old copy"),
                 onHost("a masked unit", SceneHost::fenced, "is masked"),
-                onHost("no data directory", host -> host.dataKnown = false, "no absolute data directory"),
+                onHost("no data directory", host -> host.dataKnown = false, "do not give an absolute path"),
                 onHost(
                         "force-new-cluster on another host",
                         host -> host.addDropIn("/etc/systemd/system/etcd2.service.d/98-force-new-cluster.conf", "00"),
