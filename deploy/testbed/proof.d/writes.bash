@@ -37,16 +37,16 @@ give_up_what_no_member_has() {
 
 remarks() { jq -r '.remarks[]' "$work/card.json"; }
 
-card_announces_loss() { [[ $(remarks | sed -E 's/nothing (is|will be) lost|loses nothing|no write is lost//gi') =~ (is|are|be)\ lost|not\ in\ the\ cluster\ afterwards ]]; }
+card_announces_loss() { [[ $(remarks | sed -E 's/nothing (is|will be) lost|loses nothing|no write is lost//gi') =~ (is|are|be)\ lost|not\ be\ in\ the\ recovered\ cluster ]]; }
 
 # What was acknowledged before the snapshot was asked for must be in it, and so must all up to the revision on the card.
 give_up_what_the_snapshot_lacks() {
   local revision
   card_announces_loss || return 0
-  revision=$(remarks | sed -n '/snapshot/ s/[^0-9]*[0-9]* min old, revision \([0-9]*\).*/\1/p' | head -n 1)
+  revision=$(remarks | sed -n '/snapshot/ s/[^0-9]*[0-9]* min old, and has revision \([0-9]*\).*/\1/p' | head -n 1)
   awk -v from="$before_snapshot" -v same="$end_of_snapshot_history" -v to="$outage" -v revision="${revision:-0}" \
     'NR > from && NR <= to && (NR > same || $2 > revision) { print $1 }' "$state/acknowledged" >"$work/after-snapshot"
-  if [[ $(remarks) =~ cannot\ let\ revisions\ jump|revisions\ go\ back ]]; then give_up; else give_up_keys; fi <"$work/after-snapshot"
+  if [[ $(remarks) =~ cannot\ let\ revisions\ jump|revision\ goes\ back ]]; then give_up; else give_up_keys; fi <"$work/after-snapshot"
 }
 
 # Members that came back with empty or old disks serve clients as a cluster of their own, until the plan stops them.

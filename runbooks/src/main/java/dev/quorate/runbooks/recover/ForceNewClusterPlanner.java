@@ -287,10 +287,11 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         jointStartWarning().ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         panicWarning().ifPresent(words -> remarks.add(Remark.Kind.WARNING, words));
         StaleMajority.find(ask, cluster).map(StaleMajority::warning).ifPresent(remarks::add);
-        cluster.unreachedHosts()
-                .forEach(host -> remarks.add(
-                        "You declared " + host.address() + " lost. Never start etcd there with its old data again."));
-        partitionWarning().ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
+
+        partitionWarning()
+                .map(words -> "You declared " + Amounts.list(cluster.unreachedAddresses()) + " lost. " + words
+                        + " Never start etcd there with the old data again.")
+                .ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         cluster.hostsWithoutUnit()
                 .forEach(address -> remarks.add(address + " has no etcd unit, so it will not rejoin the cluster."
                         + " I could not compare its data with the others."));

@@ -102,7 +102,7 @@ class CurePlansTest {
         var plan = start(stop(withoutQuorum(), 1, 41));
 
         assertThat(plan.steps().getLast().after()).isInstanceOf(HostCheck.Runs.class);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("no quorum yet"));
+        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("does not bring the quorum back"));
     }
 
     @Test
@@ -116,7 +116,7 @@ class CurePlansTest {
     static Stream<Refused> cases() {
         var born = Optional.of(new DataTimes(Scene.AT, Optional.of(Scene.AT.minusSeconds(60))));
         return Stream.of(
-                noStart("it runs", SceneFactory.OLD.of(3), "runs on 10.0.1.2 already"),
+                noStart("it runs", SceneFactory.OLD.of(3), "is already running on 10.0.1.2"),
                 noStart("it is wiped", SceneFactory.OLD.dead(3, 2), "holds no data"),
                 noStart("it began anew under its old id", stop(stopped(), 2, 1), "is empty"),
                 noStart("it is ahead", stop(stopped(), 2, 90), "`recover cluster from 10.0.1.2`"),
@@ -162,9 +162,12 @@ class CurePlansTest {
                         "may have begun empty"),
                 noMount("nothing is unmounted", stopped(), "Neither /etc/fstab"),
                 noMount("the device is gone", unmounted(SceneFactory.OLD.dead(3, 2), false), "no such device"),
-                noMount("it serves from the folder below", unmounted(SceneFactory.OLD.of(3), true), "would hide it"),
-                noMount("it has served from the folder below", unmounted(stopped(), true), "would hide it"),
-                Refused.no("the owner is right", new FixOwner(), "fix owner on 10.0.1.2", stopped(), "I see no file"),
+                noMount(
+                        "it serves from the folder below",
+                        unmounted(SceneFactory.OLD.of(3), true),
+                        "would hide that data"),
+                noMount("it has served from the folder below", unmounted(stopped(), true), "would hide that data"),
+                Refused.no("the owner is right", new FixOwner(), "fix owner on 10.0.1.2", stopped(), "I found no file"),
                 Refused.no(
                         "it serves",
                         new FixOwner(),
@@ -175,7 +178,7 @@ class CurePlansTest {
                 noMove("it is down", "10.0.1.2", stopped(), "not healthy"),
                 noMove("it is a learner", "10.0.1.4", SceneFactory.OLD.of(3).learner(4), "only a voter"),
                 noUrl("the URL is right", SceneFactory.OLD.of(3), "both say"),
-                noUrl("it is a learner", listedAt(Scene.client(2), true), "make it a voter"),
+                noUrl("it is a learner", listedAt(Scene.client(2), true), "turn it into a voter"),
                 noUrl(
                         "its host has no data",
                         listedAt(Scene.client(2), false).silent(2).host(2, SceneHost::wiped),

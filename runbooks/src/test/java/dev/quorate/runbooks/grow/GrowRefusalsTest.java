@@ -57,7 +57,7 @@ class GrowRefusalsTest {
     private static Stream<Refused> who() {
         return Stream.of(
                 Refused.no("a member", PROMOTE, "promote proxy 10.0.1.2", proxy(), "10.0.1.2 is already a member"),
-                add("one that was added and never started", spare().unstarted(4), "added and never started"),
+                add("one that was added and never started", spare().unstarted(4), "added, but has never started"),
                 Refused.no(
                         "a name that is taken",
                         ADD,
@@ -105,7 +105,7 @@ class GrowRefusalsTest {
                         "mask has no effect"),
                 onSpare("a unit that needs a reload", host -> host.needsReload = true, "has not read them yet"),
                 onSpare("no data directory", host -> host.dataKnown = false, "do not give an absolute path"),
-                onSpare("a full disk", host -> host.freeBytes = 4096, "0 MiB free"),
+                onSpare("a full disk", host -> host.freeBytes = 4096, "4 KiB free"),
                 onSpare(
                         "another minor version installed",
                         host -> host.installed = Optional.of(new Version(3, 5, 16)),
@@ -178,7 +178,7 @@ class GrowRefusalsTest {
                 onProxy(
                         "a name that would need quotes",
                         host -> host.environment.put("ETCD_NAME", "my node"),
-                        "quoted"));
+                        "special characters"));
     }
 
     @ParameterizedTest(name = "{0} is refused")

@@ -47,7 +47,7 @@ final class ManualProcedureTest {
                         "Another tool made this snapshot",
                         "may lack data that `held.db` has",
                         "`restore cluster from further.db` may lose less",
-                        "These steps do it by hand");
+                        "You can do it by hand");
     }
 
     @Test

@@ -110,7 +110,7 @@ class EverywhereTest {
                             .text())
                     .contains("is degraded", both, "\n  recover cluster from 10.0.1.1\n");
             assertThat(recovering(scene, 1).steps())
-                    .anyMatch(step -> step.title().endsWith("on 10.0.1.1 as a cluster of one"));
+                    .anyMatch(step -> step.title().endsWith("on 10.0.1.1 as a one-member cluster"));
         }
     }
 
@@ -125,16 +125,16 @@ class EverywhereTest {
                 .host(2, EverywhereTest::empty)
                 .host(3, EverywhereTest::empty);
         var plan = recovering(scene, 1);
-        assertThat(plan.steps()).anyMatch(step -> step.title().endsWith("on 10.0.1.1 as a cluster of one"));
+        assertThat(plan.steps()).anyMatch(step -> step.title().endsWith("on 10.0.1.1 as a one-member cluster"));
         assertThat(plan.steps())
                 .extracting(step -> step.title())
-                .contains("Compare the data of all voters")
+                .contains("Compare the data of all members")
                 .filteredOn(title -> title.startsWith("Disable "))
                 .hasSize(2);
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.2", scene)
                         .refusal()
                         .text())
-                .contains("10.0.1.1 holds more than 10.0.1.2: revision 298");
+                .contains("10.0.1.1 has newer data than 10.0.1.2: revision 298");
     }
 
     /// The learner was added before the power failed, and was in sync.
@@ -161,7 +161,9 @@ class EverywhereTest {
         assertThat(plan.actions(Action.StartAlone.class).map(Action.StartAlone::host))
                 .containsExactly(Scene.address(4));
         assertThat(plan.actions(Action.SetAside.class)).hasSize(3);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith("WARNING: " + both));
+        assertThat(plan.remarks())
+                .anyMatch(remark ->
+                        remark.startsWith("WARNING: The running members have lost data") && remark.contains(both));
         assertThat(plan.forecast().last().voters()).isEqualTo(4);
     }
 
@@ -180,7 +182,7 @@ class EverywhereTest {
         scene.host(3, SceneHost::wiped);
         assertThat(recovering(scene, 1).steps())
                 .extracting(step -> step.title())
-                .contains("Verify that 2 voters are healthy")
+                .contains("Verify that 2 members are healthy")
                 .filteredOn(title -> title.startsWith("Start "))
                 .hasSize(3);
     }

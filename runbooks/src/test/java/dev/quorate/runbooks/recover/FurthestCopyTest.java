@@ -105,7 +105,7 @@ class FurthestCopyTest {
                 .host(2, SceneHost::wiped)
                 .host(3, host -> host.end = Optional.of(new LogEnd(5, 8, 8, 5, false)));
         assertThat(asking("10.0.1.1", scene).plan().steps().stream().map(Step::title))
-                .contains("Start etcd2.service on 10.0.1.1 as a cluster of one");
+                .contains("Start etcd2.service on 10.0.1.1 as a one-member cluster");
     }
 
     @Test
@@ -117,7 +117,7 @@ class FurthestCopyTest {
                 .startsWith(
                         "Start etcd2.service on 10.0.1.2",
                         "Start etcd2.service on 10.0.1.3",
-                        "Verify that 2 voters are healthy",
+                        "Verify that 2 members are healthy",
                         "Start etcd2.service on 10.0.1.1");
         assertThat(plan.step(4).before()).isEqualTo(new DataCheck.DownWithoutMore(Scene.id(1), Scene.address(1)));
     }
@@ -136,7 +136,7 @@ class FurthestCopyTest {
                         "Stop and mask etcd2.service on 10.0.1.3",
                         "Verify that no other host has newer data",
                         "Back up /var/lib/etcd2/member on 10.0.1.1")
-                .contains("Start etcd2.service on 10.0.1.1 as a cluster of one");
+                .contains("Start etcd2.service on 10.0.1.1 as a one-member cluster");
         assertThat(plan.remarks())
                 .contains("WARNING: the healthy two hold revision 1, 10.0.1.1 has revision 290. I stop the healthy"
                         + " members. All that clients wrote to them since they lost their data is not in the"
@@ -155,7 +155,7 @@ class FurthestCopyTest {
         var scene = SceneFactory.OLD.of(3).leads(2).silent(1).host(1, SceneHost::crashLoops);
         assertThat(asking("10.0.1.1", scene).refusal().text())
                 .contains(
-                        "What 10.0.1.1 holds could not be read.",
+                        "I could not read the data on 10.0.1.1.",
                         "run `systemctl stop etcd2.service` there. Then ask again");
     }
 
@@ -189,8 +189,8 @@ class FurthestCopyTest {
     void nobody_recovers_from_the_one_that_has_less() {
         assertThat(asking("10.0.1.2", allStoppedTwoEmpty()).refusal().text())
                 .contains(
-                        "10.0.1.1 holds more than 10.0.1.2: revision 290, log index 299, against revision 1, log index"
-                                + " 8.",
+                        "10.0.1.1 has newer data than 10.0.1.2: revision 290, log index 299, compared with revision 1,"
+                                + " log index 8.",
                         "Ask `recover cluster from 10.0.1.1`.");
     }
 
@@ -209,9 +209,10 @@ class FurthestCopyTest {
             scene = RecoverPlansTest.gone(scene.silent(number), number);
         }
         var lost = " lost 10.0.1.3,10.0.1.4,10.0.1.5";
-        assertThat(asking("10.0.1.1" + lost, scene).refusal().text()).contains("10.0.1.2 holds more than 10.0.1.1: ");
+        assertThat(asking("10.0.1.1" + lost, scene).refusal().text())
+                .contains("10.0.1.2 has newer data than 10.0.1.1: ");
         assertThat(remarks(asking("10.0.1.2" + lost, scene).plan()))
-                .contains("most data first: 10.0.1.2 (")
+                .contains("newest first: 10.0.1.2 has")
                 .contains("WARNING: If 10.0.1.3, 10.0.1.4, 10.0.1.5 are only cut off by the network, they are the"
                         + " majority and still serve. This plan throws them out");
     }

@@ -123,7 +123,7 @@ class RecoverRefusalsTest {
                         "one member's log on two hosts",
                         FROM,
                         lone().host(2, host -> holds(host, new HostView.WalIdentity(Scene.id(1), Scene.CLUSTER))),
-                        "More than one host holds the log of member"));
+                        "More than one host holds the data of member"));
     }
 
     private static Stream<Refused> hosts() {
@@ -137,7 +137,7 @@ class RecoverRefusalsTest {
                         "a full disk on one that is to join",
                         FROM,
                         lone().host(3, host -> host.freeBytes = 4096),
-                        "0 MiB free"),
+                        "4 KiB free"),
                 no(
                         "too little room for the survivor's database",
                         FROM,
@@ -183,7 +183,7 @@ class RecoverRefusalsTest {
                         "a name that would need quotes on one that is to join",
                         FROM,
                         lone().host(3, host -> host.environment.put("ETCD_NAME", "my node")),
-                        "quoted"));
+                        "special characters"));
     }
 
     @ParameterizedTest(name = "{0} is refused")

@@ -108,7 +108,7 @@ class RestoreTest {
                         LATEST + " lost 10.0.1.3",
                         RecoverPlansTest.gone(SceneFactory.OLD.of(3), 3).snapshot(snapshot(20_512)),
                         "I could not stop"),
-                no("no snapshot at all", LATEST, SceneFactory.OLD.loneSurvivor(3), "I have none at all"),
+                no("no snapshot at all", LATEST, SceneFactory.OLD.loneSurvivor(3), "I have no snapshots of it at all"),
                 no(
                         "a snapshot that is not there",
                         "restore cluster from other.db",
@@ -128,7 +128,7 @@ class RestoreTest {
                         "a lost host that answers",
                         LATEST + " lost 10.0.1.3",
                         lost(SceneFactory.OLD),
-                        "answers me over SSH"),
+                        "I can reach it over SSH"),
                 no(
                         "a host without the tool that restores",
                         LATEST,
@@ -141,7 +141,7 @@ class RestoreTest {
                         lost(SceneFactory.OLD)
                                 .host(1, host -> host.freeBytes = 300L << 20)
                                 .snapshot(snapshot(2L << 30)),
-                        "300 MiB free. A new member needs 4256 MiB"),
+                        "300 MiB free. A new member needs 4.2 GiB"),
                 no(
                         "an earlier attempt's force-new-cluster",
                         LATEST,
@@ -185,7 +185,8 @@ class RestoreTest {
                         "has revision 40",
                         "I stop the members that serve now",
                         "Nothing can be written from step");
-        assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith("Revisions jump ahead to 1000005000"));
+        assertThat(plan.remarks())
+                .anyMatch(remark -> remark.startsWith("I raise the revision of the restored cluster to 1000005000"));
     }
 
     /// The restore's card names the id of a cluster that was never created.
@@ -266,7 +267,7 @@ class RestoreTest {
 
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ");
             assertThat(bot.cluster.members()).hasSize(left);
-            assertThat(bot.chat.told().get(told).notice().text()).contains("You named 10.0.1.3 as lost");
+            assertThat(bot.chat.told().get(told).notice().text()).contains("You declared 10.0.1.3 lost");
         }
     }
 

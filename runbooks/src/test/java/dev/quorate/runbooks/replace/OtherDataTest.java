@@ -104,7 +104,7 @@ class OtherDataTest {
             bot.cluster.corrupt(3);
             bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
             assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
-                    .contains("answers and votes", "10.0.1.3 holds different data");
+                    .contains("is up and voting", "10.0.1.3 holds different data");
             assertThat(bot.refusal("alice", "remove member 10.0.1.2"))
                     .contains("The alarm CORRUPT is raised on the whole cluster", "Ask me:\n`replace member 10.0.1.3`");
         }

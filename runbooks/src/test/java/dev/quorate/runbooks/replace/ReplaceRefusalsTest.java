@@ -169,7 +169,7 @@ class ReplaceRefusalsTest {
                         ReplaceRefusalsTest::guessed,
                         "may not be this member's unit"),
                 onHost("no data directory", host -> host.dataKnown = false, "do not give an absolute path"),
-                onHost("a full disk", host -> host.freeBytes = 4096, "0 MiB free"),
+                onHost("a full disk", host -> host.freeBytes = 4096, "4 KiB free"),
                 onHost(
                         "another minor version installed",
                         host -> host.installed = Optional.of(new Version(3, 5, 30)),

@@ -22,10 +22,10 @@ class UniqueDataTest {
             "10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1, 10.0.1.1 has"
                     + " revision 298 (last written 01:32 UTC).";
     private static final String INSTEAD =
-            "Do not start etcd there: `systemctl stop etcd2.service` ends its restarts. A recovery brings its data"
-                    + " back. Ask me:\n"
+            "Do not start etcd there, and run `systemctl stop etcd2.service` there so that systemd stops restarting"
+                    + " it. A recovery brings its data back. Ask me:\n"
                     + "`recover cluster from 10.0.1.1`\n"
-                    + "To give that data up instead, move /var/lib/etcd2/member away yourself and ask again.";
+                    + "To discard that data instead, move /var/lib/etcd2/member away yourself and ask again.";
 
     private static Scene twoCameBackEmpty() {
         return Scene.of(3)
@@ -95,7 +95,7 @@ class UniqueDataTest {
                         .plan()
                         .remarks())
                 .contains("The log on 10.0.1.2 is intact and the cluster has all of it. If etcd was only stopped,"
-                        + " `systemctl restart etcd2.service` there may be enough, and costs nothing.");
+                        + " `systemctl restart etcd2.service` on that host may be enough, and loses no data.");
     }
 
     @Test
@@ -118,7 +118,7 @@ class UniqueDataTest {
                                 .plan()
                                 .remarks()))
                 .contains("I cannot confirm that the cluster has the last writes of 10.0.1.2 (revision 20)")
-                .doesNotContain("has all of it", "costs nothing");
+                .doesNotContain("has all of its writes", "loses no data");
     }
 
     @Test
@@ -142,8 +142,8 @@ class UniqueDataTest {
                         .plan()
                         .remarks())
                 .noneMatch(remark -> remark.contains("costs nothing"))
-                .anyMatch(remark -> remark.startsWith("etcd exits at each start, and its log ends at index 20. ")
-                        && remark.contains("do not start it again"));
+                .anyMatch(remark -> remark.startsWith("etcd on 10.0.1.2 is in a crash loop. ")
+                        && remark.contains("do not start etcd from that copy"));
     }
 
     /// The cluster was founded again, and clients have since written more than the old one held. Its hosts do not
