@@ -24,7 +24,7 @@ class SecondGenerationTroubleTest {
             bot.interceptor.before("Start", () -> bot.cluster.breakEtcd(2));
             bot.runs("recover cluster from 10.0.1.1");
             assertThat(bot.outcome().text())
-                    .startsWith("needs a person: step 18 failed: ")
+                    .containsPattern("^needs a person: step 18 \\(.*\\) failed: ")
                     .contains("no endpoint can read from a quorum", "say `retry`.");
             bot.cluster.repairEtcd(2);
             var told = bot.told();
@@ -42,7 +42,8 @@ class SecondGenerationTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Steps 1 to 18 were not undone", "First ask `health`");
+            assertThat(bot.outcomeAfter(told).text())
+                    .contains("I did not undo steps 1 to 18", "check the cluster with `health`");
             bot.cluster.repairEtcd(2);
             assertThat(bot.answer("bob", "health")).contains("2 of 2 members");
         }

@@ -101,7 +101,7 @@ public final class ApprovalEligibility {
             case ASKER -> VoteRefusals.selfApproval(request, yes.person());
             case OUTSIDER -> VoteRefusals.notInGroup(request, yes.person());
             case IN_DOUBT -> now.doubt().flatMap(VoteRefusals::refusedByChat);
-            case UNREAD -> VoteRefusals.planNotFullyShown(request, now.unread().orElse("nobody knows why"));
+            case UNREAD -> VoteRefusals.planNotFullyShown(request, now.unread().orElse("the reason is unknown"));
         };
     }
 

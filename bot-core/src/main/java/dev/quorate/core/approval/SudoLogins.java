@@ -37,7 +37,7 @@ public final class SudoLogins {
                 .filter(other -> !other.getKey().equals(person)
                         && originalLogin(other.getValue()).equals(login))
                 .findFirst()
-                .map(other -> "The login " + login + " has already spoken as " + other.getKey()
-                        + " for this plan. One login is one person.");
+                .map(other -> "The login " + login + " has already acted as " + other.getKey()
+                        + " on this plan. One login counts as one person.");
     }
 }

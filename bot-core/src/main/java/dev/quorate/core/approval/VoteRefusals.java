@@ -42,7 +42,7 @@ final class VoteRefusals {
         return refuse(
                 person.equals(asker)
                         ? asker + " asked for this plan, and nobody can approve their own plan."
-                        : person + " speaks from an account of " + asker
+                        : person + " is using an account of " + asker
                                 + ", who asked for this plan. Nobody can approve their own plan.",
                 "Get somebody else in " + request.rule().groupNames() + " to say `approve " + shortDigest(request)
                         + "`.");
@@ -81,7 +81,7 @@ final class VoteRefusals {
     }
 
     static Optional<Refusal> votedAlready(String person) {
-        return refuse(person + " has voted already.", "Another person is needed.");
+        return refuse(person + " has voted already.", "Another person must approve the plan.");
     }
 
     static Optional<Refusal> wrongClusterNamed(Request request, List<Vote> countedVotes, ClusterName named) {
@@ -96,13 +96,14 @@ final class VoteRefusals {
 
     static Optional<Refusal> approvalWithoutReason(Request request, List<Vote> countedVotes) {
         return refuse(
-                "A " + request.plan().risk().word() + " plan needs a reason on record, and the request gave none.",
+                "A " + request.plan().risk().word()
+                        + " plan needs a reason for the audit record, and the request gave none.",
                 "Say `" + ApprovalDecision.approveCommand(request, countedVotes) + "`.");
     }
 
     static Optional<Refusal> clusterNameMissing(Request request, List<Vote> countedVotes) {
         return refuse(
-                "A " + request.plan().risk().word() + " plan is approved by typing the cluster's name.",
+                "A " + request.plan().risk().word() + " plan can only be approved together with the cluster's name.",
                 "Say `" + ApprovalDecision.approveCommand(request, countedVotes) + "`, if "
                         + request.plan().ask().cluster() + " is what you mean.");
     }
@@ -120,13 +121,14 @@ final class VoteRefusals {
 
     static String describeMissingConsent(Request request, PlanSupporters support) {
         var people = support.people().keySet();
-        return "Nothing has been changed yet, and right now "
+        return "Nothing has been changed yet. To continue, " + (request.rule().approvals() + 1)
+                + " people must agree, including " + request.rule().approvals() + " from "
+                + request.rule().groupNames()
+                + " other than " + request.asker() + ". So far, "
                 + (people.isEmpty()
-                        ? "nobody is"
-                        : "only " + String.join(", ", people) + " " + Amounts.plural(people.size(), "is", "are"))
-                + " for it. It takes " + (request.rule().approvals() + 1) + " people, "
-                + request.rule().approvals()
-                + " of them of " + request.rule().groupNames() + " and not " + request.asker() + ".";
+                        ? "nobody agrees"
+                        : "only " + Amounts.list(people) + Amounts.plural(people.size(), " agrees", " agree"))
+                + ".";
     }
 
     /// Ends the text with one full stop.

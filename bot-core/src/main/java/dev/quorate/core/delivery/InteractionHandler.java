@@ -11,17 +11,22 @@ import org.slf4j.LoggerFactory;
 
 /// Handles clicks, commands and forms, which a chat delivers once and wants acknowledged within three seconds. It does
 /// not wait for a slow store. If the store fails, it notifies the user directly, without the outbox.
+///
+/// A typed message is passed on directly. Its answer belongs where it was typed, and not with an earlier click.
 public record InteractionHandler<M>(
         MessageHandler handler, ChatClient<M> client, ChatRenderer<M> rendering, ChatDialect dialect)
         implements MessageHandler {
     public static final String STORE_FAILED_REPLY =
-            "I could not keep this: my store failed. Ask `status`, then say it again.";
+            "I could not save your command, because my database failed. Ask `status` to see whether it took effect."
+                    + " If not, say it again.";
     private static final Logger LOG = LoggerFactory.getLogger(InteractionHandler.class);
     static final Duration HANDLER_TIMEOUT = Duration.ofSeconds(1);
 
     @Override
     public void handle(IncomingMessage incoming) {
-        if (!incoming.delivery().orElse("").matches("(click|cmd|view|form)/.*")) {
+        if (!incoming.isInteraction()) {
+            client.forgetInteraction(
+                    incoming.place().channel(), incoming.account().id());
             handler.handle(incoming);
             return;
         }

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class PostedPlanChecker {
     private static final Logger LOG = LoggerFactory.getLogger(PostedPlanChecker.class);
 
-    private static final Optional<String> REPOSTING_REASON = Optional.of("it is gone, and I am posting it again");
+    private static final Optional<String> REPOSTING_REASON =
+            Optional.of("the message was deleted, and I am posting it again");
 
     /// Votes within this time share one check, because chats limit the rate of requests.
     private static final Duration CHECK_TTL = Duration.ofSeconds(10);
@@ -78,12 +79,13 @@ public final class PostedPlanChecker {
     public Optional<String> whyUnreadable(RunId run) {
         var card = ChannelMetadata.findMessage(store.outbox(), dialect.chat(), ChannelMetadata.cardKey(run));
         if (card.isEmpty()) {
-            return Optional.of("its card is on its way");
+            return Optional.of("its card has not been posted yet");
         }
         return switch (PlanVisibility.load(store.outbox(), dialect.chat(), run)) {
-            case PlanVisibility.Nowhere _ -> Optional.of("its card shows only a part, and the rest is on its way");
+            case PlanVisibility.Nowhere _ ->
+                Optional.of("its card shows only a part, and the rest has not been posted yet");
             case PlanVisibility.FileSent _ ->
-                Optional.of(dialect.name() + " took the file with all of it and does not show it yet");
+                Optional.of(dialect.name() + " does not show the file with the whole plan yet");
             case PlanVisibility.Missing _ -> awaitRepost(run, lastCheckOf(run));
             case PlanVisibility.OnCard _ ->
                 checkMessages(run, card.get(), List.of(card.get().id()));

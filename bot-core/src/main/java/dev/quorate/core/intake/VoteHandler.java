@@ -29,8 +29,9 @@ import java.util.function.BiConsumer;
 /// Handles votes on posted plans, one at a time, so that two final votes cannot both start a run. Each vote is
 /// recorded before it has any effect, and each refusal is recorded once with its reason.
 ///
-/// Where the vote was cast, only the voter sees a refusal. Terminals and the run's other chats see who tried what. A
-/// vote that matches no plan gets an answer but creates no event.
+/// A typed vote is refused where it was typed, for all who have read it. Only the voter sees the refusal of a click.
+/// Terminals and the run's other chats see who tried what. A vote that matches no plan gets an answer but creates no
+/// event.
 public record VoteHandler(
         RoomDirectory rooms,
         DuplicateClusterGuard duplicates,
@@ -49,7 +50,7 @@ public record VoteHandler(
             duplicates.compareWithOthers(rooms.findQueue(plan.ask().cluster()).orElseThrow(), plan.fingerprint());
         }
         var facts = run.map(plan -> approvers.collectFacts(plan, rooms.roomsOf(plan), incoming))
-                .orElseGet(() -> approvers.collectFacts(incoming, Optional.of("its card is on its way")));
+                .orElseGet(() -> approvers.collectFacts(incoming, Optional.of("its card has not been posted yet")));
         approve(incoming, said, facts);
     }
 
@@ -90,11 +91,11 @@ public record VoteHandler(
             if (!person.name().equals(progress.request().asker())) {
                 var refusal = new Refusal(
                         "Plan " + said.plan() + " was not withdrawn.",
-                        "Only " + progress.request().asker() + " asked for it.",
+                        "Only " + progress.request().asker() + ", who asked for the plan, can withdraw it.",
                         "Say `deny " + said.plan() + " because ...`.");
                 refuse(incoming, progress, person.name(), refusal);
             } else {
-                closePlan(progress, RunState.DENIED, person.name() + " withdrew the plan.");
+                closePlan(progress, RunState.DENIED, person.name() + " canceled the request. Nothing was changed.");
                 if (!notifier.isRunVisibleAt(progress, incoming.place())) {
                     notifier.answerAsker(incoming, "Plan " + progress.digest() + " is withdrawn.");
                 }
@@ -135,7 +136,7 @@ public record VoteHandler(
         return clock.now().isBefore(request.posted())
                 ? "It was posted at " + Utc.day(request.posted())
                         + ", which is in the future. My clock was set back, so the plan has expired"
-                : (progress.votes().isEmpty() ? "Nobody decided" : "Not enough people approved") + " until "
+                : (progress.votes().isEmpty() ? "Nobody voted" : "Not enough people approved") + " before "
                         + Utc.day(request.expires());
     }
 
@@ -198,7 +199,10 @@ public record VoteHandler(
     }
 
     private void closeAsDenied(RunProgress progress, Vote.No no) {
-        closePlan(progress, RunState.DENIED, no.person() + " denied it: " + Sentences.withFullStop(no.reason()));
+        closePlan(
+                progress,
+                RunState.DENIED,
+                no.person() + " voted against the plan: " + Sentences.withFullStop(no.reason()));
     }
 
     private synchronized void withWaitingPlan(
@@ -209,8 +213,8 @@ public record VoteHandler(
             return;
         }
         if (here.size() != 1) {
-            notifier.refuseToAsker(
-                    incoming, CommandRefusals.unknownPlan(ApprovalEligibility.NOT_COUNTED, digest, here.size()));
+            var refusal = CommandRefusals.unknownPlan(ApprovalEligibility.NOT_COUNTED, digest, here.size());
+            notifier.tell(incoming.place(), new Notice.Refused(refusal, audienceOf(incoming)));
             return;
         }
         var progress = here.getFirst();
@@ -220,7 +224,7 @@ public record VoteHandler(
             var refusal = CommandRefusals.unknownAccount(ApprovalEligibility.NOT_COUNTED, incoming.account());
             refuse(incoming, progress, "", refusal);
         } else if (progress.state() != RunState.WAITING) {
-            var why = "Plan " + progress.digest() + " is " + progress.stateLabel() + " already.";
+            var why = "Plan " + progress.digest() + " has already been approved and started.";
             refuseVote(incoming, progress, person.get(), why, "Ask `status`.");
         } else if (doubt.isPresent()) {
             var refusal = doubt.get();
@@ -240,8 +244,9 @@ public record VoteHandler(
             var why = "Plan " + run.digest().brief() + " is over: " + run.stateLabel() + " at "
                     + Utc.clock(run.updated()) + ".";
             var refusal = new Refusal(ApprovalEligibility.NOT_COUNTED, why, "Say `" + next + "`.");
-            var notice = new Notice.Refused(refusal, Notice.Audience.ASKER);
-            notifier.tellWithButtons(incoming.place(), notice, CommandButton.forCommands(List.of(next)), run.updated());
+            var notice = new Notice.Refused(refusal, audienceOf(incoming));
+            var commands = notice.audience() == Notice.Audience.ASKER ? List.of(next) : List.<String>of();
+            notifier.tellWithButtons(incoming.place(), notice, CommandButton.forCommands(commands), run.updated());
         });
         return over.isPresent();
     }
@@ -255,14 +260,21 @@ public record VoteHandler(
         var found = recorder.findOpenRuns(digest, rooms.clusters(incoming)).stream()
                 .findFirst()
                 .or(() -> recorder.findNewestRun(digest, rooms.clusters(incoming)));
-        var counted = found.stream()
-                .filter(run -> run.state() == RunState.RUNNING || run.state() == RunState.DONE)
-                .flatMap(run -> run.votes().stream())
-                .anyMatch(vote -> vote instanceof Vote.Yes && vote.account().equals(account));
-        if (counted) {
-            notifier.answerAsker(incoming, "Yes, your approval is counted.");
-        }
-        return counted;
+        var approved = found.filter(run -> run.state() == RunState.RUNNING || run.state() == RunState.DONE)
+                .filter(run -> Vote.approvals(run.votes()).stream()
+                        .anyMatch(vote -> vote.account().equals(account)));
+        approved.ifPresent(run -> {
+            var answer = new Notice.Answered(describeRepeatVote(run), audienceOf(incoming));
+            notifier.tell(incoming.place(), answer, List.of(run.updated()));
+        });
+        return approved.isPresent();
+    }
+
+    private static String describeRepeatVote(RunProgress run) {
+        return run.state().isOver()
+                ? "This run is over: plan " + run.digest().brief() + " finished at " + Utc.clock(run.updated())
+                        + ". Your earlier approval was counted, and nothing runs again."
+                : "Your approval is already counted, and plan " + run.digest().brief() + " is running.";
     }
 
     private void castVote(
@@ -327,8 +339,15 @@ public record VoteHandler(
         if (recorder.appendIfOpen(progress.run(), event).isEmpty()
                 || !notifier.isLive(incoming.place())
                 || !progress.places().contains(incoming.place())) {
-            var answer = new Notice.Refused(refusal, Notice.Audience.ASKER);
+            var answer = new Notice.Refused(refusal, audienceOf(incoming));
             notifier.tell(incoming.place(), answer, List.of(progress.request().expires()));
         }
+    }
+
+    /// A vote that everybody has read in a chat must not stand there unanswered.
+    private static Notice.Audience audienceOf(IncomingMessage incoming) {
+        return incoming.delivery().isPresent() && !incoming.isInteraction()
+                ? Notice.Audience.ROOM
+                : Notice.Audience.ASKER;
     }
 }

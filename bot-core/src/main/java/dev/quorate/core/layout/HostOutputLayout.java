@@ -22,6 +22,20 @@ public final class HostOutputLayout {
     private static final int MAX_ERRORS = 6;
     private static final Pattern ERROR_PATTERN =
             Pattern.compile("\"level\":\"(error|fatal|panic)\"| [EC] \\| |^panic: |Failed (to|with) |status=[1-9]");
+    /// What a healthy etcd logs whenever it starts, stops or joins, in the words of 3.4 and of later versions.
+    private static final Pattern EXPECTED_PATTERN = Pattern.compile(String.join(
+            "|",
+            "failed to find (member \\p{XDigit}+|remote peer) in cluster",
+            "this is strongly discouraged!",
+            "simple token is not cryptographically signed",
+            "Running http and grpc server on single port",
+            "failed to detect default host",
+            "Deprecated '--logger=capnslog' flag",
+            "lost (the )?TCP streaming connection with",
+            "became inactive \\(message send to peer failed\\)",
+            "failed to read \\p{XDigit}+ on stream [\\w ]+ \\(context canceled\\)"));
+
+    private static final Pattern FATAL_PATTERN = Pattern.compile("\"level\":\"(fatal|panic)\"| C \\| |^panic: ");
     private static final int TAIL_LINES = 4;
     private static final int MAX_LIVE_CHARS = 2_600;
     private static final int OMISSION_NOTE_CHARS = 60;
@@ -58,14 +72,15 @@ public final class HostOutputLayout {
                 groupSimilar(some.stream().filter(HostOutputLayout::isError).toList());
         shown.addAll(errors.stream().limit(MAX_ERRORS).toList());
         var others = groupSimilar(some.reversed().stream()
-                        .filter(line -> !isError(line) && !OutputGapMarker.isMarker(line))
+                        .filter(line -> !isError(line) && !isExpected(line) && !OutputGapMarker.isMarker(line))
                         .toList())
                 .reversed();
         var hasErrors = !errors.isEmpty();
         shown.addAll(takeLast(others, TAIL_LINES, limits.output()));
         var heading = heading(about) + ": " + Amounts.count(total, "line") + ", all in the file "
                 + fileName(about) + "."
-                + (hasErrors ? " Errors first:" : total > shown.size() ? " The last ones:" : "");
+                + (some.stream().anyMatch(HostOutputLayout::isExpected) ? " Routine warnings are left out here." : "")
+                + (hasErrors ? " Errors first:" : total > shown.size() && !shown.isEmpty() ? " The last ones:" : "");
         return MessageLayout.ofHostOutput(heading(heading), takeFitting(shown, limits.output()), Optional.empty());
     }
 
@@ -82,8 +97,16 @@ public final class HostOutputLayout {
 
     /// Decides by the levels of etcd's two log formats, and systemd's words for a failure.
     public static boolean isError(String line) {
-        return ERROR_PATTERN
-                .matcher(line)
+        return matches(ERROR_PATTERN, line) && !isExpected(line);
+    }
+
+    /// Whether the line only sounds like a fault.
+    static boolean isExpected(String line) {
+        return matches(EXPECTED_PATTERN, line) && !matches(FATAL_PATTERN, line);
+    }
+
+    private static boolean matches(Pattern pattern, String line) {
+        return pattern.matcher(line)
                 .region(0, Math.min(MAX_LINE_CHARS, line.length()))
                 .find();
     }
@@ -155,7 +178,8 @@ public final class HostOutputLayout {
     }
 
     private static Line withGutter(String line) {
-        return Line.of("| " + TextEscaper.truncate(TextEscaper.escapeForChat(line), MAX_LINE_CHARS));
+        return Line.of("| " + TextEscaper.truncate(TextEscaper.escapeForChat(line), MAX_LINE_CHARS)
+                + (isExpected(line) ? " (harmless)" : ""));
     }
 
     private static String heading(Notice.HostLines about) {

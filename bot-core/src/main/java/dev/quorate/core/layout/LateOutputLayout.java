@@ -28,7 +28,10 @@ public final class LateOutputLayout {
         var heading = title(journals) + ", posted late: " + Amounts.count(total, "line") + " in "
                 + Amounts.count(journals.size(), "journal") + ", all in the file " + textAttachment.fileName() + ".";
         var shown = HostOutputLayout.headAndTail(
-                lines.stream().map(LateOutputLayout::truncatedLine).toList(),
+                lines.stream()
+                        .filter(line -> !HostOutputLayout.isExpected(line))
+                        .map(LateOutputLayout::truncatedLine)
+                        .toList(),
                 0,
                 HEAD_LINES,
                 TAIL_LINES,

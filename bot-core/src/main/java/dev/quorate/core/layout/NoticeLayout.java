@@ -13,7 +13,13 @@ import java.util.stream.Stream;
 /// Lays out each kind of notice for a thread. Host output is kept separate: a host's lines never share a message with
 /// a state.
 public final class NoticeLayout {
-    private static final int MAX_LINES = 4;
+    /// So many lines always fit a message, whatever their length.
+    private static final int MIN_LINES = 4;
+
+    private static final int MAX_LINES = 20;
+
+    /// The part of a message that is kept free for mentions and markup.
+    private static final int RESERVED_CHARS = 400;
 
     private NoticeLayout() {}
 
@@ -86,7 +92,7 @@ public final class NoticeLayout {
     /// Drops the prefix `health: ` that the core adds, because the heading already says it.
     private static MessageLayout layOutHealth(Notice.HealthSeen seen, MessageSizeLimits limits) {
         var text = seen.text().startsWith("health: ") ? seen.text().substring("health: ".length()) : seen.text();
-        return layOutText(seen.healthy() ? "All voters are healthy" : "Health is not good", text, limits);
+        return layOutText(seen.healthy() ? "All members are healthy" : "The cluster is not healthy", text, limits);
     }
 
     private static Line voteLine(Notice.VoteCast vote) {
@@ -96,18 +102,21 @@ public final class NoticeLayout {
         return line.andWithBackticks(vote.text());
     }
 
-    /// Returns `Verified: step 3 of 14: ...`. A word replaces the symbol that the core puts before the step.
+    /// Returns `Verified: step 3 of 14: ...`, where a word replaces the symbol that the core puts before the step. A
+    /// line without a symbol is a whole sentence, and needs no word.
     private static Line stepLine(Notice.StepChanged step) {
-        var from = step.text().indexOf(step.mark().toString());
-        var text = from < 0 ? step.text().strip() : step.text().substring(from);
-        return Line.bold(stepStateLabel(step.state()) + ": ").andWithBackticks(text);
+        var symbol = step.state().symbol();
+        return step.text().startsWith(symbol)
+                ? Line.bold(stepStateLabel(step.state()) + ": ")
+                        .andWithBackticks(step.text().substring(symbol.length()))
+                : Line.of("").andWithBackticks(step.text());
     }
 
     private static String stepStateLabel(Notice.StepState state) {
         return switch (state) {
-            case STARTED -> "Begun";
+            case STARTED -> "Started";
             case ACTED -> "Answered";
-            case DEFERRED -> "Put off";
+            case DEFERRED -> "Delayed";
             case UNKNOWN -> "Unknown";
             case NOT_DONE -> "Not done";
             case VERIFIED -> "Verified";
@@ -129,10 +138,14 @@ public final class NoticeLayout {
 
     /// What is cut may be what somebody has to do, so all of it follows as a file.
     private static MessageLayout layOutLines(List<Line> lines, MessageSizeLimits limits) {
-        var kept = lines.stream()
+        var kept = new ArrayList<Line>();
+        lines.stream()
                 .limit(MAX_LINES)
                 .map(line -> line.truncate(limits.line()))
-                .toList();
+                .forEach(kept::add);
+        while (kept.size() > MIN_LINES && Line.countCharacters(kept) > limits.message() - RESERVED_CHARS) {
+            kept.removeLast();
+        }
         var file = kept.equals(lines) ? Optional.<TextAttachment>empty() : Optional.of(asAttachment(lines));
         return new MessageLayout(kept, List.of(), false, file);
     }

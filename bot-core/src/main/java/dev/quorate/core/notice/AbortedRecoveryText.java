@@ -27,8 +27,8 @@ final class AbortedRecoveryText {
         var start = startAloneActionAt(progress, number).orElseThrow();
         return progress.left().contains(number + 1)
                 ? " " + start.host()
-                        + " keeps its data, but force-new-cluster may still be set there. Add no member until it is"
-                        + " gone. To find my drop-in, run `systemctl cat "
+                        + " keeps its data, but force-new-cluster may still be set there. Do not add a member until"
+                        + " that setting is removed. To find the drop-in that sets it, run `systemctl cat "
                         + start.unit() + "` there."
                 : " " + start.host() + " keeps running alone with all its data, without force-new-cluster.";
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The final message of a completed run: the result in one line, and what is left to do in a second one.
 public final class CompletedRunText {
@@ -33,13 +34,13 @@ public final class CompletedRunText {
                 .toList();
         var quorum = verified.isEmpty() || verified.getLast().seen().isSplit()
                 ? ""
-                : " Now " + verified.getLast().quorum().words() + ".";
-        var again = " For the plan that you asked for, say `ask again "
+                : " Now " + HealthText.describeQuorum(verified.getLast().quorum()) + ".";
+        var again = " This was only the preparation. To get the plan that you asked for, say `ask again "
                 + progress.digest().brief() + "`.";
         return Sentences.joinLines(
                 plan.title() + ", in "
                         + Amounts.duration(Duration.between(progress.permitted(), now)) + "."
-                        + DefragmentResultText.of(plan, entries) + quorum,
+                        + DefragmentResultText.of(plan, entries) + quorum + describeComparison(plan),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)
@@ -48,6 +49,13 @@ public final class CompletedRunText {
                         + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)
                         + (plan.onlyClears() ? again : ""));
+    }
+
+    /// Returns a sentence with a leading space, if the finished plan has compared the data after its last change.
+    static String describeComparison(Plan plan) {
+        return IntStream.rangeClosed(1, plan.steps().size()).anyMatch(plan::isLastComparison)
+                ? " All members hold the same data."
+                : "";
     }
 
     private static String listFollowUps(Plan plan) {
@@ -89,7 +97,8 @@ public final class CompletedRunText {
         plan.leftToJoin().forEach(host -> end.add(host.value()));
         return end.equals(hostsOf(plan.start()))
                 ? ""
-                : " Set `endpoints` in my configuration to these hosts: " + String.join(", ", end) + ".";
+                : " The members have changed. Set `endpoints` in my configuration to these hosts: "
+                        + String.join(", ", end) + ".";
     }
 
     private static Set<String> hostsOf(Arithmetic members) {

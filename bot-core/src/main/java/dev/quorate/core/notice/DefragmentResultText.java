@@ -49,7 +49,7 @@ final class DefragmentResultText {
         return begun.map(from -> " and paused " + (confirmed.isPresent() ? "" : "at most ")
                         + Amounts.seconds(
                                 Duration.between(from, confirmed.orElse(proven)).abs())
-                        + " (foretold: " + Amounts.seconds(Duration.ofMillis(one.foretoldMillis())) + ").")
-                .orElse(" before its turn.");
+                        + " (estimated: " + Amounts.seconds(Duration.ofMillis(one.foretoldMillis())) + ").")
+                .orElse(", and needed no defragmentation from me.");
     }
 }

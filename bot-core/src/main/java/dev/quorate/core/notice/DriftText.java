@@ -18,9 +18,20 @@ public final class DriftText {
     public static String of(List<Difference> differences, Fingerprint before) {
         return differences.stream()
                 .filter(one -> differences.stream().noneMatch(other -> !other.equals(one) && followsFrom(one, other)))
+                .filter(one -> !isExplainedByHost(one, differences, before))
                 .map(one -> describe(one, before))
                 .distinct()
                 .collect(Collectors.joining("; "));
+    }
+
+    /// A member is down, of course, if etcd has stopped on its host.
+    private static boolean isExplainedByHost(Difference effect, List<Difference> all, Fingerprint before) {
+        return effect.kind().equals("health")
+                && effect.is().equals("down")
+                && all.stream()
+                        .filter(cause ->
+                                cause.kind().equals("run") && cause.was().equals("up"))
+                        .anyMatch(cause -> cause.subject().equals(hostOfMember(before, effect.subject())));
     }
 
     private static boolean followsFrom(Difference effect, Difference cause) {
@@ -85,15 +96,15 @@ public final class DriftText {
 
     private static String describeClusterChange(Difference one) {
         if (one.is().equals(Fingerprint.NO_QUORUM)) {
-            return "it has no quorum";
+            return "the quorum is lost";
         }
         if (one.is().startsWith(Fingerprint.BLIND)) {
             var reasons = one.is().substring(Fingerprint.BLIND.length());
-            return "I can no longer see it clearly: " + reasons.replaceFirst("\\.$", "");
+            return "I can no longer determine its health: " + reasons.replaceFirst("\\.$", "");
         }
         return one.was().equals(Fingerprint.NO_QUORUM) || one.was().startsWith(Fingerprint.BLIND)
-                ? "it has a quorum again"
-                : "its cluster id" + describeTransition(one.was(), one.is());
+                ? "the quorum is back"
+                : "the cluster id" + describeTransition(one.was(), one.is());
     }
 
     private static String describeMemberChange(Difference one, String host) {

@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.ApprovalEligibility;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
@@ -9,11 +10,13 @@ import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.notice.Notice.StepState;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +57,7 @@ public final class EventNotices {
                         mark,
                         StepState.DEFERRED,
                         "not yet: " + Sentences.withFullStop(why) + " Next try in "
-                                + Math.ceilDiv(pause.toMillis(), 1000) + " s.");
+                                + Amounts.duration(Duration.ofSeconds(Math.ceilDiv(pause.toMillis(), 1000))) + ".");
             case RunEvent.Unknown(var mark, var why) ->
                 stepNotice(
                         now,
@@ -62,14 +65,14 @@ public final class EventNotices {
                         StepState.UNKNOWN,
                         "outcome unknown: " + Sentences.withFullStop(why) + " I am checking whether it happened.");
             case RunEvent.NotDone(var mark, var proof) ->
-                stepNotice(now, mark, StepState.NOT_DONE, "it did not happen: " + proof);
+                stepNotice(now, mark, StepState.NOT_DONE, "the action had no effect: " + proof);
             case RunEvent.Verified verified -> verifiedNotices(now, verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
                 stepNotice(
                         now,
                         mark,
                         StepState.FAILED,
-                        (acted ? "it was done, but I cannot confirm it: " : "failed: ") + why);
+                        (acted ? "the action succeeded, but its verification failed: " : "failed: ") + why);
             case RunEvent.Repeated(var mark, var step) ->
                 stepNotice(
                         now,
@@ -79,29 +82,38 @@ public final class EventNotices {
             case RunEvent.Diagnosed(var findings) ->
                 List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
             case RunEvent.Rebooted(_, var host, _) ->
-                runNotice(now, "running: " + host + " rebooted. It still matches the plan, so the run continues.");
+                runNotice(
+                        now, "running: " + host + " rebooted. Its state still matches the plan, so the run continues.");
             case RunEvent.NeedsPerson(var why, var choices) ->
                 runNotice(now, "needs a person: " + why + (why.endsWith("`") ? "" : describeNextCommand(choices)));
             case RunEvent.Heard output -> List.of(hostLines(now, output));
             case RunEvent.Spilled(var last, var slice) -> List.of(new Notice.HostSpill(hostLines(now, last), slice));
             case RunEvent.StopAsked(var person, var account) ->
                 runNotice(now, describeStop(now, Vote.voterLabel(person, account)));
-            case RunEvent.Stopped(var left) -> runNotice(now, "stopped: " + left + "\nSay `resume` or `abort`.");
+            case RunEvent.Stopped(var left) ->
+                runNotice(now, "stopped: " + left + "\nSay `resume` to continue, or `abort` to end the run.");
             case RunEvent.Resumed(var person, var account) ->
-                runNotice(now, describeResumeOrRetry(now, Vote.voterLabel(person, account), " resumed it", "resume"));
+                runNotice(
+                        now,
+                        describeResumeOrRetry(now, Vote.voterLabel(person, account), "The run continues.", "resume"));
             case RunEvent.RetryAsked(var person, var account) ->
                 runNotice(
                         now,
                         describeResumeOrRetry(
-                                now, Vote.voterLabel(person, account), " retries " + now.mark(), "retry"));
+                                now,
+                                Vote.voterLabel(person, account),
+                                "I am trying " + (now.mark().isUndo() ? "the " : "") + now.mark() + " again.",
+                                "retry"));
             case RunEvent.AbortAsked(var person, var account) ->
                 runNotice(
                         now,
-                        "running: " + Vote.voterLabel(person, account) + " said `abort`. I undo what can be undone.");
+                        "running: " + Vote.voterLabel(person, account)
+                                + " said `abort`. I am undoing the steps that can be undone.");
             case RunEvent.Skipped(var mark) ->
-                runNotice(now, "running: I skip the " + mark + " too, because the same obstacle is in its way.");
+                runNotice(now, "running: I am skipping the " + mark + " too, because it fails for the same reason.");
             case RunEvent.Parked(var left) ->
-                runNotice(now, "paused: I am shutting down, and continue when I am back. " + left);
+                runNotice(
+                        now, "paused: Quorate is shutting down. The run continues when Quorate starts again. " + left);
             case RunEvent.Recovered(var where) -> runNotice(now, now.state().label() + ": " + where);
             case RunEvent.Closed(_, var summary) ->
                 runNotice(now, now.stateLabel() + ": " + withCheckpoint(summary, checkpoint));
@@ -110,10 +122,10 @@ public final class EventNotices {
 
     private static String describeStop(RunProgress now, String who) {
         if (now.state() != RunState.RUNNING) {
-            return now.state().label() + ": " + who + " objects to continuing";
+            return now.state().label() + ": " + who + " said `stop`, and no longer agrees to continue.";
         }
         return who + " asked to stop: "
-                + (isSavingSnapshot(now) ? "I cancel the snapshot" : "I finish the current step first");
+                + (isSavingSnapshot(now) ? "I am canceling the snapshot." : "I will stop after the current step.");
     }
 
     private static boolean isSavingSnapshot(RunProgress now) {
@@ -122,17 +134,17 @@ public final class EventNotices {
     }
 
     /// Before the first change, one person's command may not be enough to continue.
-    private static String describeResumeOrRetry(RunProgress now, String who, String does, String word) {
+    private static String describeResumeOrRetry(RunProgress now, String who, String effect, String word) {
         return now.state() == RunState.RUNNING
-                ? "running: " + who + does
+                ? "running: " + who + " said `" + word + "`. " + effect
                 : now.state().label() + ": " + who + " wants to continue. "
                         + ApprovalEligibility.describeMissingConsent(now.request(), now.support()) + "\nTo agree, say `"
                         + word + "`.";
     }
 
-    /// Adds the checkpoint, so that the chat keeps a copy that the record's owner cannot change. What is left to do
-    /// stays at the end.
-    static String withCheckpoint(String summary, AuditCheckpoint checkpoint) {
+    /// Adds the checkpoint for `--json` and the whole journal, so that a script can keep a copy that the record's owner
+    /// cannot change. What is left to do stays at the end.
+    private static String withCheckpoint(String summary, AuditCheckpoint checkpoint) {
         var parts = summary.split("\n", 2);
         return checkpoint.equals(AuditCheckpoint.EMPTY)
                 ? summary
@@ -153,13 +165,25 @@ public final class EventNotices {
     }
 
     private static List<Notice> verifiedNotices(RunProgress now, RunEvent.Verified event) {
-        var text = (event.already() ? "already done: " : "") + event.proof() + " ("
-                + event.evidence().line() + ")";
-        var notices = new ArrayList<>(stepNotice(now, event.mark(), StepState.VERIFIED, text));
+        var notices = new ArrayList<>(stepNotice(now, event.mark(), StepState.VERIFIED, describeProof(now, event)));
         if (event.mark().isUndo() || now.plan().step(event.mark().step()).changes()) {
             notices.add(new Notice.HealthSeen(now.run().value(), areAllVotersHealthy(event), describeHealth(event)));
         }
         return notices;
+    }
+
+    private static String describeProof(RunProgress now, RunEvent.Verified event) {
+        var step = now.plan().step(event.mark().step());
+        if (event.mark().isUndo() && step.undo() instanceof Undo.NotNeeded) {
+            return event.proof();
+        }
+        if (event.already()) {
+            return "already done: " + event.proof();
+        }
+        return StepResultText.of(step, now.plan().fingerprint())
+                .filter(_ -> !event.mark().isUndo())
+                .map(result -> result + ". Verified: " + event.proof())
+                .orElse(event.proof());
     }
 
     private static boolean areAllVotersHealthy(RunEvent.Verified event) {
@@ -179,16 +203,19 @@ public final class EventNotices {
                 .map(id -> DriftText.hostOfMember(event.seen(), id))
                 .toList();
         if (event.quorum().voters() == 0) {
-            return "health: no quorum";
+            return "health: " + HealthText.describeAfterStep(event);
         }
         return "health: " + event.quorum().words()
-                + (down.isEmpty() ? "" : ", down: " + String.join(", ", down))
+                + "."
+                + (down.isEmpty()
+                        ? ""
+                        : " " + Amounts.list(down) + Amounts.plural(down.size(), " is", " are") + " down.")
                 + describeLeader(event.seen());
     }
 
     private static String describeLeader(Fingerprint seen) {
         var leader = seen.facts().get("leader");
-        return leader == null ? "" : ", leader " + DriftText.hostOfMember(seen, leader);
+        return leader == null ? "" : " The leader is " + DriftText.hostOfMember(seen, leader) + ".";
     }
 
     private static boolean isHostOutput(RunEvent event) {
@@ -213,18 +240,8 @@ public final class EventNotices {
     }
 
     private static List<Notice> stepNotice(RunProgress now, Mark mark, StepState state, String text) {
-        var line = statusSymbol(state) + " " + mark + " of " + now.stepCount() + ": " + text;
+        var line = state.symbol() + mark + " of " + now.stepCount() + ": " + text;
         return List.of(new Notice.StepChanged(now.run(), shortDigest(now), mark, state, line));
-    }
-
-    private static String statusSymbol(StepState state) {
-        return switch (state) {
-            case STARTED -> "...";
-            case ACTED, WAITING -> "  .";
-            case VERIFIED -> "ok ";
-            case UNKNOWN, NOT_DONE, DEFERRED -> "?? ";
-            case FAILED -> "!! ";
-        };
     }
 
     private static String stepTitle(RunProgress now, Mark mark) {
@@ -236,7 +253,7 @@ public final class EventNotices {
     /// with a command has a better one.
     private static String describeNextCommand(List<String> choices) {
         return choices.contains("retry")
-                ? "\nWhen the cause is gone, say `retry`."
+                ? "\nWhen you have fixed the cause, say `retry`."
                 : describeChoices(choices).replaceFirst(" ", "\n");
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -24,31 +25,50 @@ public final class HaltedRunText {
 
     private HaltedRunText() {}
 
-    /// Describes the state between two steps, or at a failed step.
+    /// Describes the state between two steps, with the health that the last step saw.
     public static String of(RunProgress progress) {
-        if (!progress.hasChangedAnything()) {
-            return "Nothing has been changed.";
-        }
-        var next = progress.mark().step() <= progress.stepCount()
-                        && progress.mark().step() >= 1
-                ? " Next is " + progress.mark() + ": "
-                        + progress.plan().step(progress.mark().step()).title() + "."
-                : "";
-        return describeDoneSteps(progress) + describePointOfNoReturn(progress) + next;
+        return describeChanges(progress)
+                + (progress.hasChangedAnything() ? " " + HealthText.describeLastSeen(progress) : "");
+    }
+
+    /// Describes the state at a halt, with the health that was just observed.
+    public static String of(RunProgress progress, ClusterState seen) {
+        return describeChanges(progress) + " " + HealthText.describeNow(seen);
+    }
+
+    private static String describeChanges(RunProgress progress) {
+        return progress.hasChangedAnything()
+                ? describeDoneSteps(progress) + describePointOfNoReturn(progress)
+                : "Nothing has been changed.";
+    }
+
+    /// Says where `resume` or `retry` would go on, or nothing if no step is left.
+    public static String describeContinuation(RunProgress progress, String command) {
+        var mark = progress.mark();
+        return mark.step() < 1 || mark.step() > progress.stepCount()
+                ? ""
+                : "`" + command + "` continues with " + (mark.isUndo() ? "the " : "") + nameStep(progress) + ".";
+    }
+
+    /// Returns `step 3 (Remove member 10.0.1.2)` for the step at the mark.
+    public static String nameStep(RunProgress progress) {
+        return progress.mark() + " ("
+                + progress.plan().step(progress.mark().step()).title() + ")";
     }
 
     private static String describeDoneSteps(RunProgress progress) {
         var standing = progress.stepsInEffect();
-        var steps = progress.stepCount();
-        var done = switch (standing) {
-            case 0 -> "None of the " + steps + " steps is done";
-            case 1 -> "Step 1 of " + steps + " is done";
-            default -> "Steps 1 to " + standing + " of " + steps + " are done";
-        };
-        if (!progress.left().isEmpty()) {
-            return done + ". Not undone: " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".";
+        var count = standing + " of " + Amounts.count(progress.stepCount(), "step");
+        if (progress.mark().step() < 1 && progress.left().isEmpty()) {
+            return "All steps are undone.";
         }
-        return done + ". After the last step: " + ThreadNoticeFilter.describeQuorum(progress.quorum()) + ".";
+        var done = progress.mark().isUndo()
+                ? "The rollback is not finished: " + count + Amounts.plural(standing, " is", " are")
+                        + " still in effect."
+                : "I have completed " + count + ".";
+        return progress.left().isEmpty()
+                ? done
+                : done + " I could not undo " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".";
     }
 
     private static IntStream stepsLeftInPlace(RunProgress progress) {
@@ -59,7 +79,7 @@ public final class HaltedRunText {
         var plan = progress.plan();
         return steps.mapToObj(
                         number -> "step " + number + " (" + plan.step(number).title() + ")")
-                .collect(Collectors.joining(", "));
+                .collect(Collectors.collectingAndThen(Collectors.toList(), Amounts::list));
     }
 
     /// Warns of what a masked kubelet costs while the run stands, with a leading space.
@@ -69,7 +89,7 @@ public final class HaltedRunText {
                 ? ""
                 : " kubelet is stopped on " + hosts.stream().map(Address::value).collect(Collectors.joining(", "))
                         + ". Five minutes after that stop, Kubernetes evicts the node's pods. To prevent that,"
-                        + " continue this run before then.";
+                        + " continue this run within those five minutes.";
     }
 
     /// Describes what `abort` would do at this point, with a leading space.
@@ -79,7 +99,7 @@ public final class HaltedRunText {
         }
         return progress.phase() == RunProgress.StepPhase.UNTOUCHED
                 ? " Another `abort` ends the run and leaves everything as it is."
-                : " `abort` skips this step and undoes the rest.";
+                : " Another `abort` skips this undo, and undoes the remaining steps.";
     }
 
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
@@ -112,7 +132,7 @@ public final class HaltedRunText {
         var last = IntStream.range(stays.orElse(0) + 1, first)
                 .filter(number -> plan.step(number).undo() instanceof Undo.By)
                 .min();
-        return (last.isEmpty() ? "" : " Then it undoes the earlier steps, back to step " + last.getAsInt() + ".")
+        return (last.isEmpty() ? "" : " Then it will undo the earlier steps, back to step " + last.getAsInt() + ".")
                 + (stays.isEmpty()
                         ? ""
                         : stays.getAsInt() == 1
@@ -128,7 +148,8 @@ public final class HaltedRunText {
         return StoppedHostsText.describeStoppedKubelets(progress)
                 + (stepsNotUndone(progress).isEmpty()
                         ? ""
-                        : " First ask `health`." + StoppedHostsText.describe(progress));
+                        : " Before you change anything, check the cluster with `health`."
+                                + StoppedHostsText.describe(progress));
     }
 
     /// Like `describeAfterAbort`, where the undo could not start etcd again on these hosts.
@@ -145,15 +166,15 @@ public final class HaltedRunText {
     /// Describes the state after every reversible step was either undone or deliberately left in place.
     public static String describeAfterAbort(RunProgress progress) {
         if (progress.plan().isLastComparison(progress.mark().step())) {
-            return "All changes of this plan are done and stay. I could not confirm that the voters hold the same"
+            return "All changes of this plan stay in effect. I could not confirm that the members hold the same"
                     + " data.";
         }
         if (progress.plan().isAfterLastChange(progress.mark().step())) {
-            return "All changes to the cluster are done and stay.";
+            return "All changes to the cluster were made, and stay in effect.";
         }
         if (DefragmentResultText.appliesTo(progress.plan()) && progress.hasChangedAnything()) {
-            return "What was compacted or defragmented stays so. A defragmentation that has begun goes on until etcd"
-                    + " has finished it.";
+            return "Compaction and defragmentation are not undone. If etcd is still defragmenting a member, it will"
+                    + " finish that member.";
         }
         var kept = stepsNotUndone(progress);
         var running = hostsLeftRunning(progress);
@@ -166,7 +187,8 @@ public final class HaltedRunText {
                     + ", because the old ones have expired. The rest was undone.";
         }
         if (kept.isEmpty() && AbortedRecoveryText.wasStartedAlone(progress)) {
-            return "The backup is restored. It lacks any writes made while the member ran alone.";
+            return "The member's data was restored from its backup. That backup lacks any writes made while the member"
+                    + " ran alone.";
         }
         return kept.isEmpty()
                 ? ALL_UNDONE_TEXT
@@ -211,12 +233,12 @@ public final class HaltedRunText {
         var kept = stepsNotUndone(progress);
         var last = progress.mark().step();
         if (kept.size() <= MAX_STEPS_NAMED || last < 1 || !progress.isRollbackLimit(last)) {
-            return " Not undone: " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
+            return " I did not undo " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
         }
-        return " Steps 1 to " + last + " were not undone."
+        return " I did not undo steps 1 to " + last + "."
                 + (progress.left().isEmpty()
                         ? ""
-                        : " Not undone: " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".");
+                        : " I could not undo " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".");
     }
 
     /// Describes data that hosts have and the cluster lacks, and why etcd stays `stopped` on others, in whole
@@ -244,24 +266,34 @@ public final class HaltedRunText {
         return progress.begun() > progress.mark().step() ? " The other steps were undone." : "";
     }
 
+    /// Prefers a step that is irreversible itself to one that only ends a rollback, as a comparison may.
     private static String describePointOfNoReturn(RunProgress progress) {
+        var plan = progress.plan();
         var passed = progress.passedPointsOfNoReturn();
-        return !passed.isEmpty() && progress.plan().step(passed.getFirst()).undo() instanceof Undo.Impossible(var why)
-                ? " Step " + passed.getFirst() + " cannot be undone: " + why + "."
-                : "";
+        var named = passed.stream()
+                .filter(plan::isIrreversible)
+                .findFirst()
+                .or(() -> passed.stream().findFirst());
+        if (named.isEmpty() || !(plan.step(named.get()).undo() instanceof Undo.Impossible(var why))) {
+            return "";
+        }
+        return plan.isIrreversible(named.get())
+                ? " Step " + named.get() + " cannot be undone: " + why + "."
+                : " `abort` does not undo the steps before step " + named.get() + ": " + why + ".";
     }
 
     /// Returns what a restarted bot reports about a run that it finds open.
     public static String describeOpenRun(RunProgress progress) {
         return switch (progress.state()) {
             case WAITING ->
-                "The plan still waits. It " + progress.request().describeNeededVotes(progress.votes()) + ".";
+                "The plan is still waiting for approval. It "
+                        + progress.request().describeNeededVotes(progress.votes()) + ".";
             case NEEDS_PERSON, STOPPED ->
                 Sentences.joinLines(
                         "The run is still halted: " + progress.last(),
                         EventNotices.describeChoices(progress.choices()));
             case RUNNING, PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID ->
-                "When I left, " + progress.mark() + " " + describePhase(progress.phase()) + ". " + of(progress);
+                "At that time, " + progress.mark() + " " + describePhase(progress.phase()) + ". " + of(progress);
         };
     }
 

@@ -248,5 +248,16 @@ public sealed interface Notice {
         public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
+
+        /// What a step's line in the whole journal begins with.
+        public String symbol() {
+            return switch (this) {
+                case STARTED -> "... ";
+                case ACTED, WAITING -> "  . ";
+                case VERIFIED -> "ok  ";
+                case UNKNOWN, NOT_DONE, DEFERRED -> "??  ";
+                case FAILED -> "!!  ";
+            };
+        }
     }
 }

@@ -15,9 +15,9 @@ public final class RefusedStartText {
                 + switch (verdict) {
                     case StartVerdict.Safe _ -> "Say `retry`.";
                     case StartVerdict.Final last ->
-                        last.why() + " This plan did not announce that. " + last.instead()
+                        last.why() + " The approved plan did not mention that. " + last.instead()
                                 + " Then say `retry`. To finish the upgrade instead, say `abort`, and ask `diagnose`."
-                                + " The next card will announce it.";
+                                + " The next plan will mention it.";
                     case StartVerdict.Unsafe(var reason, var why, var remedy) ->
                         switch (reason) {
                             case DATA -> why + " End this run with `abort`. " + remedy.inOneLine();

@@ -95,7 +95,7 @@ public final class RunBriefingText {
                         + run.request().describeNeededVotes(run.votes()) + ", expires "
                         + Utc.clock(run.request().expires()) + ")";
             case RUNNING -> "nothing; `stop " + plan + "` stops it before its next step";
-            case PAUSED -> "nothing; it continues by itself when I am back";
+            case PAUSED -> "nothing; it continues when Quorate starts again";
             case NEEDS_PERSON, STOPPED ->
                 run.choices().stream()
                         .map(choice -> "`" + choice + " " + plan + "`")

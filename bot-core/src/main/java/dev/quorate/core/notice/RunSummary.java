@@ -50,7 +50,7 @@ public record RunSummary(RunProgress run) {
 
     private String describeResult() {
         var result = run.state() == RunState.DONE && !DefragmentResultText.appliesTo(run.plan())
-                ? run.quorum().words() + "."
+                ? HealthText.describeQuorum(run.quorum()) + "." + CompletedRunText.describeComparison(run.plan())
                 : splitLastStatus().getFirst();
         return (result.isEmpty() ? run.stateLabel() : result) + describeSnapshots();
     }
@@ -59,7 +59,7 @@ public record RunSummary(RunProgress run) {
         return run.plan().steps().stream()
                 .limit(run.verified())
                 .flatMap(step -> step.action().as(Action.SaveSnapshot.class).stream())
-                .map(saved -> " Snapshot: " + saved.fileName() + ".")
+                .map(saved -> " I saved the snapshot " + saved.fileName() + ".")
                 .collect(Collectors.joining());
     }
 
@@ -89,7 +89,7 @@ public record RunSummary(RunProgress run) {
         }
         return Optional.of(
                 run.state().isOver()
-                        ? "The repair was not finished. Ask `health`."
+                        ? "The plan was not completed. Ask `health` to see the state of the cluster."
                         : "The run is not over. Ask `status`.");
     }
 }

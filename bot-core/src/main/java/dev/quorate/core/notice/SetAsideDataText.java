@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 
 /// Describes where a run has set data aside, and how recent that data is.
 public final class SetAsideDataText {
-    private static final String EXTENT_PREFIX = "it goes up to ";
+    private static final String EXTENT_PREFIX = "the old data ends at ";
+
+    /// How records of earlier versions begin that note.
+    private static final String STORED_EXTENT_PREFIX = "it goes up to ";
 
     private SetAsideDataText() {}
 
@@ -56,8 +59,9 @@ public final class SetAsideDataText {
         for (var entry : entries) {
             if (entry.event() instanceof RunEvent.Acted(var mark, var notes)) {
                 notes.stream()
+                        .map(note -> note.replace(STORED_EXTENT_PREFIX, EXTENT_PREFIX))
                         .filter(note -> note.startsWith(EXTENT_PREFIX))
-                        .forEach(note -> extents.put(mark.step(), note));
+                        .forEach(note -> extents.put(mark.step(), note.substring(EXTENT_PREFIX.length())));
             } else if (entry.event() instanceof RunEvent.Verified verified) {
                 var number = verified.mark().step();
                 if (!verified.mark().isUndo() && !verified.already()) {
@@ -70,13 +74,15 @@ public final class SetAsideDataText {
         }
         var text = new StringBuilder();
         for (var number : proven) {
-            var extent = extents.getOrDefault(number, "I could not tell how far it goes");
+            var extent = extents.containsKey(number)
+                    ? "That backup ends at " + extents.get(number)
+                    : "I could not read the last revision of that backup";
             plan.step(number)
                     .action()
                     .as(Action.SetAside.class)
                     .filter(aside ->
                             extents.containsKey(number) || plan.fingerprint().hasLogOn(aside.host()))
-                    .ifPresent(aside -> text.append(" The old data of %s stays in %s/member.%s; %s."
+                    .ifPresent(aside -> text.append(" The old data of %s is kept as a backup in %s/member.%s. %s."
                             .formatted(aside.host(), aside.dataDirectory(), aside.suffix(), extent)));
         }
         return text.toString();

@@ -137,7 +137,7 @@ final class StoppedHostsText {
         var unmask = "`" + Mask.lift(unit) + "`";
         return findMemberName(at)
                 .filter(_ -> !isMember(at))
-                .map(name -> held + ". It is no longer a member. To bring it back, type on " + at + " " + unmask
+                .map(name -> held + ". It is no longer a member. To bring it back, run this on " + at + ": " + unmask
                         + (hostsWithData.contains(at) ? " and `" + moveAsideCommand(host) + "`" : "")
                         + ". That starts nothing and deletes nothing. Then ask " + BotCommand.add(name, at) + ".")
                 .orElse(held + ".");
@@ -146,8 +146,9 @@ final class StoppedHostsText {
     /// Says what a kubelet that stays stopped costs. Where etcd is no member, kubelet can run without it.
     static String describeStoppedKubelets(RunProgress progress) {
         var now = new StoppedHostsText(progress);
-        var alone = " To start it without etcd, type there `mv -b " + Container.MANIFEST + " " + Container.PARKED + "; "
-                + Mask.lift(Container.KUBELET) + "; systemctl start " + Container.KUBELET + "`.";
+        var alone = " To start kubelet without etcd, run this on that host: `mv -b " + Container.MANIFEST + " "
+                + Container.PARKED + "; " + Mask.lift(Container.KUBELET) + "; systemctl start " + Container.KUBELET
+                + "`.";
         return hostsWithoutKubelet(progress).stream()
                 .map(host -> " kubelet is stopped on " + host + ", and Kubernetes evicts its pods after five minutes."
                         + (now.isMember(host) ? "" : alone))

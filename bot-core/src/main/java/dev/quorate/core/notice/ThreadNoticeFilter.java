@@ -1,9 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.run.AuditCheckpoint;
-import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -39,9 +37,8 @@ public final class ThreadNoticeFilter {
                         ? lines
                         : List.<Notice>of();
             case RunEvent.Deferred _ -> now.deferrals() == 1 ? lines : List.<Notice>of();
-            case RunEvent.Permitted _ ->
-                EventNotices.runNotice(now, "running: approved by " + new RunSummary(now).approvers() + ".");
-            case RunEvent.Verified(var mark, _, _, _, _, _) -> verifiedNotices(mark, before, now);
+            case RunEvent.Permitted _ -> EventNotices.runNotice(now, describeStart(now));
+            case RunEvent.Verified verified -> verifiedNotices(verified, before, now);
             case RunEvent.Closed _ -> EventNotices.runNotice(now, summarizeRun(now));
             case RunEvent.VoteLapsed _,
                     RunEvent.Unknown _,
@@ -64,39 +61,57 @@ public final class ThreadNoticeFilter {
     }
 
     /// Returns all that is `notices`, each line of the run with what a thread shows in its place. Votes stay as they
-    /// are, because they answer whoever typed them. The end keeps its checkpoint, since a terminal gets no file.
+    /// are, because they answer whoever typed them. Only the whole last line has the checkpoint.
     public static List<Notice> abridgeForTerminal(
-            RunEvent event, RunProgress before, RunProgress now, AuditCheckpoint checkpoint, List<Notice> notices) {
+            RunEvent event, RunProgress before, RunProgress now, List<Notice> notices) {
         var thread = select(event, before, now, "", notices);
-        Function<Notice, String> brief = line ->
-                event instanceof RunEvent.Closed ? EventNotices.withCheckpoint(line.text(), checkpoint) : line.text();
         Function<Notice, Notice> abridged = whole -> {
             var shown = thread.stream().filter(whole.getClass()::isInstance).findFirst();
-            return new Notice.Abridged(whole, shown.map(brief).orElse(""));
+            return new Notice.Abridged(whole, shown.map(Notice::text).orElse(""));
         };
         return notices.stream()
                 .map(one -> thread.contains(one) || one instanceof Notice.VoteCast ? one : abridged.apply(one))
                 .toList();
     }
 
-    private static List<Notice> verifiedNotices(Mark mark, RunProgress before, RunProgress now) {
-        var step = now.plan().step(mark.step());
-        var forGood = step.pointOfNoReturn() && !mark.isUndo();
-        var quorum = describeQuorum(now.quorum());
-        if (!forGood && quorum.equals(describeQuorum(before.quorum()))) {
+    static List<Notice> abridgeForTerminal(
+            RunEvent event, RunProgress before, RunProgress now, AuditCheckpoint checkpoint, List<Notice> notices) {
+        return abridgeForTerminal(event, before, now, notices);
+    }
+
+    private static List<Notice> verifiedNotices(RunEvent.Verified event, RunProgress before, RunProgress now) {
+        var mark = event.mark();
+        var isIrreversible = !mark.isUndo() && now.plan().isIrreversible(mark.step());
+        if (!isIrreversible && now.quorum().words().equals(before.quorum().words())) {
             return List.of();
         }
-        var text = mark + " of " + now.stepCount() + ": "
-                + (mark.isUndo() ? step.undo().words() : step.title()) + (forGood ? " (cannot be undone)" : "")
-                + ". Now " + quorum + ".";
+        var text = describeVerifiedStep(event, now)
+                + (isIrreversible ? " This step cannot be undone. " : " ")
+                + HealthText.describeAfterStep(event);
         return List.of(new Notice.StepChanged(now.run(), now.digest().brief(), mark, Notice.StepState.VERIFIED, text));
     }
 
-    /// Describes the quorum, and warns explicitly if one more failure would lose the cluster.
-    public static String describeQuorum(Quorum quorum) {
-        return quorum.failureTolerance() == 0
-                ? quorum.tally() + ", and one more failure stops the cluster"
-                : quorum.words();
+    private static String describeVerifiedStep(RunEvent.Verified event, RunProgress now) {
+        var step = now.plan().step(event.mark().step());
+        var position = event.mark().step() + " of " + now.stepCount();
+        var proof = Sentences.withFullStop(event.proof());
+        if (event.mark().isUndo()) {
+            return "The rollback has passed step " + position + " (" + step.title() + "): " + proof;
+        }
+        if (event.already()) {
+            return "Step " + position + " had nothing to change: " + proof;
+        }
+        return StepResultText.of(step, now.plan().fingerprint())
+                .map(result -> result + " (step " + position + ").")
+                .orElse("The check in step " + position + " passed: " + proof);
+    }
+
+    /// Tells readers that the gaps between the step numbers are intended.
+    private static String describeStart(RunProgress now) {
+        return "running: approved by " + new RunSummary(now).approvers() + "."
+                + (now.stepCount() == 1
+                        ? ""
+                        : " I report only the steps that change the cluster's health or cannot be undone.");
     }
 
     private static String summarizeRun(RunProgress now) {
@@ -110,10 +125,11 @@ public final class ThreadNoticeFilter {
         var end = new RunSummary(now);
         var facts = end.facts();
         return Sentences.joinLines(
-                now.stateLabel() + ": " + now.plan().title() + ", in " + end.describeDuration() + ". Approved by "
-                        + end.approvers() + ". Asked by " + Sentences.withFullStop(facts.getOrDefault("Asked by", "")),
-                "Before: " + facts.get("Before") + ".",
+                now.stateLabel() + ": " + now.plan().title() + (now.state() == RunState.DONE ? ", in " : ", after ")
+                        + end.describeDuration() + ".",
                 "Result: " + facts.get("Result"),
+                "Asked by " + Sentences.withFullStop(facts.getOrDefault("Asked by", "")) + " Approved by "
+                        + end.approvers() + ".",
                 end.findRemainingWork().orElse(""));
     }
 }

@@ -21,7 +21,7 @@ public record TransferProgressText(long bytes, long total, long bytesASecond, Du
         }
         var arrived = Amounts.bytes(bytes) + (total > 0 ? " of " + Amounts.bytes(total) : "") + " have arrived";
         if (still.toSeconds() >= MIN_STALL_SECONDS || bytesASecond <= 0) {
-            return arrived + ", nothing for " + still.toSeconds() + " s";
+            return arrived + ", but no more data for " + Amounts.duration(Duration.ofSeconds(still.toSeconds()));
         }
         return arrived + String.format(Locale.ROOT, ", %.1f MiB/s", bytesASecond / (double) MIB) + describeTimeLeft();
     }

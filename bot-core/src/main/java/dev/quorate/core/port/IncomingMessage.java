@@ -25,4 +25,9 @@ public record IncomingMessage(
         /// Sent to the bot privately. Questions are answered, but nothing can be asked for or decided.
         PRIVATE
     }
+
+    /// Whether this is a click, a form or a slash command. Those leave no message that others can read.
+    public boolean isInteraction() {
+        return delivery.filter(id -> id.matches("(click|cmd|view|form)/.*")).isPresent();
+    }
 }

@@ -21,23 +21,17 @@ public record CheckpointSender(CheckpointRecipients witness, Notifier notifier) 
                 .toList();
     }
 
-    List<Outbox.Outgoing> outboxEntries(RunProgress run, List<Notice> notices) {
-        return notifier.outboxEntries(recipientPlaces(run), notices);
+    List<Outbox.Outgoing> outboxEntries(List<Notice> notices) {
+        return notifier.outboxEntries(recipientPlaces(), notices);
     }
 
     /// Called once these notices are recorded.
-    void sendRecordedNotices(RunProgress run, List<Notice> notices) {
-        notifier.sendRecordedNotices(recipientPlaces(run), notices);
+    void sendRecordedNotices(List<Notice> notices) {
+        notifier.sendRecordedNotices(recipientPlaces(), notices);
         notices.forEach(notice -> witness.log().accept(notice.text()));
     }
 
-    /// A console that shows the run gets the checkpoint in the run's last line.
-    private List<Place> recipientPlaces(RunProgress run) {
-        var shown =
-                run.places().stream().filter(notifier::isLive).map(Place::room).toList();
-        return witness.rooms().stream()
-                .filter(room -> !shown.contains(room))
-                .map(room -> new Place(room, ""))
-                .toList();
+    private List<Place> recipientPlaces() {
+        return witness.rooms().stream().map(room -> new Place(room, "")).toList();
     }
 }

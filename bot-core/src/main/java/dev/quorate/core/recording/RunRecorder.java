@@ -134,7 +134,7 @@ public final class RunRecorder {
         audit.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
             var notices = endpointChooser.createNotices(entry.event(), after, end);
             var before = openRunsById.getOrDefault(entry.run(), after);
-            notified.addAll(ThreadNoticeFilter.abridgeForTerminal(entry.event(), before, after, end, notices));
+            notified.addAll(ThreadNoticeFilter.abridgeForTerminal(entry.event(), before, after, notices));
             attested.addAll(checkpoints.createNotices(after, end));
             var outgoing = new ArrayList<Outbox.Outgoing>();
             for (var place : after.places()) {
@@ -143,13 +143,13 @@ public final class RunRecorder {
                         : ThreadNoticeFilter.select(entry.event(), before, after, place.chat(), notices);
                 outgoing.addAll(notifier.outboxEntries(List.of(place), lines));
             }
-            outgoing.addAll(checkpoints.outboxEntries(after, attested));
+            outgoing.addAll(checkpoints.outboxEntries(attested));
             return outgoing;
         });
         uncertainRuns.remove(entry.run());
         updateCache(after);
         notifier.sendRecordedNotices(after.places(), notified);
-        checkpoints.sendRecordedNotices(after, attested);
+        checkpoints.sendRecordedNotices(attested);
         return after;
     }
 
@@ -182,7 +182,7 @@ public final class RunRecorder {
         Optional.ofNullable(openRunsById.remove(run)).ifPresent(lost -> {
             LOG.error("run {} was on record and is not any more", run);
             var text = "Plan " + lost.digest().brief()
-                    + " is not in my record any more: the database has lost it. Ask again for a plan.";
+                    + " is no longer in the audit record: the database has lost it. Ask again for a plan.";
             lost.places().forEach(place -> notifier.reportFailure(place, run.value(), text));
         });
     }

@@ -81,7 +81,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
         if (lastStepWithEffect(HostEffect.PROCESS).isPresent() && !lacksPodManifest()) {
             return holdsMemberWal()
                     ? Optional.empty()
-                    : Optional.of("its data directory does not hold the log of its member");
+                    : Optional.of("its data directory does not contain the member's write-ahead log");
         }
         var key = "data/" + host;
         var was = plan().fingerprint().facts().getOrDefault(key, "");
@@ -91,7 +91,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                         || !plan().fingerprint().hasLogOn(host)
                         || was.equals(seen.fingerprint().facts().get(key))
                 ? Optional.empty()
-                : Optional.of("its data directory does not hold the log that it had");
+                : Optional.of("its data directory no longer contains the same write-ahead log");
     }
 
     /// Without a quorum there is no list, and the cluster's id decides.
@@ -108,7 +108,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     /// leader, and must never start empty again.
     public static Verdict evaluatePrecondition(RunProgress run, Check check, ClusterState seen) {
         return check instanceof HostCheck.NoData(var host, _) && hasJoined(run, host, seen)
-                ? Verdict.holds(host + " holds the log of the member that was added")
+                ? Verdict.holds(host + " has the write-ahead log of the new member")
                 : check.on(seen);
     }
 
@@ -120,7 +120,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                         && step.before() instanceof HostCheck.NoData(var host, _)
                         && run.begun() == run.mark().step()
                         && seen.data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
-                ? Verdict.holds(host + " holds no log")
+                ? Verdict.holds(host + " has no write-ahead log")
                 : evaluatePrecondition(run, step.before(), seen);
     }
 

@@ -26,6 +26,6 @@ public record Slice(String file, long begin, long end, long lines, long left, St
     }
 
     public String describeDropped() {
-        return "[" + left + " lines came faster or more than could be kept; read them on the host]";
+        return "[" + left + " lines were dropped because there were too many; read the journal on the host]";
     }
 }

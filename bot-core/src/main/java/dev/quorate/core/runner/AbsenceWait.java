@@ -1,5 +1,6 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.port.Clock;
@@ -45,7 +46,7 @@ final class AbsenceWait {
             var time = run.begun() + run.verified() == 0 ? FIRST_STEP_TIMEOUT : RETURN_TIMEOUT;
             returnTimer = Optional.of(new PollTimer(clock, time));
             reportProgress.accept(
-                    "waiting up to " + time.toSeconds() + " s for " + String.join(", ", absent) + " to come back");
+                    "waiting up to " + Amounts.inWords(time) + " for " + String.join(", ", absent) + " to come back");
         } else if (isNews && returnTimer.filter(PollTimer::hasTimeLeft).isPresent()) {
             reportProgress.accept("waiting for " + String.join(", ", absent) + " to come back");
         }

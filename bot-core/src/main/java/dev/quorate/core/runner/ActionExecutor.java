@@ -132,7 +132,7 @@ record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
                 ActionResult.withoutView(
                         seen.health() instanceof ClusterHealth.Clear health
                                 ? callEtcd(onCluster, seen, health, deadline, saving)
-                                : new CallOutcome.Refused("I cannot see the cluster clearly right now"));
+                                : new CallOutcome.Refused("I cannot determine the cluster's health right now"));
         };
     }
 
@@ -148,6 +148,6 @@ record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
                 .map(found -> found.call() instanceof EtcdCall.Save save
                         ? cluster.etcd().save(save, found.via(), deadline, saving)
                         : cluster.etcd().call(found.call(), found.via(), callDeadline))
-                .orElseGet(() -> new CallOutcome.Refused("the member or the leader is missing"));
+                .orElseGet(() -> new CallOutcome.Refused("I cannot find the member or the leader in the cluster"));
     }
 }

@@ -71,8 +71,8 @@ record DependentUnitRestorer(
         }
         var missing = check.findMissingUnits(seen);
         var advice = isDown
-                ? ". Once etcd runs there, and not before, type `systemctl start "
-                : ". To see why, type there `systemctl status ";
+                ? ". Once etcd runs there, and not before, run `systemctl start "
+                : ". To see why, run this on that host: `systemctl status ";
         var state = missing.isEmpty()
                 ? " Running on " + host + ": " + String.join(", ", units) + "."
                 : " Not running on " + host + ": " + String.join(", ", missing) + advice + String.join(" ", missing)

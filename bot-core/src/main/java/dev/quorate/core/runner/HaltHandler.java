@@ -65,8 +65,8 @@ record HaltHandler(
         var quote = LogQuote.quoteFromRun(recorder.entries(run), progress.mark())
                 .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");
-        var failure = progress.mark() + " failed: " + Sentences.withFullStop(progress.last()) + quote;
-        return askPerson(Sentences.joinLines(failure, HaltedRunText.of(progress)), !isPermanent, step);
+        var failure = HaltedRunText.nameStep(progress) + " failed: " + Sentences.withFullStop(progress.last()) + quote;
+        return askPerson(Sentences.joinLines(failure, HaltedRunText.of(progress, seen)), !isPermanent, step);
     }
 
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
@@ -118,27 +118,29 @@ record HaltHandler(
             if (wasBotRestarted()) {
                 // A person may have done the rest by hand, or the bot itself in a part of the audit record that is
                 // lost. An undo would then stop a working cluster and set its data aside.
-                var why = "The cluster got a quorum while I was away. Somebody may have finished this run, so I"
-                        + " neither continue nor undo it. Say `diagnose` to see what is left.";
+                var why = "The cluster regained its quorum while Quorate was not running. Somebody may have finished"
+                        + " this run by hand, so I neither continue nor undo it. Say `diagnose` to see what is left.";
                 recorder.append(run, new RunEvent.Closed(RunState.FAILED, why));
                 return false;
             }
             // Clients write again, and nobody has approved the loss of that.
-            var failure = "the cluster has a quorum again, and this plan is for one without";
+            var failure = "the cluster has a quorum again, and this plan is only for a cluster without one";
             recorder.append(run, new RunEvent.Failed(progress.mark(), failure, false));
             return abortRun();
         }
 
         var hasFallenBack = StateDrift.hasRemovedMemberBack(progress, unexplained);
         var why = "The cluster changed after the plan was made: " + DriftText.of(unexplained, progress.baseline()) + "."
-                + (hasFallenBack ? " The member that I removed is listed again, so the others have lost data." : "")
+                + (hasFallenBack
+                        ? " The member that I removed is listed again, so the other members have lost data."
+                        : "")
                 + describeUnreached(progress, seen)
                 + LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)).orElse("");
         if (!progress.hasChangedAnything()) {
             return halt(progress, why);
         }
         var retryCanWork = !StateDrift.isPermanent(unexplained) && !hasFallenBack;
-        var text = Sentences.joinLines(why, HaltedRunText.of(progress));
+        var text = Sentences.joinLines(why, HaltedRunText.of(progress, seen));
         return askPerson(text, retryCanWork, diagnose(progress, seen, retryCanWork));
     }
 
@@ -210,7 +212,8 @@ record HaltHandler(
         var abort = HaltedRunText.describeAbort(progress);
         var text = Sentences.joinLines(
                 why + HaltedRunText.warnOfStoppedKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
-                abort.isEmpty() ? "`abort` ends the run." : abort);
+                (retryCanWork ? HaltedRunText.describeContinuation(progress, "retry") : "")
+                        + (abort.isEmpty() ? " `abort` ends the run." : abort));
         var choices = retryCanWork ? List.of("retry", "abort") : List.of("abort");
         recorder.append(run, new RunEvent.NeedsPerson(text + nextStep, choices));
         return false;

@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.CompletedRunText;
 import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.Observer;
@@ -71,8 +72,9 @@ final class PlanRunner {
             parkForShutdown();
         } catch (AuditRecord.StoreException e) {
             LOG.error("run {} is halted: its record cannot be written", run, e);
-            var text = "Run " + run + " is halted, because its record cannot be written: " + e.getMessage()
-                    + ". I run nothing that is not on record. Once that is fixed, the run continues within a minute.";
+            var text = "Run " + run + " is halted, because I cannot write the audit record: " + e.getMessage()
+                    + ". I never run a step without recording it. Once that is fixed, the run continues within a"
+                    + " minute.";
             recorder.reportFailure(run, text);
         } catch (RuntimeException e) {
             LOG.error("run {} met a bug", run, e);
@@ -116,7 +118,10 @@ final class PlanRunner {
             case NextRunAction.ResolveUnknown(var mark) -> stepRunner.resolveUnknown(mark);
             case NextRunAction.Stop _ -> {
                 var state = HaltedRunText.of(progress) + HaltedRunText.warnOfStoppedKubelets(progress);
-                var text = Sentences.joinLines(state, HaltedRunText.describeFirstAbort(progress));
+                var text = Sentences.joinLines(
+                        state,
+                        HaltedRunText.describeContinuation(progress, "resume")
+                                + HaltedRunText.describeFirstAbort(progress));
                 recorder.append(run, new RunEvent.Stopped(text));
                 yield false;
             }
@@ -178,7 +183,8 @@ final class PlanRunner {
         return closeRun(
                 isFullySelfAborted(progress) ? RunState.VOID : RunState.FAILED,
                 Sentences.joinLines(
-                        HaltedRunText.describeAfterAbort(progress, stopped.keySet()) + describeSelfAbort() + dependents,
+                        HaltedRunText.describeAfterAbort(progress, stopped.keySet()) + describeSelfAbort() + " "
+                                + HealthText.describeNow(seen) + dependents,
                         SetAsideDataText.of(permit.plan(), recorder.entries(run))
                                 + HaltedRunText.describeWorkAfterAbort(progress)
                                 + HaltedRunText.describeHostOnlyData(seen, stopped)

@@ -8,7 +8,7 @@ import java.util.List;
 /// to the others. It looks like a fault but is harmless, so we add a remark after the first and some later ones.
 final class PublishErrorAnnotator {
     static final String HARMLESS_REMARK =
-            OutputGapMarker.of("no fault: etcd says this every few seconds until it has all of the database");
+            OutputGapMarker.of("publish errors are expected until etcd has received the whole database");
 
     /// This interval keeps one remark among the lines that are shown while the step runs.
     private static final int ERRORS_PER_REMARK = 10;

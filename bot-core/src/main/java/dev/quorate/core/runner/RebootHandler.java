@@ -218,7 +218,8 @@ final class RebootHandler {
                 .data(host)
                 .filter(RebootHandler::mayHoldKeys)
                 .map(_ -> "etcd started there by itself, and " + directory + "/member may hold writes that exist"
-                        + " nowhere else. To go on without them, type on " + host + " `" + focus.moveAside(suffix)
+                        + " nowhere else. To continue without those writes, run this on " + host + ": `"
+                        + focus.moveAside(suffix)
                         + "`, which deletes nothing");
     }
 

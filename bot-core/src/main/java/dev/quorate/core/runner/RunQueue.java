@@ -121,10 +121,8 @@ public final class RunQueue {
         return activeRun()
                 .map(progress -> new Refusal(
                         "I did not start anything in " + name() + ".",
-                        "Run " + progress.run() + " (plan "
-                                + progress.digest() + ", "
-                                + progress.state().label()
-                                + ") holds the cluster. I allow one run at a time.",
+                        "Plan " + progress.digest().brief() + " has not ended yet ("
+                                + progress.state().label() + "), and only one plan can run in a cluster at a time.",
                         "Wait for it, or end it with `stop` and then `abort`. Ask `status` to see how far it is."));
     }
 

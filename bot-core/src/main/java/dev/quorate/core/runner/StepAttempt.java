@@ -153,7 +153,7 @@ record StepAttempt(Plan plan, Mark mark) {
                     + effects().host().orElseThrow() + " may be one of them");
         }
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
-            return Optional.of("I cannot see the cluster clearly right now");
+            return Optional.of("I cannot determine the cluster's health right now");
         }
         var change = ResolvedCall.guardedChange(actions(seen).getFirst(), health);
         return Guard.objection(change, health.disarmed(Alarm.Kind.NOSPACE), ownPeerUrl(health))

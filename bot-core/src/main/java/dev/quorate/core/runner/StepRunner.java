@@ -124,7 +124,7 @@ public final class StepRunner implements AutoCloseable {
         if (attempt.undoesRestore() && attempt.hasRestoreServed(observer.withAllData(observer.observeAll()))) {
             return haltHandler.haltUndo(
                     "The restored cluster has had a leader, so clients may have written to it. An undo"
-                            + " would take those writes away, and I do not go on with it.");
+                            + " would lose those writes, so I do not continue the rollback.");
         }
         var objection = attempt.findObjection(seen);
         if (objection.isPresent()) {
@@ -147,7 +147,8 @@ public final class StepRunner implements AutoCloseable {
     /// aged.
     private boolean runPreflight(RunProgress progress, Mark mark, ClusterState seen) throws InterruptedException {
         var readiness = preflight.checkFrom(mark, seen);
-        var why = "the plan could not finish. " + readiness.causes() + " " + readiness.cures();
+        var why = "a preflight check failed, so the plan could not finish. " + readiness.causes() + " "
+                + readiness.cures();
         return readiness.isReady()
                 || pauseIfHostAway(observer.observeAll())
                 || failOrVoid(progress, mark, why.substring(0, why.length() - 1), false);
@@ -157,7 +158,7 @@ public final class StepRunner implements AutoCloseable {
     /// for that is up.
     private boolean pauseForRetry(StepAttempt attempt, String why, ClusterState seen) throws InterruptedException {
         if (attempt.blocksMember() && preconditionTimer.isEmpty()) {
-            reportProgress(attempt.mark(), "waiting up to " + BLOCKING_STEP_WAIT.toSeconds() + " s: " + why);
+            reportProgress(attempt.mark(), "waiting up to " + Amounts.inWords(BLOCKING_STEP_WAIT) + ": " + why);
         }
         var wait = preconditionTimer.orElseGet(
                 () -> new PollTimer(clock, attempt.blocksMember() ? BLOCKING_STEP_WAIT : PRECONDITION_WAIT));
@@ -319,7 +320,8 @@ public final class StepRunner implements AutoCloseable {
     private boolean retryOrFail(Mark mark, String why) {
         var progress = recorder.progress(run);
         if (new StepAttempt(plan, mark).blocksMember() && wasCallInterrupted()) {
-            var failure = "the defragmentation broke off: " + why + ". Read etcd's log there before you `retry`";
+            var failure = "the defragmentation was interrupted: " + why
+                    + ". Read the journal of etcd on that host before you say `retry`";
             return recordAndContinue(new RunEvent.Failed(mark, failure, false));
         }
         if (progress.misses() + 1 < MAX_TRIES) {

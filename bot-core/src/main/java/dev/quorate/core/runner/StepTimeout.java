@@ -1,6 +1,7 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Effects;
@@ -83,7 +84,8 @@ final class StepTimeout {
     /// Describes the unsuccessful wait, as a suffix for the text that says what is missing.
     String describeTimeout() {
         return receivedBytes() > 0
-                ? "; " + transfer.describe(totalBytes) + ". `retry` goes on waiting and keeps what has arrived"
-                : " after " + timeout.toSeconds() + " s";
+                ? "; " + transfer.describe(totalBytes)
+                        + ". `retry` continues to wait, and keeps the data received so far"
+                : ", and that did not change within " + Amounts.inWords(timeout);
     }
 }

@@ -105,7 +105,7 @@ class ApprovalDecisionTest {
         var request = request(Plans.replace(), 2, false, false);
         var first = yes(request, BOB);
         assertThat(objection(request, List.of(first), yes(request, BOB, "slack:U2", SOON), BOB, SOON))
-                .contains("bob has voted already.", "Another person is needed.");
+                .contains("bob has voted already.", "Another person must approve the plan.");
     }
 
     @Test
@@ -144,7 +144,7 @@ class ApprovalDecisionTest {
     void where_a_reason_is_wanted_somebody_has_to_give_one() {
         var request = request(unreasoned(), 1, true, false);
         assertThat(objection(request, yes(request, BOB), BOB))
-                .contains("A destructive plan needs a reason on record", "because ...");
+                .contains("A destructive plan needs a reason for the audit record", "because ...");
         var reasoned =
                 new Vote.Yes("bob", "unix:bob", request.plan().digest(), SOON, Optional.of("disk"), Optional.empty());
         assertThat(objection(request, reasoned, BOB)).isEqualTo("counted");
@@ -180,7 +180,7 @@ class ApprovalDecisionTest {
     void a_blank_reason_is_none(String blank) {
         var request = request(Plans.replace(Plans.ask("alice", Optional.of(blank))), 1, true, false);
         var vote = new Vote.Yes("bob", "unix:bob", request.plan().digest(), SOON, Optional.of(blank), Optional.empty());
-        assertThat(objection(request, vote, BOB)).contains("needs a reason on record");
+        assertThat(objection(request, vote, BOB)).contains("needs a reason for the audit record");
         assertThat(ApprovalDecision.of(request, List.of(vote), SOON)).isEqualTo(new ApprovalDecision.Waiting(1));
         assertThat(objection(one(), no(one(), BOB, blank), BOB)).contains("A denial needs a reason.");
     }
@@ -188,7 +188,7 @@ class ApprovalDecisionTest {
     @Test
     void where_the_clusters_name_has_to_be_typed_another_name_or_none_does_not_count() {
         var request = request(Plans.replace(), 1, true, true);
-        assertThat(objection(request, yes(request, BOB), BOB)).contains("approved by typing the cluster's name");
+        assertThat(objection(request, yes(request, BOB), BOB)).contains("approved together with the cluster's name");
         assertThat(objection(request, named(request, "prod-us"), BOB)).contains("if prod-eu is what you mean");
         assertThat(objection(request, named(request, "prod-eu"), BOB)).isEqualTo("counted");
     }

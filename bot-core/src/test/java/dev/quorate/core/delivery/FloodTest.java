@@ -56,7 +56,7 @@ final class FloodTest {
         said(lines(0, 3), 0);
         spilled(lines(3, 10), 5);
         over();
-        var above = text(written) + "# 5 lines came that were not kept; read them on the host\n";
+        var above = text(written) + "# 5 lines were dropped; read the journal on the host\n";
         assertThat(file()).isEqualTo(above + ending(15, above));
     }
 
@@ -71,7 +71,7 @@ final class FloodTest {
         assertThat(standing())
                 .anyMatch(text -> text.startsWith("excerpt of step 1, 913 lines")
                         && text.contains("4711 lines of this unit were suppressed")
-                        && text.contains("12 lines came that were not kept"));
+                        && text.contains("12 lines were dropped"));
     }
 
     @Test
@@ -84,7 +84,7 @@ final class FloodTest {
         assertThat(file())
                 .startsWith(
                         text(lines(0, 3)) + "# 7 lines are not here: they are in the file run-1-1.log in the folder "
-                                + "host-logs of the bot that heard them, or were removed there\n# 10 ");
+                                + "host-logs of the bot that received them, or were removed there\n# 10 ");
     }
 
     @Test
@@ -121,7 +121,7 @@ final class FloodTest {
         assertThat(lines.subList(gap + 1, lines.size() - 1)).isEqualTo(written.subList(100_000 - after, 100_000));
         var left = written.subList(gap, 100_000 - after);
         assertThat(lines.get(gap))
-                .startsWith("# " + left.size() + " lines are left out here, for Chat takes no file as long as this; "
+                .startsWith("# " + left.size() + " lines are left out here, because Chat limits the size of files; "
                         + "they are in run-1-1.log in the folder host-logs of the bot, and have the SHA-256 ")
                 .endsWith(Fingerprint.sha256(text(left)));
         assertThat(lines.getLast()).startsWith("# 100000 ");

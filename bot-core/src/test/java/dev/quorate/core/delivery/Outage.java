@@ -72,7 +72,9 @@ public final class Outage {
                 .map(ScriptedClient.Standing::text)
                 .toList();
         assertThat(texts.getFirst()).startsWith("card run-" + channel + " done");
-        assertThat(texts.getLast()).matches("I could not reach Chat from 02:11:.. UTC to 03:1.:.. UTC; .*");
+        assertThat(texts.getLast()).isEqualTo("line run-" + channel + " done");
+        assertThat(texts)
+                .anyMatch(text -> text.matches("I could not reach Chat from 02:11:.. UTC to 03:1.:.. UTC\\. .*"));
         assertThat(texts.stream().filter(text -> text.startsWith("I could not")))
                 .hasSize(1);
         var steps = HOUR / 1000 / stepSeconds;

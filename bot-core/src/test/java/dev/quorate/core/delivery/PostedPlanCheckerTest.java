@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /// At each vote the bot checks whether the plan is still shown in the chat.
 final class PostedPlanCheckerTest {
-    private static final String DELETED = "it is gone, and I am posting it again";
+    private static final String DELETED = "the message was deleted, and I am posting it again";
 
     private final Store store = new MemoryAuditRecord().toStore();
     private final VirtualDispatcher post = new VirtualDispatcher(store);
@@ -32,7 +32,7 @@ final class PostedPlanCheckerTest {
 
     @Test
     void a_plan_can_be_read_as_long_as_its_card_exists() {
-        assertThat(plans.whyUnreadable(story.run())).contains("its card is on its way");
+        assertThat(plans.whyUnreadable(story.run())).contains("its card has not been posted yet");
         isPosted();
         assertThat(plans.whyUnreadable(story.run())).isEmpty();
     }

@@ -90,4 +90,50 @@ final class NoticeLayoutTest {
                         "| Main process exited, status=1/FAILURE (and more like it)",
                         "| Starting etcd2.service, attempt 9 (and more like it)");
     }
+
+    private static final List<String> GOOD_JOIN = List.of(
+            "2026-12-01 00:03:41.1 E | rafthttp: failed to find member 119158b77eeb824d in cluster f317d51bc56a836a",
+            "published {Name:etcd2} to cluster f317d51bc56a836a",
+            "serving insecure client requests on [::]:2379, this is strongly discouraged!",
+            "{\"level\":\"warn\",\"msg\":\"simple token is not cryptographically signed\"}");
+
+    @Test
+    void the_journal_of_a_good_repair_does_not_alarm_and_its_file_is_whole() {
+        var excerpt = HostOutputLayout.excerpt(Scenes.about(8), GOOD_JOIN, new MessageSizeLimits(8_000, 2_500, 5_200));
+
+        assertThat(excerpt.lines().getFirst().toPlainText())
+                .contains("Routine warnings")
+                .doesNotContain("Errors");
+        assertThat(excerpt.columns()).extracting(Line::toPlainText).containsExactly("| " + GOOD_JOIN.get(1));
+        assertThat(excerpt.file().orElseThrow().text()).contains(GOOD_JOIN);
+    }
+
+    @Test
+    void a_real_error_stands_out_among_routine_warnings() {
+        var limits = new MessageSizeLimits(8_000, 2_500, 5_200);
+        var fatal = "2026-12-01 00:03:42.1 C | etcdmain: failed to find member 7ac9 in cluster f317";
+        var error = "2026-12-01 00:03:43.1 E | etcdserver: cannot commit tx: no space left on device";
+        var lines = new ArrayList<>(GOOD_JOIN);
+        lines.addAll(List.of(fatal, error));
+
+        var excerpt = HostOutputLayout.excerpt(Scenes.about(8), lines, limits);
+
+        assertThat(excerpt.lines().getFirst().toPlainText()).endsWith("Errors first:");
+        assertThat(excerpt.columns()).extracting(Line::toPlainText).startsWith("| " + fatal, "| " + error);
+        assertThat(HostOutputLayout.liveMessage(Scenes.about(8), lines, 6, limits)
+                        .columns())
+                .extracting(line -> line.toPlainText().endsWith("(harmless)"))
+                .containsExactly(true, false, true, true, false, false);
+    }
+
+    @Test
+    void a_halt_of_many_lines_keeps_the_one_thing_to_do() {
+        var text = "needs a person: why\nstate\nchoices\nadvice\nAsk me:\n`abort 7f3a91c2`";
+        var halt = new Notice.RunChanged(Scenes.about(8).run(), "7f3a91c2", RunState.NEEDS_PERSON, text);
+
+        var layout = NoticeLayout.of(halt, new MessageSizeLimits(2_000, 900, 900));
+
+        assertThat(layout.lines().getLast().toPlainText()).contains("abort 7f3a91c2");
+        assertThat(layout.file()).isEmpty();
+    }
 }

@@ -26,12 +26,13 @@ final class DriftTextTest {
         unit/H=etcd.service 8797 | the settings of etcd.service on 10.0.1.2 changed
         unit/H=nobody | the unit that runs etcd on 10.0.1.2 changed
         health/a2=down, version/a2= | 10.0.1.2 was healthy and is now down
+        health/a2=down, version/a2=, run/H=not up | etcd on 10.0.1.2 was running and is now down
         version/a2=3.6.4 | etcd on 10.0.1.2 was 3.5.21 and is now 3.6.4
         member/a2=, health/a2=, version/a2= | member 10.0.1.2 was removed
         member/a4=[http://10.0.1.4:2380] learner, health/a4=down | 10.0.1.4 was added as a learner
         member/a2=[http://10.0.1.9:2380] voter | the peer URL of 10.0.1.2 is now http://10.0.1.9:2380
-        cluster=no quorum, member/a2=, health/a2=, version/a2= | it has no quorum
-        cluster=c2 | its cluster id was c1 and is now c2
+        cluster=no quorum, member/a2=, health/a2=, version/a2= | the quorum is lost
+        cluster=c2 | the cluster id was c1 and is now c2
         alarm/a2/NOSPACE=raised, alarm/a3/NOSPACE=raised | the NOSPACE alarm was raised
         machine/H=not reached, boot/H=, unit/H=, run/H=, data/H= | 10.0.1.2 cannot be reached
         machine/H=m9, boot/H=b9 | 10.0.1.2 has a new machine id, so it was reinstalled or replaced

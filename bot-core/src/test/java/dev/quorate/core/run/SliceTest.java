@@ -23,14 +23,14 @@ final class SliceTest {
         assertThat(slice.receivedLines()).isEqualTo(7);
         assertThat(slice.describe())
                 .startsWith("[3 lines are in the file node2.log")
-                .endsWith(SUM + "] [4 lines came faster or more than could be kept; read them on the host]");
+                .endsWith(SUM + "] [4 lines were dropped because there were too many; read the journal on the host]");
     }
 
     @Test
     void lines_that_are_not_kept_at_all_name_no_file() {
         var slice = new Slice("", 0, 0, 0, 4, "");
         assertThat(slice.describe())
-                .isEqualTo("[4 lines came faster or more than could be kept; read them on the host]")
+                .isEqualTo("[4 lines were dropped because there were too many; read the journal on the host]")
                 .isEqualTo(slice.describeDropped());
     }
 }

@@ -89,7 +89,7 @@ final class DiscordFindingsTest {
         assertThat(lines())
                 .anyMatch(line -> line.startsWith("fail  discord: room " + ROOM) && line.contains("Attach Files"))
                 .anyMatch(line -> line.startsWith("warn  discord: room " + ROOM)
-                        && line.contains("runs will be told in the channel"));
+                        && line.contains("runs are posted in the channel"));
     }
 
     @Test

@@ -80,7 +80,7 @@ final class SlackFindingsTest {
     void a_token_that_was_revoked_fails_and_nothing_else_is_asked() {
         slack.faults().revoke(FakeSlack.BOT_TOKEN);
         assertThat(lines())
-                .contains("fail  slack: bot token: Slack says invalid_auth  - Slack does not take the bot token:"
+                .contains("fail  slack: bot token: Slack says invalid_auth  - Slack rejects the bot token:"
                         + " reinstall the app and replace the token file.")
                 .noneMatch(line -> line.contains("room"));
     }

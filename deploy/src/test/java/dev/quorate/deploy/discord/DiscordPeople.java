@@ -26,7 +26,7 @@ enum DiscordPeople implements Speaker {
     GUEST(8, "gus", "This Discord account is a guest."),
     PENDING(9, "pam", "This Discord account has not accepted the rules of the server yet."),
     INVITED(10, "ines", "This Discord account was invited and has not joined yet."),
-    HELD_BACK(11, "hugo", "AutoMod holds this Discord account back."),
+    HELD_BACK(11, "hugo", "AutoMod has quarantined this Discord account."),
     TIMED_OUT(12, "tess", "This Discord account is timed out."),
     GONE(13, "gil", "This Discord account is not a member of this server."),
     TEAM(14, "theo", "This Discord account is a program."),

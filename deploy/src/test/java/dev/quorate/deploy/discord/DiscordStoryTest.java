@@ -86,6 +86,21 @@ final class DiscordStoryTest {
     }
 
     @Test
+    void what_is_typed_after_a_command_is_answered_where_it_was_typed() {
+        asks();
+        var discord = stage.discord();
+        var whispers = discord.whispers(OPS).size();
+
+        stage.person(ALICE).mentions(OPS, "whoami");
+        stage.person(ALICE).mentions(OPS, "approve " + stage.digest());
+
+        Await.until("the refusal", () -> discord.messages(OPS).toString().contains("does not count"));
+        assertThat(discord.messages(OPS).toString()).contains("is alice");
+        assertThat(discord.whispers(OPS)).hasSize(whispers);
+        assertNothingForbidden();
+    }
+
+    @Test
     void a_denial_with_its_reason_ends_the_plan() {
         asks();
         var opened = stage.presses(BOB, "deny");
@@ -167,7 +182,8 @@ final class DiscordStoryTest {
             other.person(BOB).commands(OPS, "quorate health").awaitAnswer();
 
             Await.until(
-                    "the word", () -> other.discord().whispers(OPS).toString().contains("I could not keep this"));
+                    "the word",
+                    () -> other.discord().whispers(OPS).toString().contains("I could not save your command"));
             assertThat(other.discord().messages(OPS)).isEmpty();
         }
     }

@@ -132,7 +132,8 @@ final class RestartMembersLabTest {
                 Lab.hurt(first, "kill");
 
                 // The kill hits the proof of the start, or the wait after it.
-                assertThat(run.end(HALT).text()).containsPattern("needs a person: step [45] failed: 10.0.1." + first);
+                assertThat(run.end(HALT).text())
+                        .containsPattern("needs a person: step [45] \\(.*\\) failed:  10.0.1." + first);
             }
             assertThat(start(second)).isEqualTo(before.get(1));
 

@@ -41,13 +41,9 @@ final class SlackDecisionsLabTest {
             room.reads(card, "Result:");
             assertThat(room.thread(card))
                     .containsSubsequence(
-                            "approved by bob",
-                            "carol asked to stop",
-                            "Stopped:",
-                            "carol resumed it",
-                            "Verified: step 10 of");
+                            "approved by bob", "carol asked to stop", "Stopped:", "The run continues.", "(step 10 of");
             assertThat(room.messagesWith(card, "carol asked to stop")).isEqualTo(1);
-            assertThat(room.messagesWith(card, "carol resumed it")).isEqualTo(1);
+            assertThat(room.messagesWith(card, "The run continues.")).isEqualTo(1);
             room.cardEnds(card, "Done");
             assertThat(room.slack().violations()).isEmpty();
         }
@@ -62,7 +58,7 @@ final class SlackDecisionsLabTest {
         room.reads(card, "bob denied");
         Await.until("a card without buttons", () -> !room.card(card).contains("action_id"));
         assertThat(room.card(card)).contains("Denied");
-        assertThat(room.thread(card)).contains("bob denied it: first save what is left of the disk");
+        assertThat(room.thread(card)).contains("bob voted against the plan: first save what is left of the disk");
         assertThat(Etcd.members(1)).isEqualTo(before);
     }
 

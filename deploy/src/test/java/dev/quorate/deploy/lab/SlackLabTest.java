@@ -50,7 +50,7 @@ final class SlackLabTest {
         room.reads(card, "Result:");
         room.cardEnds(card, "Done");
         assertThat(room.thread(card))
-                .containsSubsequence("Running: approved by bob", "Verified: step 3 of", "Verified: step 10 of", "Done:")
+                .containsSubsequence("Running: approved by bob", "(step 3 of", "(step 10 of", "Done:")
                 .contains("-step-8-10.0.1.2.log]")
                 .doesNotContain("approved by alice", "not counted")
                 .containsOnlyOnce("Running: approved by bob");

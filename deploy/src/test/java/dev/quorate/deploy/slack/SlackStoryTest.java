@@ -117,6 +117,27 @@ final class SlackStoryTest {
     }
 
     @Test
+    void what_is_typed_after_a_click_is_answered_in_its_thread_and_not_through_the_click() {
+        var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
+        alice.clicks(ROOM, plan.card(), "approve");
+        Await.until("the answer to the click", () -> !slack.whispers(ROOM).isEmpty());
+
+        alice.writes(ROOM, plan.card(), "approve " + plan.brief());
+        Await.until("the refusal", () -> slack.transcript(ROOM).contains("does not count"));
+        alice.mentionsBelow(ROOM, plan.card(), "whoami");
+        Await.until("the private answer", () -> slack.whispers(ROOM).size() == 2);
+
+        var refusal = slack.messages(ROOM).stream()
+                .filter(message -> message.toString().contains("does not count"));
+        assertThat(refusal)
+                .singleElement()
+                .satisfies(one -> assertThat(one.get("thread_ts").getAsString()).isEqualTo(plan.card()));
+        assertThat(slack.whispers(ROOM).getLast().toString())
+                .contains(plan.card())
+                .doesNotContain("response_type");
+    }
+
+    @Test
     void a_button_says_a_question_and_never_a_vote() {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
         bob.forges(ROOM, plan.card(), "say:approve " + plan.brief(), "");
@@ -172,6 +193,7 @@ final class SlackStoryTest {
                         "<@" + bob.id() + ">")
                 .containsOnlyOnce("step 3 of")
                 .containsOnlyOnce("Result:");
+        assertThat(slack.messages(ROOM).toString()).doesNotContain("(from ");
         return thread;
     }
 
@@ -198,7 +220,7 @@ final class SlackStoryTest {
                     },
                     SlackMenus.NONE);
             other.person(bob.id()).commands(ROOM, "stop").awaitAnswer();
-            Await.until("the word", () -> other.whispers(ROOM).toString().contains("I could not keep this"));
+            Await.until("the word", () -> other.whispers(ROOM).toString().contains("I could not save your command"));
         }
     }
 }

@@ -55,7 +55,7 @@ final class UnreadPlansTest {
                         .filter(where -> !where.equals("nowhere"))
                         .isPresent());
         types(SlackPeople.BOB, plan, " on lost because I trust it");
-        assertThat(refusal(plan)).contains("Slack took the file with all of it and does not show it yet");
+        assertThat(refusal(plan)).contains("Slack does not show the file with the whole plan yet");
 
         stage.slack().hidesFiles(false);
         stage.awaitWhole(plan);

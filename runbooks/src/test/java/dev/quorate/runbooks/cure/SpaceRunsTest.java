@@ -75,7 +75,7 @@ class SpaceRunsTest {
         fillFor("defragment cluster");
         bot.runs("defragment cluster");
 
-        assertThat(done()).contains("10.0.1.2 went from 700 MiB to 300 MiB and paused ", "(foretold: 2.1 s)");
+        assertThat(done()).contains("10.0.1.2 went from 700 MiB to 300 MiB and paused ", "(estimated:  2.1 s)");
         assertThat(bot.kinds()).endsWith("Defragment Defragment MoveLeader Defragment");
         assertThat(defragmented()).containsExactly("2", "3", "1");
         assertThat(bot.leading()).isEqualTo(2);
@@ -143,7 +143,7 @@ class SpaceRunsTest {
                 }));
         bot.runs("defragment cluster");
 
-        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("the defragmentation broke off");
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("the defragmentation was interrupted");
         assertThat(defragmented()).containsExactly("2");
     }
 
@@ -173,7 +173,7 @@ class SpaceRunsTest {
         bot.awaits(RunState.NEEDS_PERSON);
         bot.says("bob", "abort");
 
-        assertThat(bot.awaits(RunState.FAILED).text()).contains("goes on until etcd has finished it");
+        assertThat(bot.awaits(RunState.FAILED).text()).contains("it will finish that member");
         assertThat(bot.refusal("alice", ask)).contains("10.0.1.2 is being defragmented");
     }
 

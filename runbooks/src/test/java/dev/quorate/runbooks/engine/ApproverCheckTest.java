@@ -150,7 +150,7 @@ final class ApproverCheckTest {
             room.reply("carol", "abort");
             assertThat(room.awaits(RunState.NEEDS_PERSON).text()).contains("Another `abort` ends the run");
             room.reply("carol", "abort");
-            assertThat(room.awaits(RunState.FAILED).text()).contains("Not undone: step 2");
+            assertThat(room.awaits(RunState.FAILED).text()).contains("I did not undo step 2");
             assertThat(room.cluster.acts()).hasSize(acts);
         }
     }

@@ -140,7 +140,8 @@ class DependentUnitsTest {
 
         runs("recover cluster from 10.0.1.1", RunState.NEEDS_PERSON);
 
-        assertThat(orders("abort", RunState.FAILED)).contains("are done and stay", "Not running on 10.0.1.1");
+        assertThat(orders("abort", RunState.FAILED))
+                .contains("were made, and stay in effect", "Not running on 10.0.1.1");
         assertThat(bot.cluster.members()).hasSize(3);
         assertThat(machines.served()).hasSize(1);
     }

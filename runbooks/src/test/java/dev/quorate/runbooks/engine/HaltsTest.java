@@ -24,7 +24,7 @@ class HaltsTest {
             bot.runs(REPLACE);
             assertThat(bot.outcome().text())
                     .contains("The log on 10.0.1.2 says: \"etcd2.service: Main process exited, code=exited, status=1")
-                    .endsWith("\nWhen the cause is gone, say `retry`.");
+                    .endsWith("\nWhen you have fixed the cause, say `retry`.");
 
             bot.cluster.kill(2);
             bot.cluster.repairEtcd(2);

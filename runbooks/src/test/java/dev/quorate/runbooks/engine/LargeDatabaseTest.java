@@ -67,7 +67,7 @@ final class LargeDatabaseTest {
             var from = room.clock.elapsed();
             room.reply("bob", "approve " + room.plan());
             assertThat(room.awaits(RunState.NEEDS_PERSON).text())
-                    .contains("512 MiB of 1.0 GiB have arrived, nothing for ", "`retry` goes on waiting");
+                    .contains("512 MiB of 1.0 GiB have arrived, but no more data for ", "`retry` continues to wait");
             assertThat(room.clock.elapsed().minus(from)).isLessThan(Duration.ofMinutes(7));
             database.most = Long.MAX_VALUE;
             room.reply("carol", "retry");

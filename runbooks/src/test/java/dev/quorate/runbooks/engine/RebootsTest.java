@@ -244,7 +244,7 @@ class RebootsTest {
             });
 
             assertThat(recover.run(bot))
-                    .contains("10.0.1.1 rebooted, and its data directory does not hold the log that it had");
+                    .contains("10.0.1.1 rebooted, and its data directory no longer contains the same write-ahead log");
             assertThat(bot.kinds()).doesNotContain("StartAlone");
         }
     }

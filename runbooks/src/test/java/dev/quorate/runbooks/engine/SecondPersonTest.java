@@ -42,9 +42,8 @@ final class SecondPersonTest {
             var plan = room.plan();
             isRenamed(room);
             assertThat(room.reply("alice", "approve " + plan).text())
-                    .startsWith(
-                            "The vote does not count. alice.smith speaks from an account of alice, who asked for this"
-                                    + " plan. Nobody can approve their own plan.");
+                    .startsWith("The vote does not count. alice.smith is using an account of alice, who asked for this"
+                            + " plan. Nobody can approve their own plan.");
             room.awaits(RunState.VOID);
             assertThat(room.cluster.acts()).isEmpty();
         }
@@ -174,8 +173,8 @@ final class SecondPersonTest {
         try (var room = stoppedBeforeTheFirstChange("alice")) {
             room.reply("bob", "resume");
             assertThat(room.texts())
-                    .contains("stopped: bob wants to continue. Nothing has been changed yet, and right now only"
-                            + " bob is for it. It takes 2 people, 1 of them of etcd-oncall and not alice.\n"
+                    .contains("stopped: bob wants to continue. Nothing has been changed yet. To continue, 2 people"
+                            + " must agree, including 1 from etcd-oncall other than alice. So far, only bob agrees.\n"
                             + "To agree, say `resume`.");
             room.reply("alice", "resume");
             room.awaits(RunState.DONE);

@@ -133,7 +133,7 @@ final class TwoChatsTest {
                     .allSatisfy(room -> assertThat(bot.told(room.equals(SLACK) ? asked.place() : mirrored(room)))
                             .extracting(Notice::text)
                             .anyMatch(text -> text.contains("carol asked to stop"))
-                            .anyMatch(text -> text.contains("carol resumed it")));
+                            .anyMatch(text -> text.contains("carol said `resume`")));
         }
     }
 
@@ -149,7 +149,7 @@ final class TwoChatsTest {
             bot.says(CONSOLE, "bob", "deny " + again.plan() + " because not now");
             bot.await(
                     "slack",
-                    told -> told.notice().text().contains("denied: bob denied it: not now")
+                    told -> told.notice().text().contains("denied: bob voted against the plan: not now")
                             && told.place().equals(mirrored(SLACK)));
         }
     }

@@ -36,7 +36,7 @@ final class UnansweredWriteTest {
                     .contains("My own database (not etcd's) failed while I answered this: no answer.");
             assertThat(room.reply("bob", "approve " + second, Addressing.ADDRESSED)
                             .text())
-                    .contains("holds the cluster");
+                    .contains("has not ended yet");
             assertThat(room.cluster.acts()).isEmpty();
         }
     }

@@ -31,7 +31,7 @@ class GrowTroubleTest {
             assertThat(bot.outcome().text())
                     .contains(
                             "does not answer yet; etcd2.service is activating (auto-restart), restarted ",
-                            " times after 120 s",
+                            " times, and that did not change within 2 minutes",
                             "say `retry`.");
             assertThat(bot.answer("bob", "members")).contains("learner");
             bot.cluster.repairEtcd(4);
@@ -90,13 +90,14 @@ class GrowTroubleTest {
             bot.says("bob", "abort");
             var text = bot.outcomeAfter(told).text();
             while (text.startsWith("needs a person: ") && left++ < 6) {
-                assertThat(text).contains("undo of step ", "`abort` skips this step and undoes the rest.");
+                assertThat(text)
+                        .contains("undo of step ", "Another `abort` skips this undo, and undoes the remaining steps.");
                 told = bot.told();
                 bot.says("bob", "abort");
                 text = bot.outcomeAfter(told).text();
             }
             assertThat(text)
-                    .startsWith("aborted: Not undone: step ")
+                    .startsWith("aborted: I did not undo step  ")
                     .contains("2 (Stop and mask etcd2.service on 10.0.1.4)");
             assertThat(bot.answer("bob", "members")).doesNotContain("learner");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);

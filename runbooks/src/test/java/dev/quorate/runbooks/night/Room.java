@@ -78,7 +78,10 @@ final class Room {
             throw new IllegalStateException("the bot does not stop talking: " + line);
         }
         if (!List.of("journal", "card").contains(line.kind()) && !line.state().equals("started")) {
-            note("  " + (line.kind() + " " + line.state()).strip() + ": "
+            // The lines of a run begin with their state.
+            var isOfRun =
+                    List.of("run", "step").contains(line.kind()) || line.text().startsWith("health: ");
+            note("  " + (isOfRun ? "" : (line.kind() + " " + line.state()).strip() + ": ")
                     + line.text().replace("\n", "\n    "));
             line.remarks().forEach(remark -> note("    - " + remark));
         }

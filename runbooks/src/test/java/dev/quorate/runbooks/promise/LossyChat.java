@@ -44,6 +44,6 @@ final class LossyChat implements ChatPort.Queued {
     public Optional<String> whyPlanUnreadable(RunId run) {
         return shown.contains(run) && !gone.contains(run)
                 ? Optional.empty()
-                : Optional.of("its card is on its way or was deleted");
+                : Optional.of("its card has not been posted yet or was deleted");
     }
 }

@@ -189,7 +189,7 @@ class RecoverTroubleTest {
         var told = bot.told();
         bot.says("bob", "abort");
         assertThat(bot.outcomeAfter(told).text())
-                .contains("The backup is restored")
+                .contains("The member's data was restored from its backup")
                 .doesNotContain("everything", "may be only in");
         assertThat(bot.kinds())
                 .contains("Fence SetAside PutBack")
@@ -229,8 +229,9 @@ class RecoverTroubleTest {
             assertThat(last)
                     .contains(
                             " etcd2.service on 10.0.1.2 is masked and disabled. It is no longer a member. To bring it"
-                                + " back, type on 10.0.1.2 `rm -f /run/systemd/system.control/etcd2.service; systemctl"
-                                + " daemon-reload`. That starts nothing and deletes nothing. Then ask `add member ",
+                                + " back, run this on 10.0.1.2: `rm -f /run/systemd/system.control/etcd2.service;"
+                                + " systemctl daemon-reload`. That starts nothing and deletes nothing. Then ask `add"
+                                + " member ",
                             " etcd2.service on 10.0.1.3 is masked and disabled.",
                             "etcd2.service; systemctl daemon-reload` and `mv -nT /var/lib/etcd2/member"
                                     + " /var/lib/etcd2/member.quorate-20261122T021140Z`. That starts nothing");

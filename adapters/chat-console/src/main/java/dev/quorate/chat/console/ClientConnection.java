@@ -80,7 +80,7 @@ final class ClientConnection {
                 case BoundedLineReader.Line(var text) -> handle(ClientRequest.parse(text));
                 case BoundedLineReader.TooLong _ ->
                     sendError("That line is longer than " + ConsoleProtocol.MAX_REQUEST_BYTES
-                            + " bytes; say it shorter.");
+                            + " bytes; send a shorter one.");
                 case BoundedLineReader.End _ -> {
                     return;
                 }

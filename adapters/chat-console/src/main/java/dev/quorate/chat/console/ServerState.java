@@ -127,8 +127,8 @@ final class ServerState {
 
     String internalErrorLine(Place place) {
         return ConsoleProtocol.toLine(jsonAt(place)
-                .errorJson("That was not taken because of a fault of mine, and nothing was done. The bot's log has the"
-                        + " trace; ask `status` and say it again."));
+                .errorJson("An internal error occurred, and your command was not run. The bot's log has the stack"
+                        + " trace. Ask `status`, then repeat the command."));
     }
 
     private NoticeJson jsonAt(Place place) {

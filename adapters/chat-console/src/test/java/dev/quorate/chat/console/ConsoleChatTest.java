@@ -315,7 +315,9 @@ final class ConsoleChatTest {
                     rawClient.send("{\"say\":\"boom\"}").next().path("heard").asText();
             var error = rawClient.next();
             assertThat(error.path("thread").asText()).isEqualTo(thread);
-            assertThat(error.path("text").asText()).contains("nothing was done").doesNotContain("a bug");
+            assertThat(error.path("text").asText())
+                    .contains("your command was not run")
+                    .doesNotContain("a bug");
         }
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestFactory;
 /// `--json` is a contract with scripts: each kind of notice, letter by letter.
 final class NoticeJsonTest {
     private static final String HALT = "needs a person: step 1 failed: 10.0.1.2 does not answer over SSH.\n"
-            + "`abort` will start etcd on 10.0.1.2 again.\nWhen the cause is gone, say `retry`.";
+            + "`abort` will start etcd on 10.0.1.2 again.\nWhen you have fixed the cause, say `retry`.";
     private static final String NOT_DONE =
             "??  step 2 of 3: it did not happen: member 1609b5a3a078c227 is still in the list";
     private static final List<String> EVERY_LINE =

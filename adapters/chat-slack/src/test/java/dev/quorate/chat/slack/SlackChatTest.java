@@ -100,9 +100,9 @@ final class SlackChatTest {
                         "<@U024BE7LJ>",
                         "bob approved",
                         "approved by bob.",
-                        "Begun: step 1 of 3",
+                        "Started: step 1 of 3",
                         "Verified: step 1 of 3",
-                        "Begun: step 2 of 3",
+                        "Started: step 2 of 3",
                         "Verified: step 2 of 3",
                         "Done:")
                 .contains("[file plan-", "-step-1-10.0.1.2.log]", ".png]", "| etcd started 39")

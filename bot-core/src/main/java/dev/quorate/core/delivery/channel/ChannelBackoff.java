@@ -33,8 +33,13 @@ final class ChannelBackoff {
         return pausedUntil;
     }
 
-    Optional<Outage> lastOutage() {
-        return lastOutage;
+    boolean isDown() {
+        return downSince.isPresent();
+    }
+
+    /// An outage that is not over lasts until `wallTime`.
+    Optional<Outage> lastOutage(Instant wallTime) {
+        return downSince.map(since -> new Outage(since, wallTime)).or(() -> lastOutage);
     }
 
     void onChatResponse(Instant wallTime) {

@@ -27,17 +27,21 @@ public final class ChannelSender<M> {
     /// The summary calls people and holds up the channel's other lines, so it waits no longer after the run's end.
     private static final Duration MAX_SUMMARY_WAIT = Duration.ofSeconds(10);
 
+    /// After an outage, all journals of the run may be waiting. This counts from the report of the outage.
+    private static final Duration MAX_CATCH_UP_WAIT = Duration.ofSeconds(30);
+
     /// An item that must be posted in order.
     private sealed interface QueuedItem {
         record Line(OutboxEntry entry) implements QueuedItem {}
 
         record FirstCard(RunId run) implements QueuedItem {}
 
-        /// The journals and the picture of a finished run. What is not sent by `until` follows the summary.
-        record Attachments(RunId run, Instant until) implements QueuedItem {}
+        /// The end of a run. Those of its journals and picture that are not sent by `until` follow the summary.
+        record Summary(OutboxEntry entry, RunId run, Instant until) implements QueuedItem {}
     }
 
     private final ChatCaller<M> chatCaller;
+    private final ChannelMetadata channelMetadata;
     private final LineSender<M> lines;
     private final CardSender<M> cards;
     private final ApproverNotifier<M> approverNotifier;
@@ -50,7 +54,7 @@ public final class ChannelSender<M> {
 
     public ChannelSender(String channel, DeliveryContext<M> context) {
         chatCaller = new ChatCaller<>(context, channel);
-        var channelMetadata = new ChannelMetadata(context.outbox(), context.dialect(), channel);
+        channelMetadata = new ChannelMetadata(context.outbox(), context.dialect(), channel);
         late = new LateDeliveryReporter<>(chatCaller, channelMetadata, context);
         approverNotifier =
                 new ApproverNotifier<>(chatCaller, channelMetadata, context.rendering(), context.approvers());
@@ -135,9 +139,10 @@ public final class ChannelSender<M> {
                 }
                 if (run.state().isOver()) {
                     var until = chatCaller.deadlineAfter(MAX_SUMMARY_WAIT, entry.at());
-                    sendQueue.addLast(new QueuedItem.Attachments(run.run(), until));
+                    sendQueue.addLast(new QueuedItem.Summary(entry, run.run(), until));
+                } else {
+                    sendQueue.addLast(new QueuedItem.Line(entry));
                 }
-                sendQueue.addLast(new QueuedItem.Line(entry));
             }
             case Notice.VoteCast _,
                     Notice.HealthSeen _,
@@ -187,18 +192,29 @@ public final class ChannelSender<M> {
         return switch (sendQueue.peekFirst()) {
             case null -> NextTurn.NEVER;
             case QueuedItem.FirstCard(var run) -> cards.postFirstCard(run, sendQueue::removeFirst);
-            case QueuedItem.Attachments(var run, var until) -> sendAttachments(run, until);
+            case QueuedItem.Summary summary -> sendSummary(summary);
             case QueuedItem.Line _ -> lines.sendNext(leadingLineEntries());
         };
     }
 
-    private Instant sendAttachments(RunId run, Instant until) {
+    private Instant sendSummary(QueuedItem.Summary summary) {
+        var entry = summary.entry();
+        var run = summary.run();
+        var thread = channelMetadata.threadRoot(run);
+        var afterReport = thread.flatMap(root -> late.reportBeforeResult(entry, root));
+        if (afterReport.isPresent()) {
+            sendQueue.removeFirst();
+            sendQueue.addFirst(new QueuedItem.Summary(entry, run, chatCaller.timeAfter(MAX_CATCH_UP_WAIT)));
+            return afterReport.get();
+        }
+        // An outage that has just begun either ends soon, or gets its report.
+        var isNewOutage = thread.isPresent() && chatCaller.isDown() && !late.isExplained(entry.at(), thread);
+        var until = isNewOutage ? chatCaller.timeAfter(MAX_SUMMARY_WAIT) : summary.until();
         if (chatCaller.now().isBefore(until) && (logs.hasLogsOf(run) || !pictures.isSentOrSkipped(run))) {
             pictures.enqueue(run);
             return NextTurn.earlierOf(until, logs.hasLogsOf(run) ? logs.sendNext() : pictures.sendNext());
         }
-        sendQueue.removeFirst();
-        return chatCaller.now();
+        return lines.sendNext(List.of(entry));
     }
 
     private List<OutboxEntry> leadingLineEntries() {
@@ -214,10 +230,12 @@ public final class ChannelSender<M> {
 
     private void onDelivered(List<OutboxEntry> entries) {
         entries.forEach(entry -> {
-            sendQueue.remove(new QueuedItem.Line(entry));
-            if (entry.outgoing().notice() instanceof Notice.RunChanged run
-                    && run.state().isOver()) {
-                pictures.enqueue(run.run());
+            if (sendQueue.peekFirst() instanceof QueuedItem.Summary summary
+                    && summary.entry().equals(entry)) {
+                sendQueue.removeFirst();
+                pictures.enqueue(summary.run());
+            } else {
+                sendQueue.remove(new QueuedItem.Line(entry));
             }
         });
     }

@@ -84,7 +84,11 @@ public final class ChatCaller<M> {
     }
 
     Optional<ChannelBackoff.Outage> lastOutage() {
-        return backoff.lastOutage();
+        return backoff.lastOutage(wallTime());
+    }
+
+    boolean isDown() {
+        return backoff.isDown();
     }
 
     void markBacklogEntry(long entry) {

@@ -14,9 +14,12 @@ import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,6 +31,10 @@ import org.slf4j.LoggerFactory;
 /// accepts messages, several share one, so that a two-second run does not take a minute to report.
 final class LineSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(LineSender.class);
+
+    /// A file is recognized by its title, and two answers in a thread may share a second.
+    private static final DateTimeFormatter FILE_TIME_FORMAT =
+            DateTimeFormatter.ofPattern("HH:mm:ss.SSS 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
@@ -172,7 +179,7 @@ final class LineSender<M> {
     /// it is given up in a chat that takes no files.
     private Optional<Instant> uploadFile(OutboxEntry entry, TextAttachment file, Optional<String> thread) {
         var root = thread.or(() -> alreadySent.map(PostedMessage::id));
-        var title = file.title() + " (" + entry.number() + ")";
+        var title = file.title() + ", " + FILE_TIME_FORMAT.format(entry.at());
         var upload = new Upload(chatCaller.channel(), root, file.fileName(), title, "", "");
         var key = MessageKey.of(entry.number(), "file");
         return switch (chatCaller.upload(upload, FileBody.of(file.text()), key, entry.at())) {
@@ -221,14 +228,14 @@ final class LineSender<M> {
                 ? FallbackText.summarize(notice)
                 : FallbackText.truncate(notice.text());
         return renderer.renderText(
-                words + " (" + chat + " refused the whole of it, " + why.error() + "; it is in the record.)");
+                words + " (" + chat + " refused the full message: " + why.error() + ". It is in the audit record.)");
     }
 
     private Instant markDelivered(List<OutboxEntry> entries, Optional<String> thread) {
         var metadata = new HashMap<String, String>();
         entries.forEach(entry -> {
             metadata.putAll(extraMetadata.apply(entry));
-            metadata.putAll(late.countIfLate(entry.at(), entry.number(), 1, thread));
+            metadata.putAll(late.noteIfLate(entry.at(), entry.number(), thread));
         });
         var numbers = entries.stream().map(OutboxEntry::number).toList();
         channelMetadata.markDelivered(numbers, metadata);

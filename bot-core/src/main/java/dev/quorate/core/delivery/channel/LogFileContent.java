@@ -82,10 +82,10 @@ final class LogFileContent {
             parts.add(new SpooledBody(spool, slice));
         } else if (slice.lines() > 0) {
             parts.add(commentLine(slice.lines() + " lines are not here: they are in the file " + slice.file()
-                    + " in the folder host-logs of the bot that heard them, or were removed there"));
+                    + " in the folder host-logs of the bot that received them, or were removed there"));
         }
         if (slice.left() > 0) {
-            parts.add(commentLine(slice.left() + " lines came that were not kept; read them on the host"));
+            parts.add(commentLine(slice.left() + " lines were dropped; read the journal on the host"));
         }
     }
 
@@ -129,8 +129,8 @@ final class LogFileContent {
             var between = new ConcatenatedBody.ByteRange(whole, head, tail);
             var files = String.join(
                     ", ", new TreeSet<>(slices.stream().map(Slice::file).toList()));
-            var sentence = countLines(between) + " lines are left out here, for " + chat
-                    + " takes no file as long as this; they are in "
+            var sentence = countLines(between) + " lines are left out here, because " + chat
+                    + " limits the size of files; they are in "
                     + (files.isEmpty() ? "the record" : files + " in the folder host-logs of the bot")
                     + ", and have the SHA-256 " + sha256(between.open());
             return ConcatenatedBody.of(

@@ -1,5 +1,6 @@
 package dev.quorate.core.delivery.channel;
 
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
 import dev.quorate.core.delivery.chat.ChatClient.Upload;
 import dev.quorate.core.delivery.chat.ChatRenderer;
@@ -195,7 +196,7 @@ final class LogFileUploader<M> {
         }
         var name = file.document().fileName();
         var first = file.extent().first();
-        var title = file.document().title() + " (from " + first + ")";
+        var title = file.document().title() + ", from " + Utc.clock(file.first().firstEntryTime());
         var upload = new Upload(chatCaller.channel(), channelMetadata.threadRoot(file.run()), name, title, "", "");
         var key = MessageKey.of(first, "log");
         return switch (chatCaller.upload(upload, file.body(), key, file.first().firstEntryTime())) {
@@ -213,7 +214,7 @@ final class LogFileUploader<M> {
         var metadata = new HashMap<String, String>();
         var thread = channelMetadata.threadRoot(file.run());
         for (var log : file.logs()) {
-            metadata.putAll(late.countIfLate(log.lastEntryTime(), log.lastEntry(), log.lineCount(), thread));
+            metadata.putAll(late.noteIfLate(log.lastEntryTime(), log.lastEntry(), thread));
             if (liveLog.hasMessage(log)) {
                 metadata.put("tail/" + log.name(), "");
             }

@@ -132,7 +132,7 @@ final class PendingHostLog {
         some.addAll(hiddenErrors.values());
         some.addAll(gapMarkers);
         if (droppedLines > 0) {
-            some.add(OutputGapMarker.of(droppedLines + " lines came that were not kept; read them on the host"));
+            some.add(OutputGapMarker.of(droppedLines + " lines were dropped; read the journal on the host"));
         }
         some.addAll(lastLines);
         return List.copyOf(some);

@@ -68,7 +68,7 @@ public final class QuorumPictureSender<M> {
 
     private Instant uploadPicture(RunId run, PngImage picture, Instant ended) {
         var thread = channelMetadata.threadRoot(run);
-        var title = "Quorum through time, run " + run;
+        var title = "Quorum during run " + run;
         var upload = new Upload(chatCaller.channel(), thread, picture.fileName(), title, picture.altText(), "");
         var key = MessageKey.of(0, "picture " + run);
         return switch (chatCaller.upload(upload, FileBody.of(picture.png()), key, ended)) {

@@ -34,11 +34,11 @@ public record AccountRefusals(String chat, String room) {
     }
 
     public Optional<Refusal> inDirectMessage() {
-        return refuse("Nothing is decided in direct messages: nobody else would see it.", room);
+        return refuse("Votes and commands do not count in direct messages, because nobody else sees them.", room);
     }
 
     public Optional<Refusal> inUnknownRoom() {
-        return refuse("It was not said in a place of " + chat + " that I know.", room);
+        return refuse("I do not know the " + chat + " channel that this came from.", room);
     }
 
     public Optional<Refusal> afterFailedLookup(LookupException failure) {

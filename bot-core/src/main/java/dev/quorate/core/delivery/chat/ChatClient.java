@@ -16,6 +16,9 @@ public interface ChatClient<M> {
     /// Shows a message to one person only. Chats do not store it, so the person may never see it.
     Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, M message);
 
+    /// Makes later private messages to this person independent of their last click or slash command.
+    default void forgetInteraction(String channel, String user) {}
+
     /// Shows a secret to one person. It never falls back to a public message.
     Result<SecretDelivery> sendSecret(String channel, String user, Optional<String> thread, M message);
 

@@ -60,7 +60,7 @@ final class MirroredRunTest {
         post.approvers(_ -> List.of());
         post.run(Duration.ofMinutes(5));
         assertThat(post.chat.standing()).singleElement().satisfies(message -> {
-            assertThat(message.title).startsWith("Quorum through time, run run-1");
+            assertThat(message.title).startsWith("Quorum during run run-1");
             assertThat(message.channel).isEqualTo("C00000001");
         });
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A picture is drawn from the whole record of its run, and with a hundred runs that end at once each waits for
 /// minutes until its chat takes it.
@@ -69,6 +70,24 @@ final class QuorumPictureSenderTest {
         post.chat.script(_ -> Fate.WELL);
         post.run(Duration.ofMinutes(5));
         assertThat(texts(post)).endsWith("line done", "file run-1-1.log", "picture");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {14, 60, 600})
+    void after_an_outage_the_gap_is_explained_once_and_the_result_comes_last(int seconds) {
+        var post = new VirtualDispatcher();
+        quickRun(post);
+        var from = post.clock.now().plusMillis(900);
+        post.chat.script(_ -> post.clock.now().isAfter(from) && post.clock.now().isBefore(from.plusSeconds(seconds))
+                ? Fate.UNREACHED
+                : Fate.WELL);
+
+        post.run(Duration.ofMinutes(20));
+
+        assertThat(texts(post)).endsWith("picture", "line done");
+        assertThat(texts(post))
+                .filteredOn(text -> text.startsWith("I could not reach Chat"))
+                .hasSize(1);
     }
 
     @Test

@@ -26,6 +26,6 @@ final class BotUnreachableException extends Exception {
         }
         return cause instanceof ConnectException
                 ? "the bot that listened at " + socket + " is gone. " + START_ADVICE
-                : "you may not open " + socket + "; ask for the group that its directory belongs to";
+                : "you may not open " + socket + "; ask to be added to the group that owns its directory";
     }
 }

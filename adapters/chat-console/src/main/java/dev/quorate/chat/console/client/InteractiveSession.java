@@ -74,17 +74,18 @@ final class InteractiveSession {
             case BotConnection.LineReceived(var line) -> onLine(line);
             case BotConnection.Candidates(var lines) -> prompt.offerCompletions(lines);
             case BotConnection.Disconnected _ ->
-                printNote("The bot went away; waiting "
+                printNote("The connection to the bot was lost; waiting "
                         + options.reconnectTimeout().toSeconds() + " s for it to come back.");
             case BotConnection.ReconnectFailed _ -> {
-                printNote("The bot did not come back. Start it with `quorate serve --config FILE`; it knows its runs.");
+                printNote("The bot did not come back. Start it with `quorate serve --config FILE`; no run is lost.");
                 exitWith(ChatExitCode.TIMED_OUT);
             }
         }
     }
 
     private void greet(BotConnection.Welcome welcome) {
-        var intro = "You are " + welcome.who() + " in " + welcome.room() + ". Say `help` for the words; Ctrl-D leaves.";
+        var intro =
+                "You are " + welcome.who() + " in " + welcome.room() + ". Say `help` for the commands. Ctrl-D exits.";
         printNote(welcomed ? "The bot is back." : intro);
         welcomed = true;
     }

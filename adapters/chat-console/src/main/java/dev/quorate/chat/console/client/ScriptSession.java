@@ -127,19 +127,22 @@ final class ScriptSession {
                     ChatExitCode.TIMED_OUT,
                     "the bot disconnected before it confirmed the command; ask `status` before saying it again");
         }
-        printError("the bot went away; waiting " + options.reconnectTimeout().toSeconds() + " s for it to come back");
+        printError("the connection to the bot was lost; waiting "
+                + options.reconnectTimeout().toSeconds() + " s for it to come back");
         return null;
     }
 
     private int onReconnectFailed() {
         return exitWith(
                 ChatExitCode.TIMED_OUT,
-                "the bot did not come back; start it with `quorate serve --config FILE`, it knows its runs");
+                "the bot did not come back; start it with `quorate serve --config FILE`; no run is lost");
     }
 
     private int onTimeout() {
         return timeoutExitCode == ChatExitCode.TIMED_OUT
-                ? exitWith(timeoutExitCode, "the time is up; what was begun goes on without you, ask `status`")
+                ? exitWith(
+                        timeoutExitCode,
+                        "timed out while waiting; the bot continues any run that has started, ask `status`")
                 : timeoutExitCode;
     }
 

@@ -57,8 +57,7 @@ final class TranscriptFormatter {
         if (!line.json().has(ConsoleProtocol.BRIEF_FIELD)) {
             lines.addAll(formatByKind(line, line.text("text")));
         } else if (!line.text(ConsoleProtocol.BRIEF_FIELD).isEmpty()) {
-            var state = line.kind().equals("step") ? line.state() + ": " : "";
-            lines.addAll(formatByKind(line, state + line.text(ConsoleProtocol.BRIEF_FIELD)));
+            lines.addAll(formatByKind(line, line.text(ConsoleProtocol.BRIEF_FIELD)));
         }
         return lines;
     }

@@ -99,7 +99,7 @@ final class ConsoleClientTest {
         try (var _ = halting()) {
             assertThat(said("retry")).isEqualTo(4);
             assertThat(out()).isEqualTo("""
-                02:11:40 UTC verified: step 1 in short
+                02:11:40 UTC step 1 in short
                 02:11:40 UTC | 10.0.1.2 etcd2.service: bind: address already in use
                 02:11:40 UTC needs-person: plan PLAN
                 """.replace("PLAN", Samples.PLAN));
@@ -156,7 +156,7 @@ final class ConsoleClientTest {
         try (var _ = lodge()) {
             assertThat(run(options("nobody answers", false, false, Optional.of(Duration.ofMillis(50)))))
                     .isEqualTo(3);
-            assertThat(err()).contains("the time is up");
+            assertThat(err()).contains("timed out while waiting");
         }
     }
 
@@ -249,7 +249,7 @@ final class ConsoleClientTest {
             assertThat(Await.result("the exit code", client)).isEqualTo(0);
         }
         assertThat(out()).contains("paused: ", "running: ", "done: ");
-        assertThat(err()).contains("the bot went away").contains("the bot is back");
+        assertThat(err()).contains("the connection to the bot was lost").contains("the bot is back");
     }
 
     @Test

@@ -88,6 +88,11 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
                 .orElseGet(() -> postPublicFallback(channel, user, thread, message));
     }
 
+    @Override
+    public void forgetInteraction(String channel, String user) {
+        tokens.forget(channel, user);
+    }
+
     /// Without a recent interaction it sends a direct message.
     @Override
     public Result<SecretDelivery> sendSecret(

@@ -105,7 +105,7 @@ public final class DiscordDirectory {
             case RestReply.Refused refused ->
                 throw new LookupException("it answered " + DiscordErrors.describeError(refused));
             case RestReply.RetryLater(var pause) ->
-                throw new LookupException("it wants no question for " + pause.toSeconds() + " s");
+                throw new LookupException("it is rate-limiting me for " + pause.toSeconds() + " s");
             case RestReply.Unreached(var why) -> throw new LookupException(why);
             case RestReply.Unknown(var why) -> throw new LookupException(why);
         };

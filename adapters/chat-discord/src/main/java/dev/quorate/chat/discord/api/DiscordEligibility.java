@@ -39,7 +39,7 @@ final class DiscordEligibility {
     static Optional<Refusal> checkGuildMember(JsonNode member, String id, Instant now) {
         var user = member.path("user");
         if (!id.equals(user.path("id").asText())) {
-            return refuse("Discord told me of another account than I asked for.", ACCOUNT_ADVICE);
+            return refuse("Discord returned a different account than the one I looked up.", ACCOUNT_ADVICE);
         }
         if (isSet(user.path("bot")) || isSet(user.path("system")) || isAppAccount(user)) {
             return refuse("This Discord account is a program.", ACCOUNT_ADVICE);
@@ -54,7 +54,7 @@ final class DiscordEligibility {
             return refuse("This Discord account is a guest.", ACCOUNT_ADVICE);
         }
         if (hasAnyFlag(member.path("flags"), MEMBER_IS_QUARANTINED)) {
-            return refuse("AutoMod holds this Discord account back.", ACCOUNT_ADVICE);
+            return refuse("AutoMod has quarantined this Discord account.", ACCOUNT_ADVICE);
         }
         if (isTimedOut(member.path("communication_disabled_until"), now)) {
             return refuse("This Discord account is timed out.", ACCOUNT_ADVICE);
@@ -64,7 +64,7 @@ final class DiscordEligibility {
 
     static Optional<Refusal> checkRoom(JsonNode room, String id, Set<String> guilds) {
         if (!id.equals(room.path("id").asText())) {
-            return refuse("Discord told me of another channel than I asked for.", ROOM_ADVICE);
+            return refuse("Discord returned a different channel than the one I looked up.", ROOM_ADVICE);
         }
         var type = room.path("type").asInt(-1);
         if (type == DIRECT_CHANNEL || type == GROUP_CHANNEL) {
@@ -83,7 +83,9 @@ final class DiscordEligibility {
     static Optional<Refusal> checkThread(JsonNode thread, JsonNode room) {
         var type = thread.path("type").asInt(-1);
         if (type == PRIVATE_THREAD) {
-            return refuse("Nothing is decided in private threads: not everybody here would see it.", ROOM_ADVICE);
+            return refuse(
+                    "Votes and commands do not count in private threads, because not everybody sees them.",
+                    ROOM_ADVICE);
         }
         var guild = room.path("guild_id").asText();
         if (type != PUBLIC_THREAD

@@ -62,8 +62,7 @@ final class DiscordErrors {
 
     static String adviceFor(RestReply.Refused refused) {
         if (refused.status() == 401) {
-            return "Discord does not take the bot's token: reset it in the developer portal and replace the token"
-                    + " file.";
+            return "Discord rejects the bot's token: reset it in the developer portal and replace the token" + " file.";
         }
         if (isNotFromDiscord(refused)) {
             return "That is not Discord's REST API: check discord.api-url in the configuration, and the proxy on the"
@@ -82,11 +81,11 @@ final class DiscordErrors {
             case DiscordErrorCodes.THREAD_LOCKED ->
                 "Somebody locked the thread: unlock it, or give the bot's role Manage Threads.";
             case DiscordErrorCodes.TOO_MANY_THREADS ->
-                "The server has as many open threads as Discord lets it: archive some.";
+                "The server has as many open threads as Discord allows: archive some.";
             case DiscordErrorCodes.TOO_LARGE -> "The file is too large for Discord.";
             case DiscordErrorCodes.AUTOMOD_MESSAGE, DiscordErrorCodes.AUTOMOD_TITLE, DiscordErrorCodes.HARMFUL_LINK ->
-                "A rule of the server's AutoMod holds it back: exempt the bot's role from that rule.";
-            case DiscordErrorCodes.INVALID_FORM -> "Discord does not take the message as it was laid out.";
+                "A rule of the server's AutoMod blocks the message: exempt the bot's role from that rule.";
+            case DiscordErrorCodes.INVALID_FORM -> "Discord rejects the message as it was laid out.";
             default -> "See the error codes of Discord's developer documentation.";
         };
     }

@@ -139,7 +139,7 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
                         + DiscordPermissions.requiredPermissions().get(permission),
                 "give it to the bot's role there"));
         if (!threads.isEmpty()) {
-            var what = DiscordPermissions.joinNames(threads) + " is missing, runs will be told in the channel itself";
+            var what = DiscordPermissions.joinNames(threads) + " is missing, so runs are posted in the channel itself";
             reportWarning(where + ": " + what, "give it to the bot's role there");
         }
     }

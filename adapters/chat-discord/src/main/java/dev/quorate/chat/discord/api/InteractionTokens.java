@@ -52,9 +52,7 @@ public final class InteractionTokens {
 
     Optional<AppToken> findNewest(String channel, String user) {
         var recipient = new Recipient(channel, user);
-        if (tokens.getIfPresent(recipient) == null) {
-            awaitPending(recipient);
-        }
+        awaitPending(recipient);
         return Optional.ofNullable(tokens.getIfPresent(recipient));
     }
 
@@ -75,5 +73,9 @@ public final class InteractionTokens {
     /// Drops a token that Discord has rejected.
     void forget(String channel, String user, AppToken appToken) {
         tokens.asMap().remove(new Recipient(channel, user), appToken);
+    }
+
+    void forget(String channel, String user) {
+        tokens.invalidate(new Recipient(channel, user));
     }
 }

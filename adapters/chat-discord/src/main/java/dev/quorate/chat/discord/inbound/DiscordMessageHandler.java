@@ -23,7 +23,7 @@ record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
 
     private static final String ROLE_MENTION_REPLY =
             "I did nothing. You mentioned my role, and Discord does not show me what you"
-                    + " wrote there. Use `/quorate`, or mention me and not the role of my name.";
+                    + " wrote there. Use `/quorate`, or mention the bot user instead of the role.";
 
     void onMessage(Message message) {
         if (!isWrittenByAPerson(message) || message.getContentRaw().isBlank()) {

@@ -5,9 +5,8 @@ import java.util.Optional;
 /// Advice for gateway rejections that waiting cannot fix. Source: the close event codes of the gateway,
 /// discord-api-docs, topics/opcodes-and-status-codes.
 final class GatewayAdvice {
-    static final String BAD_TOKEN_ADVICE =
-            "Discord does not take the bot's token. Reset it on the page Bot of the app in the"
-                    + " developer portal, put the new one into token-file and start again.";
+    static final String BAD_TOKEN_ADVICE = "Discord rejects the bot's token. Reset it on the page Bot of the app in the"
+            + " developer portal, put the new one into token-file and start again.";
 
     private GatewayAdvice() {}
 
@@ -20,7 +19,7 @@ final class GatewayAdvice {
                         + " not under chats.discord.guilds and start again.");
             case 4012, 4013, 4014 ->
                 Optional.of("Discord refuses the gateway's version or intents (" + closeCode + "), of which none is"
-                        + " privileged. This build of Quorate is too old for Discord: take a newer one.");
+                        + " privileged. This build of Quorate is too old for Discord: upgrade Quorate.");
             default -> Optional.empty();
         };
     }

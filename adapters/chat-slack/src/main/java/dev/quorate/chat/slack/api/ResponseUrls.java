@@ -42,6 +42,10 @@ final class ResponseUrls {
         }
     }
 
+    void forget(String channel, String user) {
+        urls.invalidate(channel + " " + user);
+    }
+
     /// Replies through the response URL. Returns false if the message must be sent the ordinary way.
     boolean tryReply(String channel, String user, SlackMessage message) {
         var replyUrl = urls.getIfPresent(channel + " " + user);

@@ -106,6 +106,11 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
                 _ -> true);
     }
 
+    @Override
+    public void forgetInteraction(String channel, String user) {
+        responseUrls.forget(channel, user);
+    }
+
     /// An ephemeral message is private both by response URL and by the Web API.
     @Override
     public Result<SecretDelivery> sendSecret(

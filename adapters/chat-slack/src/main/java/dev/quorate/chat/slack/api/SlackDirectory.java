@@ -174,11 +174,11 @@ public final class SlackDirectory {
     private void awaitTurn(String method) {
         try {
             if (!roomLookupLimiter.awaitTurn(clock, TURN_TIMEOUT)) {
-                throw new LookupException(method + " was not asked, because too many lookups are waiting");
+                throw new LookupException(method + " was not called, because too many lookups are waiting");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new LookupException(method + " was not asked, for I am going down");
+            throw new LookupException(method + " was not called, because Quorate is shutting down");
         }
     }
 
@@ -186,7 +186,7 @@ public final class SlackDirectory {
     private void awaitPause(String method) {
         var left = pauses.remaining(method);
         if (left.compareTo(MAX_PAUSE) > 0) {
-            throw new LookupException(method + " is not to be asked for another " + left.toSeconds() + " s");
+            throw new LookupException(method + " is rate-limited for another " + left.toSeconds() + " s");
         }
         try {
             if (left.isPositive()) {
@@ -194,7 +194,7 @@ public final class SlackDirectory {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new LookupException(method + " was not asked, for I am going down");
+            throw new LookupException(method + " was not called, because Quorate is shutting down");
         }
     }
 

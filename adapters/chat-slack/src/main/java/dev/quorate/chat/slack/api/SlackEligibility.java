@@ -25,7 +25,7 @@ final class SlackEligibility {
 
     static Optional<Refusal> checkUser(User user, String id, SlackDirectory.Workspace workspace) {
         if (!id.equals(user.getId())) {
-            return refuse("Slack told me of another account than I asked for.", ACCOUNT_ADVICE);
+            return refuse("Slack returned a different account than the one I looked up.", ACCOUNT_ADVICE);
         }
         if (user.isDeleted()) {
             return refuse("This Slack account is deactivated.", ACCOUNT_ADVICE);
@@ -49,7 +49,7 @@ final class SlackEligibility {
 
     static Optional<Refusal> checkRoom(Conversation room, String id, SlackDirectory.Workspace workspace) {
         if (!id.equals(room.getId())) {
-            return refuse("Slack told me of another channel than I asked for.", ROOM_ADVICE);
+            return refuse("Slack returned a different channel than the one I looked up.", ROOM_ADVICE);
         }
         if (room.isIm() || room.isMpim() || id.startsWith("D")) {
             return REFUSALS.inDirectMessage();

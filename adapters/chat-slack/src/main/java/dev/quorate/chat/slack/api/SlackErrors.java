@@ -22,8 +22,7 @@ final class SlackErrors {
             case "restricted_action", "restricted_action_read_only_channel", "restricted_action_thread_only_channel" ->
                 channelRefusal(error, "A workspace setting keeps the bot from posting there: ask a workspace admin.");
             case "invalid_auth", "not_authed", "token_revoked", "token_expired", "account_inactive" ->
-                accountRefusal(
-                        error, "Slack does not take the bot token: reinstall the app and replace the token file.");
+                accountRefusal(error, "Slack rejects the bot token: reinstall the app and replace the token file.");
             case "missing_scope", "no_permission", "not_allowed_token_type" ->
                 accountRefusal(
                         error,
@@ -47,8 +46,7 @@ final class SlackErrors {
                     "edit_window_closed",
                     "update_failed",
                     "http_413" ->
-                new Result.Refused<>(
-                        error, "Slack does not take the message as it was laid out.", Result.Scope.MESSAGE);
+                new Result.Refused<>(error, "Slack rejects the message as it was laid out.", Result.Scope.MESSAGE);
             case "message_not_found", "thread_not_found" ->
                 new Result.Refused<>(error, "Somebody deleted the message it belongs to.", Result.Scope.THREAD);
             case "restricted_action_thread_locked", "cannot_reply_to_message" ->

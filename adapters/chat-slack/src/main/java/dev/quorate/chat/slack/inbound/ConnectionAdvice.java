@@ -10,7 +10,7 @@ final class ConnectionAdvice {
     static Optional<String> forError(String error, String tokenFile) {
         return switch (error) {
             case "invalid_auth", "not_authed", "token_revoked", "token_expired" ->
-                Optional.of("The token in " + tokenFile + " is not good, or no longer. Put a fresh one of the app's"
+                Optional.of("The token in " + tokenFile + " is invalid or has expired. Put a new token from the app's"
                         + " settings into that file and start again.");
             case "account_inactive" ->
                 Optional.of("The bot's account is deactivated. Install the app into the workspace again, put its new"
