@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,8 +27,6 @@ record CardSummaryRows(Card card) {
     private static final String RISK_LABEL = "Risk";
     private static final Set<Remark.Kind> KINDS_OF_LOSS = Set.of(Remark.Kind.LOSES_WRITES, Remark.Kind.DELETED_KEYS);
     private static final int MAX_VOTES = 6;
-    private static final Pattern REPEATED_RISK_TEXT =
-            Pattern.compile(" (After the last step|Step \\d+ cannot be undone): .{1,120}?\\.(?= |$)");
 
     List<CardRow> rows() {
         return switch (card.state()) {
@@ -269,12 +266,9 @@ record CardSummaryRows(Card card) {
                         "Latest", Line.of("").andTime(card.updated()).and(" ").and(Line.fromProse(latestStatus()))));
     }
 
-    /// Returns the run's last status, without the sentences that other rows have.
+    /// Returns the run's last status, without what the row of choices says of `abort`.
     private String latestStatus() {
-        var words = card.last().replace(card.now().abort(), "");
-        return (card.state().isUnderWay() ? REPEATED_RISK_TEXT.matcher(words).replaceAll("") : words)
-                .replace(" Nothing was changed. Ask again for a new plan.", "")
-                .strip();
+        return card.last().replace(card.now().abort(), "").strip();
     }
 
     private List<CardRow> voteRows() {

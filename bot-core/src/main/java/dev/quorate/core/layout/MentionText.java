@@ -17,8 +17,8 @@ public final class MentionText {
 
     public static Line reminderLine(Card card) {
         return Line.bold(CardHeadline.notificationText(card))
-                .and(" Half of the time is gone: plan " + card.plan().digest().brief() + " still needs "
-                        + describeNeededVotes(card) + ". It expires at ")
+                .and(" Reminder: plan " + card.plan().digest().brief() + " still needs " + describeNeededVotes(card)
+                        + ". It expires at ")
                 .andTime(card.request().expires())
                 .and(VOTE_PROMPT);
     }

@@ -52,7 +52,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
                 withoutHost("Snapshot from " + save.endpoint().host(), StepRole.BACK_UP);
             case Action.MoveLeader move
             when PlanPhase.hasRollingRestart(plan) && !wasInitialLeader(plan, move.from()) ->
-                withoutHost("Hand over if it leads", StepRole.HAND_OVER);
+                withoutHost("Move leadership if it is the leader", StepRole.HAND_OVER);
             case Action.MoveLeader move ->
                 withoutHost("Make " + hostOfMember(plan, move.to()) + " leader", StepRole.HAND_OVER);
             case Action.RemoveMember(var member) ->
@@ -72,7 +72,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case Action.Fence on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
             case Action.StopMember on
             when step.before() instanceof RestartCheck.ComesBack ->
-                onHost(on, "Stop " + programName(on.unit()) + " if it will come back", StepRole.STOP);
+                onHost(on, "Stop " + programName(on.unit()) + " if it can start again", StepRole.STOP);
             case Action.StopMember on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
             case Action.Disable on -> onHost(on, "Disable at boot", StepRole.STOP);
             case Action.SetAside on -> onHost(on, "Move its data aside", StepRole.STOP);
@@ -80,11 +80,11 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case Action.CopyData on -> onHost(on, "Copy its data", StepRole.BACK_UP);
             case Action.BackUpData on -> onHost(on, "Back up its v2 data", StepRole.BACK_UP);
             case Action.Mount on -> onHost(on, "Mount " + on.directory(), StepRole.REPAIR);
-            case Action.ChangeOwner on -> onHost(on, "Give its data to " + on.owner(), StepRole.REPAIR);
+            case Action.ChangeOwner on -> onHost(on, "Make " + on.owner() + " the owner of its data", StepRole.REPAIR);
             case Action.RenewWithKubeadm on -> onHost(on, "Run kubeadm", StepRole.RENEW);
             case Action.RenewWithCommand on -> onHost(on, "Run the command", StepRole.RENEW);
             case Action.DiscardCertificates on -> onHost(on, "Remove the new files", StepRole.RENEW);
-            case Action.InstallCertificates on -> onHost(on, "Put them in place", StepRole.RENEW);
+            case Action.InstallCertificates on -> onHost(on, "Install the new files", StepRole.RENEW);
             case Action.RestoreCertificates on -> onHost(on, "Put the old files back", StepRole.RENEW);
             case Action.PutBack on -> onHost(on, "Put its data back", StepRole.PREPARE);
             case Action.WriteDropIn on -> onHost(on, "Write its settings", StepRole.PREPARE);
@@ -98,11 +98,14 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
                         on,
                         on.units().isEmpty() ? "Leave dependent units stopped" : "Start dependent units",
                         StepRole.TIDY);
-            case Action.CommitLog on -> onHost(on, "Commit its whole log", StepRole.ALONE);
+            case Action.CommitLog on -> onHost(on, "Commit its write-ahead log", StepRole.ALONE);
             case Action.StartAlone on -> onHost(on, "Start as the only member", StepRole.ALONE);
             case Action.SendSnapshot on -> onHost(on, "Upload the snapshot", StepRole.RESTORE);
             case Action.RestoreData on ->
-                onHost(on, on.fromAside().isPresent() ? "Restore its database" : "Restore it", StepRole.RESTORE);
+                onHost(
+                        on,
+                        on.fromAside().isPresent() ? "Restore its database" : "Restore the snapshot",
+                        StepRole.RESTORE);
             case Action.RemoveDropIn on -> onHost(on, REMOVE_SETTINGS_TEXT, StepRole.TIDY);
             case Action.RemoveSettings on -> onHost(on, REMOVE_SETTINGS_TEXT, StepRole.TIDY);
             case Action.Reload on ->
@@ -117,7 +120,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case ClusterCheck.CaughtUp _, RestartCheck.Steady _ -> withoutHost("Catch up", StepRole.LOOK);
             case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _ -> withoutHost("Check health", StepRole.LOOK);
             case ClusterCheck.StandsAlone _ -> withoutHost("Check that it is alone", StepRole.LOOK);
-            case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> withoutHost("Try a write", StepRole.LOOK);
+            case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> withoutHost("Test a write", StepRole.LOOK);
             case DataCheck.SameData _ -> withoutHost("Compare all members' data", StepRole.LOOK);
             case HostCheck.RestartsFromLog check ->
                 onHost(check.host().value(), "Check the next restart", StepRole.LOOK);
@@ -127,7 +130,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case CertificateCheck.Served check ->
                 onHost(
                         check.host().value(),
-                        "Try new connections",
+                        "Test new connections",
                         endsRenewal(plan, number, check) ? StepRole.RENEW : StepRole.LOOK);
             default -> withoutHost(step.title(), StepRole.LOOK);
         };

@@ -1,10 +1,13 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Undo;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.StringJoiner;
 
@@ -31,8 +34,8 @@ public final class PlanPlainText {
             lines.add("     before: " + step.before().words());
             Commands.of(plan, step, card.via())
                     .forEach(command -> lines.add("     $ " + command.replace("\n", "\n       ")));
-            lines.add("     after (within " + step.waitSeconds()
-                    + (step.getsData() ? " s of the last progress): " : " s): ")
+            lines.add("     after (within " + Amounts.duration(Duration.ofSeconds(step.waitSeconds()))
+                    + (step.getsData() ? " of the last progress): " : "): ")
                     + step.after().words());
         }
         return lines.toString();
@@ -48,15 +51,23 @@ public final class PlanPlainText {
         for (var number = 1; number <= plan.steps().size(); number++) {
             lines.add(formatStep(plan, number, forecast.row(number)));
         }
+        lines.add("The numbers after each step are: voting members/healthy members/members needed for a quorum.");
         forecast.window().ifPresent(window -> lines.add("! " + window));
         plan.remarks().forEach(remark -> lines.add("! " + remark));
     }
 
-    private static String markLimit(Plan plan, int number) {
+    private static String describeUndo(Plan plan, int number) {
+        var step = plan.step(number);
         if (plan.isIrreversible(number)) {
-            return "   POINT OF NO RETURN" + (plan.step(number).pointOfNoReturn() ? "" : " once clients can write");
+            return "undo: " + step.undo().words() + "   POINT OF NO RETURN"
+                    + (step.pointOfNoReturn() ? "" : " once clients can write");
         }
-        return plan.onlyLimitsAbort(number) ? "   After this step, `abort` no longer undoes the steps before it." : "";
+        return switch (step.undo()) {
+            case Undo.By by -> "undo: " + by.words();
+            case Undo.Impossible(var why) ->
+                "After this step, `abort` no longer undoes the steps before it: " + why + ".";
+            case Undo.NotNeeded _ -> "";
+        };
     }
 
     private static String formatStep(Plan plan, int number, Forecast.Row row) {
@@ -66,13 +77,7 @@ public final class PlanPlainText {
         var dip = row.during().failureTolerance() < atEnds ? row.during() + " -> " : "";
         var quorum = isSteady ? row.before().toString() : row.before() + " -> " + dip + row.after();
         return String.format(
-                        Locale.ROOT,
-                        "%2d %-58s %-16s undo: %s%s",
-                        number,
-                        step.title(),
-                        quorum,
-                        step.undo().words(),
-                        markLimit(plan, number))
+                        Locale.ROOT, "%2d %-58s %-16s %s", number, step.title(), quorum, describeUndo(plan, number))
                 .stripTrailing();
     }
 }

@@ -30,7 +30,7 @@ final class AltText {
     private static String describeColumn(RunTimeline timeline, TimelineColumn column) {
         var quorum = column.quorum();
         var others = listUnhealthyMembers(timeline, column);
-        var counted = quorum.voters() == 0 ? "voters not to be seen" : quorum.words();
+        var counted = quorum.voters() == 0 ? "the state of the members is unknown" : quorum.words();
         return describeStepRange(column) + ": " + counted + (others.isEmpty() ? "" : "; " + String.join("; ", others))
                 + ".";
     }

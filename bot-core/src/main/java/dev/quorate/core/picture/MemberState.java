@@ -10,7 +10,7 @@ enum MemberState {
     /// The host is not in the list of members.
     ABSENT("not a member", "no member", FillStyle.EMPTY),
     /// Nobody could read the list from a quorum.
-    UNSEEN("not to be seen", "unknown", FillStyle.DOTTED);
+    UNSEEN("unknown", "unknown", FillStyle.DOTTED);
 
     private final String description;
     private final String label;

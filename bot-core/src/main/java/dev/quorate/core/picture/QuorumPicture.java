@@ -84,7 +84,8 @@ public final class QuorumPicture {
         var lanes = new ArrayList<>(List.of(phaseLane()));
         timeline.rows().forEach(place -> lanes.add(memberLane(place)));
         lanes.add(buildLane(
-                "Failures that the cluster can take", (from, to, point) -> toleranceSegment(from, to, point.quorum())));
+                "Failures that the cluster can survive",
+                (from, to, point) -> toleranceSegment(from, to, point.quorum())));
         return lanes;
     }
 
@@ -161,7 +162,10 @@ public final class QuorumPicture {
             var labels = phases.stream()
                     .filter(phase -> phase.containsStep(step))
                     .findFirst()
-                    .map(phase -> List.of(phase.title(), phase.name(), phase.first() + "-" + phase.last()))
+                    .map(phase -> List.of(
+                            phase.title(),
+                            phase.name(),
+                            phase.first() + (phase.last() > phase.first() ? "-" + phase.last() : "")))
                     .orElse(List.of("Undo"));
             stretches.add(new Segment(
                     xPositions[at - 1], xPositions[at], step < 0 ? FillStyle.WARNING : FillStyle.PHASE, labels));

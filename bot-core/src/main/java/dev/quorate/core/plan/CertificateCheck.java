@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
 /// A check of the plan that renews certificates. A `fingerprint` is that of [HostCertificates].
 public sealed interface CertificateCheck extends Check {
     /// Why a certificate of another authority is not put in place.
-    String NEW_CA_REFUSAL = "A change of the authority could split the members, and I have no plan for it";
+    String NEW_CA_REFUSAL =
+            "A change of the CA could make the members distrust each other, and I have no plan for that";
 
     @Override
     default Set<Detail> details() {
@@ -43,7 +44,7 @@ public sealed interface CertificateCheck extends Check {
             return checkOnHost(seen, host, found -> {
                 return found.fingerprint(KeyPair::current).equals(fingerprint)
                         ? Verdict.holds(
-                                "the certificates on " + host + " end on " + describeExpiry(found, KeyPair::current))
+                                "the certificates on " + host + " expire on " + describeExpiry(found, KeyPair::current))
                         : Verdict.not("the certificates on " + host + " are not those that the plan found");
             });
         }
@@ -52,7 +53,7 @@ public sealed interface CertificateCheck extends Check {
     record NewFiles(Address host, boolean present) implements CertificateCheck {
         @Override
         public String words() {
-            return (present ? "new" : "no new") + " certificates lie beside the old ones on " + host;
+            return (present ? "new" : "no new") + " certificates are next to the old ones on " + host;
         }
 
         @Override
@@ -87,7 +88,7 @@ public sealed interface CertificateCheck extends Check {
                 }
                 var fault = new CertificateValidator(seen, host, found).checkStagedFiles();
                 var end = describeExpiry(found, KeyPair::stagedOrCurrent);
-                return toVerdict(fault, "the new certificates on " + host + " are in order, and end on " + end);
+                return toVerdict(fault, "the new certificates on " + host + " are valid, and expire on " + end);
             });
         }
     }
@@ -108,7 +109,7 @@ public sealed interface CertificateCheck extends Check {
                 }
                 var fault = new CertificateValidator(seen, host, found).checkCurrentFiles();
                 var end = describeExpiry(found, KeyPair::current);
-                return toVerdict(fault, "the certificates on " + host + " now end on " + end);
+                return toVerdict(fault, "the certificates on " + host + " now expire on " + end);
             });
         }
     }
@@ -131,7 +132,7 @@ public sealed interface CertificateCheck extends Check {
             return checkOnHost(seen, host, found -> {
                 var fault = new CertificateValidator(seen, host, found).checkAfterRenewal();
                 var end = describeExpiry(found, KeyPair::current);
-                return toVerdict(fault, "the certificates on " + host + " are in order, and end on " + end);
+                return toVerdict(fault, "the certificates on " + host + " are valid, and expire on " + end);
             });
         }
     }
@@ -166,8 +167,8 @@ public sealed interface CertificateCheck extends Check {
                 var name = describePort(port.get());
                 return found.portsWithOldCertificate().contains(port.get())
                         ? Verdict.not("etcd on " + host + " needs a restart by hand: its " + name
-                                + " still shows another certificate than its file has")
-                        : Verdict.not("the " + name + " of " + host + " shows no certificate to a new connection");
+                                + " still presents a certificate that differs from the one in its file")
+                        : Verdict.not("the " + name + " of " + host + " presents no certificate to a new connection");
             });
         }
 
@@ -252,7 +253,7 @@ public sealed interface CertificateCheck extends Check {
                 return Verdict.not("I cannot read the certificates on " + host);
             }
             return found.get().isBusy()
-                    ? Verdict.not("a renewal is still at work on " + host)
+                    ? Verdict.not("a renewal is still running on " + host)
                     : question.apply(found.get());
         });
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,7 +55,7 @@ public sealed interface Check
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Verdict.holds("looked at " + seen.endpoints().size() + " endpoints");
+            return Verdict.holds("checked " + Amounts.count(seen.endpoints().size(), "endpoint"));
         }
     }
 }

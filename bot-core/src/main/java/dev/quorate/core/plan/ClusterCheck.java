@@ -54,8 +54,8 @@ public sealed interface ClusterCheck extends Check {
                     .filter(one -> !one.at().isBefore(since) && !one.isDatedAfter(seen.at()))
                     .filter(one -> one.provenance().maker() == Provenance.Maker.PLAN)
                     .findFirst()
-                    .map(one -> Verdict.holds("snapshot of " + one.bytes() + " bytes at revision " + one.revision()
-                            + ", in " + one.path()))
+                    .map(one -> Verdict.holds("saved a snapshot of " + Amounts.bytes(one.bytes()) + " at revision "
+                            + one.revision() + " as " + one.path()))
                     .orElse(Verdict.not("there is no verified snapshot for this plan yet"));
         }
     }
@@ -103,8 +103,8 @@ public sealed interface ClusterCheck extends Check {
             return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.member(member).isEmpty()
-                            ? Verdict.holds(
-                                    "member removed; " + health.members().size() + " left")
+                            ? Verdict.holds("the member is removed, and the cluster now has "
+                                    + Amounts.count(health.members().size(), "member"))
                             : Verdict.not(VerdictFactory.describeMember(health, member) + " is still a member"));
         }
     }
@@ -190,23 +190,23 @@ public sealed interface ClusterCheck extends Check {
         }
 
         private Verdict checkMemberAnswers(ClusterState seen, ClusterHealth.Clear health, Member member) {
-            if (health.health().get(member.id()) instanceof ClusterHealth.Healthy(var evidence, var version, _)) {
-                return Verdict.holds(host + " answers, etcd " + version + ", " + evidence.line());
+            if (health.health().get(member.id()) instanceof ClusterHealth.Healthy(_, var version, _)) {
+                return Verdict.holds(host + " answers and runs etcd " + version);
             }
             var stranger = seen.answered().stream()
                     .filter(view -> view.endpoint().address().equals(host))
                     .filter(view -> !view.status().memberId().equals(member.id()))
                     .findFirst();
             return stranger.isPresent()
-                    ? Verdict.never(stranger.get().endpoint() + " answers as "
-                            + stranger.get().status().memberId() + ", not as " + member.id())
+                    ? Verdict.never(stranger.get().endpoint() + " answers with the member id "
+                            + stranger.get().status().memberId() + ", but I expected " + member.id())
                     : Verdict.not(host + " does not answer yet" + describeUnitState(seen));
         }
 
         private String describeUnitState(ClusterState seen) {
             return seen.unit(host)
                     .map(found -> "; " + unit + " is " + found.activeState() + " (" + found.subState() + ")"
-                            + (found.restarts() > 0 ? ", restarted " + found.restarts() + " times" : ""))
+                            + (found.restarts() > 0 ? ", restarted " + Amounts.count(found.restarts(), "time") : ""))
                     .orElse("");
         }
     }
@@ -231,7 +231,10 @@ public sealed interface ClusterCheck extends Check {
                 }
                 var applied = learner.get().status().appliedIndex();
                 var behind = Math.max(0, leader.get().status().appliedIndex() - applied);
-                var state = "the learner is " + behind + " entries behind the leader";
+                var state = behind == 0
+                        ? "the learner has caught up with the leader"
+                        : "the learner is " + behind + Amounts.plural(behind, " log entry", " log entries")
+                                + " behind the leader";
                 return VerdictFactory.holdsIf(behind < entriesBehind, state);
             });
         }
@@ -327,9 +330,8 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return seen.answered().stream()
                     .findFirst()
-                    .map(view -> Verdict.not(
-                            view.endpoint() + " answers as " + view.status().memberId()))
-                    .orElse(Verdict.holds("none of " + seen.endpoints().size() + " endpoints answers"));
+                    .map(view -> Verdict.not("etcd still answers at " + view.endpoint()))
+                    .orElse(Verdict.holds("etcd answers at no endpoint"));
         }
     }
 
@@ -346,7 +348,7 @@ public sealed interface ClusterCheck extends Check {
                     member,
                     (_, found) -> found.peerUrls().equals(List.of(peerUrl))
                             ? Verdict.holds("the peer URL is " + peerUrl)
-                            : Verdict.not("its peer URLs are " + found.peerUrls()));
+                            : Verdict.not("the member's peer URLs are " + found.peerUrls()));
         }
     }
 }

@@ -16,7 +16,7 @@ public sealed interface CureCheck extends Check {
     record ServesNobody(Address host) implements CureCheck {
         @Override
         public String words() {
-            return "no member on " + host + " reads from a quorum";
+            return "etcd on " + host + " serves no clients";
         }
 
         @Override
@@ -114,7 +114,8 @@ public sealed interface CureCheck extends Check {
         public Verdict on(ClusterState seen) {
             return switch (new StartSafety(seen, host, cluster, voters).verdict()) {
                 case StartVerdict.Safe _, StartVerdict.Final _ ->
-                    Verdict.holds("the data on " + host + " is its member's, and a start loses nothing");
+                    Verdict.holds(
+                            "the data on " + host + " belongs to this member, and starting etcd there loses no data");
                 case StartVerdict.Unsafe(_, var why, var remedy) ->
                     Verdict.never(
                             why + " End this run with `abort`. " + VerdictFactory.dropFinalPeriod(remedy.inOneLine()));

@@ -45,7 +45,7 @@ public sealed interface DataCheck extends Check {
         private Verdict compareWithCluster(Copies copies, String down) {
             return switch (copies.standing(host)) {
                 case Copies.Covered _ -> Verdict.holds(down + "; the cluster has all its data");
-                case Copies.Ruined _ -> Verdict.holds(down + "; its log and its database are damaged");
+                case Copies.Ruined _ -> Verdict.holds(down + "; its write-ahead log and its database are damaged");
                 case Copies.Further _, Copies.Apart _ ->
                     Verdict.never(copies.words(host) + ". End this run with `abort`, which leaves etcd"
                             + " stopped there, and ask " + BotCommand.recover(host));
@@ -65,7 +65,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public String words() {
-            return "no other host holds more than " + host;
+            return "no other host has newer data than " + host;
         }
 
         @Override
@@ -90,12 +90,13 @@ public sealed interface DataCheck extends Check {
                     return VerdictFactory.reportUnreadRevision(other);
                 }
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
-                    return Verdict.never(other + " holds more than " + host + ": "
-                            + found.get().words() + ", against " + own.get().words()
-                            + ". If `health` then shows no quorum, ask " + BotCommand.recover(other));
+                    return Verdict.never(
+                            other + " has newer data (" + found.get().words() + ") than " + host + " ("
+                                    + own.get().words() + "). If `health` then shows no quorum, ask "
+                                    + BotCommand.recover(other));
                 }
             }
-            return Verdict.holds("no other host holds more than " + host);
+            return Verdict.holds("no other host has newer data than " + host);
         }
     }
 
@@ -127,7 +128,8 @@ public sealed interface DataCheck extends Check {
                         .orElseThrow()
                         .overrules(storedCopyOn(seen, host).orElseThrow())) {
                     return Verdict.never(other + " has less data than " + host
-                            + " and a later term, so it would be elected and overwrite that data. Start nothing. End"
+                            + " but a later Raft term, so it would become leader and overwrite the data of " + host
+                            + ". Do not start etcd. End"
                             + " this run with `abort`, and ask " + BotCommand.recover(host));
                 }
             }
@@ -139,7 +141,7 @@ public sealed interface DataCheck extends Check {
     record LogCommitted(Address host) implements DataCheck {
         @Override
         public String words() {
-            return "the log on " + host + " is committed to its end";
+            return "all entries in the write-ahead log on " + host + " are committed";
         }
 
         @Override
@@ -150,12 +152,13 @@ public sealed interface DataCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             if (isDamaged(seen, host)) {
-                return Verdict.holds("the log on " + host + " is damaged and stays as it is");
+                return Verdict.holds("the write-ahead log on " + host + " is damaged, so I leave it unchanged");
             }
             return logEndOn(seen, host)
                     .map(end -> end.uncommitted() == 0
-                            ? Verdict.holds(words() + ", index " + end.index())
-                            : Verdict.not("the log ends at " + end.index() + " and is committed up to " + end.commit()))
+                            ? Verdict.holds(words() + ", up to index " + end.index())
+                            : Verdict.not("the write-ahead log on " + host + " ends at index " + end.index()
+                                    + ", but is committed only up to " + end.commit()))
                     .orElseGet(() -> VerdictFactory.reportUnreadRevision(host));
         }
     }
@@ -209,7 +212,7 @@ public sealed interface DataCheck extends Check {
                 }
                 return health.agreeing().contains(member)
                         ? Verdict.never(found.where() + " holds the same data as the majority")
-                        : Verdict.holds(health.agreeing().size() + " voters hold the same data, and " + found.where()
+                        : Verdict.holds(health.agreeing().size() + " members have the same data, and " + found.where()
                                 + " is not one of them");
             });
         }

@@ -31,7 +31,7 @@ public sealed interface HostCheck extends Check {
                     return Verdict.never(found.name() + " runs etcd on " + host + ", not " + unit);
                 }
                 return found.masked() && found.stopped()
-                        ? Verdict.holds(unit + " is masked and " + found.activeState())
+                        ? Verdict.holds(unit + " is stopped and masked")
                         : Verdict.not(unit + " is " + found.loadState() + " and " + found.activeState() + " ("
                                 + found.subState() + ")");
             });
@@ -52,7 +52,7 @@ public sealed interface HostCheck extends Check {
                     host,
                     found -> found.masked()
                             ? Verdict.not(unit + " is masked")
-                            : Verdict.holds(unit + " is " + found.loadState() + " and " + found.activeState()));
+                            : Verdict.holds(unit + " is not masked, and is " + found.activeState()));
         }
     }
 
@@ -72,7 +72,7 @@ public sealed interface HostCheck extends Check {
                 return (found.needsReload()
                                 || found.loadedDropIns().stream().anyMatch(path -> path.contains("/" + Repairs.PREFIX)))
                         ? Verdict.not(unit + " needs a daemon-reload")
-                        : Verdict.holds(unit + " has its own settings and is " + found.activeState());
+                        : Verdict.holds(unit + " has its usual settings and is " + found.activeState());
             });
         }
     }
@@ -81,7 +81,7 @@ public sealed interface HostCheck extends Check {
     record NoData(Address host, String dataDirectory) implements HostCheck {
         @Override
         public String words() {
-            return dataDirectory + " on " + host + " holds no member data";
+            return dataDirectory + " on " + host + " contains no active member data";
         }
 
         @Override
@@ -91,9 +91,10 @@ public sealed interface HostCheck extends Check {
                     return Verdict.never("the data directory is " + data.path() + ", not " + dataDirectory);
                 }
                 return data.hasMember() || data.entries().contains("proxy")
-                        ? Verdict.not(dataDirectory + " holds " + String.join(", ", data.entries()))
-                        : Verdict.holds(dataDirectory + " holds "
-                                + (data.entries().isEmpty() ? "nothing" : String.join(", ", data.entries())));
+                        ? Verdict.not(
+                                dataDirectory + " on " + host + " still contains " + String.join(", ", data.entries()))
+                        : Verdict.holds(
+                                data.entries().isEmpty() ? dataDirectory + " on " + host + " is empty" : words());
             });
         }
     }
@@ -111,8 +112,9 @@ public sealed interface HostCheck extends Check {
                     seen,
                     host,
                     data -> data.entries().stream().noneMatch(name -> name.endsWith("." + suffix))
-                            ? Verdict.holds("nothing in " + dataDirectory + " is set aside by this run")
-                            : Verdict.not(dataDirectory + " still holds " + String.join(", ", data.entries())));
+                            ? Verdict.holds(
+                                    "no data that this run moved aside is left in " + dataDirectory + " on " + host)
+                            : Verdict.not(dataDirectory + " still contains " + String.join(", ", data.entries())));
         }
     }
 
@@ -127,8 +129,8 @@ public sealed interface HostCheck extends Check {
         public Verdict on(ClusterState seen) {
             return VerdictFactory.checkUnit(seen, host, unit -> {
                 return listUnitFiles(unit).contains(new HostView.DropIn(path, sha256))
-                        ? Verdict.holds(path + " is on disk as planned")
-                        : Verdict.not(path + " is not on disk as planned");
+                        ? Verdict.holds(path + " has the planned content")
+                        : Verdict.not(path + " is missing, or does not have the planned content");
             });
         }
     }
@@ -236,10 +238,10 @@ public sealed interface HostCheck extends Check {
         private Verdict checkRejoin(ClusterState seen, HostView.DataDirectory data, Member member) {
             var wal = data.wal();
             if (wal.isEmpty()) {
-                return Verdict.not(data.path() + " holds no log yet");
+                return Verdict.not(data.path() + " has no write-ahead log yet");
             }
             if (!wal.get().equals(new HostView.WalIdentity(member.id(), cluster))) {
-                return Verdict.never(data.path() + " holds the log of "
+                return Verdict.never(data.path() + " has the data of member "
                         + wal.get().member() + " in cluster " + wal.get().cluster());
             }
             return switch (settings.on(seen)) {
@@ -261,7 +263,8 @@ public sealed interface HostCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return VerdictFactory.checkUnit(seen, host, found -> {
-                var state = unit + " is " + found.enablement();
+                var state = unit + (found.startsAtBoot() ? " starts at boot" : " does not start at boot") + " ("
+                        + found.enablement() + ")";
                 return VerdictFactory.holdsIf(found.startsAtBoot() == enabled, state);
             });
         }
@@ -288,7 +291,7 @@ public sealed interface HostCheck extends Check {
     record DataEntry(Address host, String dataDirectory, String name) implements HostCheck {
         @Override
         public String words() {
-            return dataDirectory + " on " + host + " holds " + name;
+            return dataDirectory + " on " + host + " contains " + name;
         }
 
         @Override
@@ -297,8 +300,16 @@ public sealed interface HostCheck extends Check {
                     seen,
                     host,
                     data -> data.entries().contains(name)
-                            ? Verdict.holds(dataDirectory + " holds " + name)
-                            : Verdict.not(dataDirectory + " has no " + name));
+                            ? Verdict.holds(describeEntry())
+                            : Verdict.not(dataDirectory + " on " + host + " does not contain " + name));
+        }
+
+        /// The file of checksums is the last part of a backup to be written.
+        private String describeEntry() {
+            var backup = name.replaceFirst("\\.sha256$", "");
+            return backup.equals(name)
+                    ? words()
+                    : "the backup " + dataDirectory + "/" + backup + " on " + host + " is complete";
         }
     }
 
@@ -324,7 +335,7 @@ public sealed interface HostCheck extends Check {
     record HoldsLog(Address host, String dataDirectory, HostView.WalIdentity log) implements HostCheck {
         @Override
         public String words() {
-            return dataDirectory + " on " + host + " holds the log of member " + log.member() + " of cluster "
+            return dataDirectory + " on " + host + " has the data of member " + log.member() + " of cluster "
                     + log.cluster();
         }
 
@@ -335,10 +346,12 @@ public sealed interface HostCheck extends Check {
                     host,
                     data -> data.wal()
                             .map(found -> found.equals(log)
-                                    ? Verdict.holds(words())
-                                    : Verdict.not(dataDirectory + " holds the log of member " + found.member()
-                                            + " of cluster " + found.cluster()))
-                            .orElse(Verdict.not(dataDirectory + " holds no log")));
+                                    ? Verdict.holds(dataDirectory + " on " + host
+                                            + " has the data of the expected member and cluster")
+                                    : Verdict.not(dataDirectory + " has the data of member " + found.member()
+                                            + " of cluster " + found.cluster() + ", but I expected member "
+                                            + log.member() + " of cluster " + log.cluster()))
+                            .orElse(Verdict.not(dataDirectory + " has no write-ahead log")));
         }
     }
 

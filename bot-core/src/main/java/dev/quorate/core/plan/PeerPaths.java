@@ -162,6 +162,6 @@ public final class PeerPaths {
                 .toList();
         return paths.isEmpty()
                 ? Optional.empty()
-                : Optional.of("I could not try the peer port " + String.join(", ", paths) + ".");
+                : Optional.of("I could not check the peer port " + String.join(", ", paths) + ".");
     }
 }

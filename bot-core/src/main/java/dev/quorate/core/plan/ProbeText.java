@@ -18,7 +18,7 @@ final class ProbeText {
             case Probe.Reload _, Probe.User _, Probe.Program _, Probe.RestoreTool _, Probe.BackupTool _ -> "tools";
             case Probe.Certificate _, Probe.KeyPair _ -> "certificate files";
             case Probe.Kubelet _ -> "kubelet's settings";
-            case Probe.WithoutV2 _ -> "etcd's data with 3.6";
+            case Probe.WithoutV2 _ -> "whether etcd 3.6 can use the data";
             case Probe.SettingsFiles _, Probe.Flags _ -> "etcd's settings";
             case Probe.Image _ -> "etcd's image";
             case Probe.Connection _, Probe.Listener _ -> "the peer port";
@@ -33,7 +33,7 @@ final class ProbeText {
                 "Make " + path + " on " + host + " a directory that root, and only root, can write.";
             case Probe.MovableData(var host, var path) -> describeDataCure(host + ":" + path);
             case Probe.UnusedData(var host, var path) ->
-                "End that process on " + host + ", or have it leave " + path + ".";
+                "Stop that process on " + host + ", or make it stop using " + path + ".";
             case Probe.WritableData(var host, var path) -> describeDataCure(host + ":" + path);
             case Probe.Space(var host, var path, _) ->
                 "Free space on the disk of " + path + " on " + host + ", but leave etcd's files alone.";
@@ -47,7 +47,8 @@ final class ProbeText {
             case Probe.SettingsFiles(var host, _) -> "Put that file back on " + host + ".";
             case Probe.Image(var host, var engine, _) ->
                 "Pull the image with " + engine.replace("ctr", "crictl") + " on " + host + ", or correct its name.";
-            case Probe.Kubelet(var host, _) -> "Correct that on " + host + ", and do not restart kubelet before.";
+            case Probe.Kubelet(var host, _) ->
+                "Correct that on " + host + ". Do not restart kubelet until you have.";
             case Probe.WithoutV2(var host, _) ->
                 "Install 3.5 on " + host + " again, and move any v2 keys to the v3 API. Then "
                         + VersionEffect.V2_WRITES_STOP_START.remedy() + ".";

@@ -2,6 +2,7 @@ package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -118,7 +119,8 @@ public sealed interface RecoveryCheck extends Check {
                     seen.database(host).filter(DatabaseEnd::reproducible).isPresent();
             return committed instanceof Verdict.Not || isReproducible
                     ? committed
-                    : Verdict.never("the database on " + host + " may now hold changes that its log lacks, and new"
+                    : Verdict.never("the database on " + host
+                            + " may now have changes that are not in its write-ahead log, and new"
                             + " members would miss them. End this run with `abort`, and ask again for a plan that"
                             + " sends them the database");
         }
@@ -209,7 +211,7 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public String words() {
-            return "no alarm is raised, except NOSPACE for a database at its quota of " + quota + " bytes";
+            return "no alarm is raised, except NOSPACE for a database at its quota of " + Amounts.bytes(quota);
         }
 
         @Override
@@ -255,8 +257,9 @@ public sealed interface RecoveryCheck extends Check {
             return VerdictFactory.checkWithQuorum(
                     seen,
                     health -> health.revision() >= revision
-                            ? Verdict.holds("revision " + health.revision())
-                            : Verdict.never("revision " + health.revision() + " is lower than " + revision));
+                            ? Verdict.holds("the cluster is at revision " + health.revision())
+                            : Verdict.never("the cluster is at revision " + health.revision()
+                                    + ", but I expected at least " + revision));
         }
     }
 
@@ -264,7 +267,7 @@ public sealed interface RecoveryCheck extends Check {
     record SelfPromoted(MemberId member, Address host) implements RecoveryCheck {
         @Override
         public String words() {
-            return new DataCheck.LogCommitted(host).words() + ", and makes it a voter";
+            return new DataCheck.LogCommitted(host).words() + ", and they make this member a voter";
         }
 
         @Override
@@ -295,7 +298,7 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public String words() {
-            return "no host on its side holds more than " + host;
+            return "no host on the same side of the split has newer data than " + host;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DependentUnits;
@@ -24,7 +25,7 @@ public sealed interface RestartCheck extends Check {
     record ComesBack(Address host, String version, int healthy) implements RestartCheck {
         @Override
         public String words() {
-            return "the certificates, settings, program and disk on " + host + " let etcd come back";
+            return "the certificates, settings, program and disk on " + host + " allow etcd to start again";
         }
 
         @Override
@@ -43,14 +44,15 @@ public sealed interface RestartCheck extends Check {
                     seen.facts(host).flatMap(HostView.Facts::etcdVersion).map(Version::toString);
             if (!version.isEmpty() && !installed.equals(Optional.of(version))) {
                 return Verdict.not("the plan is for etcd " + version + ", and " + host + " now has "
-                        + installed.orElse("one that does not tell its version"));
+                        + installed.orElse("an etcd whose version I cannot read"));
             }
             if (health.quorum().healthy() < healthy) {
                 return Verdict.not(describeDownVoters(health));
             }
             return seen.exam().of(host).flatMap(HostExam::nextStart).isPresent()
                     ? Verdict.holds(words())
-                    : Verdict.not("I could not read " + host + ", so I cannot tell whether etcd comes back there");
+                    : Verdict.not(
+                            "I could not inspect " + host + ", so I cannot tell whether etcd would start again there");
         }
     }
 
@@ -60,7 +62,7 @@ public sealed interface RestartCheck extends Check {
         @Override
         public String words() {
             return "the member has caught up" + (version.isEmpty() ? "" : ", runs etcd " + version)
-                    + " and stays healthy for " + lasting().toSeconds() + " s";
+                    + " and stays healthy for " + Amounts.duration(lasting());
         }
 
         /// etcd itself counts a peer as connected after this time. Clients need it too, to dial the member again.
@@ -76,9 +78,9 @@ public sealed interface RestartCheck extends Check {
                 return switch (health.health().get(member)) {
                     case null -> Verdict.never(name + " is no longer in the cluster");
                     case ClusterHealth.Down(var why) -> Verdict.not(name + " has not caught up: " + why);
-                    case ClusterHealth.Healthy(_, var runs, var applied) ->
+                    case ClusterHealth.Healthy(_, var runs, _) ->
                         version.isEmpty() || version.equals(runs.toString())
-                                ? Verdict.holds(name + " runs etcd " + runs + ", and has caught up at index " + applied)
+                                ? Verdict.holds(name + " runs etcd " + runs + " and has caught up with the leader")
                                 : Verdict.never(name + " runs etcd " + runs + ", and the plan expects " + version);
                 };
             });

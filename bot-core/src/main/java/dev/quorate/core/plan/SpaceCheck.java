@@ -19,8 +19,8 @@ public sealed interface SpaceCheck extends Check {
     record MayBlock(MemberId member, int healthyVoters) implements SpaceCheck {
         @Override
         public String words() {
-            return "no member is blocked, " + healthyVoters
-                    + " or more voters are healthy, and this one has room for a copy";
+            return "no member is being defragmented, at least " + healthyVoters
+                    + " members are healthy, and this member's disk has room for a copy of its database";
         }
 
         @Override
@@ -55,7 +55,7 @@ public sealed interface SpaceCheck extends Check {
             }
             return database.sendsSnapshot()
                     ? Verdict.not(database.where() + " is sending a snapshot, which would prolong its pause")
-                    : Verdict.holds("no member is blocked");
+                    : Verdict.holds("no member is being defragmented");
         }
     }
 
@@ -150,8 +150,7 @@ public sealed interface SpaceCheck extends Check {
     record Replayed(Url peerUrl) implements SpaceCheck {
         @Override
         public String words() {
-            return "the learner at " + peerUrl + " has kept up with the leader for "
-                    + lasting().toSeconds() + " s";
+            return "the learner at " + peerUrl + " has kept up with the leader for " + Amounts.duration(lasting());
         }
 
         @Override
@@ -190,7 +189,8 @@ public sealed interface SpaceCheck extends Check {
                     .isPresent();
             return isLikeLeader || !MemberQuota.isNearlyFull(own.fileBytes(), quota)
                     ? Verdict.holds(size)
-                    : Verdict.not(size + ". A restart of etcd there defragments it again. It is still too large");
+                    : Verdict.not(
+                            size + ", so it is still too large. A restart of etcd on that host defragments it again");
         }
     }
 
@@ -239,7 +239,7 @@ public sealed interface SpaceCheck extends Check {
         }
     }
 
-    String STILL_FULL = "End this run with `abort`. Then ask `space` what fills the database";
+    String STILL_FULL = "End this run with `abort`. Then say `space` to see what fills the database";
 
     String BACK = "etcd has raised the alarm NOSPACE again. " + STILL_FULL;
 
@@ -258,7 +258,7 @@ public sealed interface SpaceCheck extends Check {
                 return Verdict.not(blocked.get().words());
             }
             return health.health().get(id) instanceof ClusterHealth.Down(var why)
-                    ? Verdict.not(VerdictFactory.describeMember(health, id) + " does not serve: " + why)
+                    ? Verdict.not(VerdictFactory.describeMember(health, id) + " does not serve clients: " + why)
                     : health.member(id)
                             .flatMap(member -> MemberDatabase.of(seen, member))
                             .map(question)

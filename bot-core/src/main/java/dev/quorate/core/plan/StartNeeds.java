@@ -82,7 +82,7 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
         var lacks = new LinkedHashMap<String, StartTrial.Lack>();
         var untried = new LinkedHashSet<String>();
         for (var probe : probes) {
-            var failure = "I could not try " + ProbeText.describeKind(probe) + " on " + probe.host() + ": ";
+            var failure = "I could not check " + ProbeText.describeKind(probe) + " on " + probe.host() + ": ";
             switch (results.getOrDefault(probe, new Probe.Result.Met())) {
                 case Probe.Result.Met _, Probe.Result.Reset _ -> {}
                 case Probe.Result.Unmet(var why) ->

@@ -49,7 +49,7 @@ public sealed interface Undo {
     record Impossible(String why) implements Undo {
         @Override
         public String words() {
-            return "none, " + why;
+            return "not possible, because " + why;
         }
     }
 

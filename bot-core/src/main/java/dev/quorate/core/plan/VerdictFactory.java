@@ -20,7 +20,7 @@ final class VerdictFactory {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> question.apply(clear);
             case ClusterHealth.NoQuorum(var findings) ->
-                Verdict.not("no endpoint can read from a quorum (" + String.join("; ", findings) + ")");
+                Verdict.not("the cluster has no quorum (" + String.join("; ", findings) + ")");
             case ClusterHealth.Blind(var reasons) -> Verdict.not(String.join(" ", reasons));
         };
     }

@@ -72,14 +72,14 @@ public final class ClusterIdGuard {
     }
 
     private static Refusal refuseForeignId(ClusterState seen, ClusterId found) {
-        var why = "Its endpoints answer as" + describeMismatch(seen, found);
+        var why = "Its endpoints belong to" + describeMismatch(seen, found);
         return refusal(seen, why, "Correct the endpoints" + advisePinning(found));
     }
 
     /// Next to a log of its own, pinning the other id would only turn the refusal around, unless the cluster has
     /// been restored by hand: then its own id is the one that the static list gives.
     private static Refusal refuseForeignWal(ClusterState seen, HostView host, ClusterId found) {
-        var why = host.address() + " holds a log of" + describeMismatch(seen, found);
+        var why = host.address() + " has data of" + describeMismatch(seen, found);
         var own = findHostWithOwnWal(seen);
         if (own.isEmpty()) {
             return refusal(

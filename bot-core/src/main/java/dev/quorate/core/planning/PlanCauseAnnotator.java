@@ -62,7 +62,7 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
     private static Remark suggestMilderCure(Finding first) {
         if (first.layer() == Layer.UNKNOWN) {
             return Remark.of(
-                    Remark.Kind.MILDER, "find the cause first. " + first.summary() + " This plan may not help.");
+                    Remark.Kind.MILDER, "Find the cause first. " + first.summary() + " This plan may not help.");
         }
         return first.layer() == Layer.DATA || first.cures().isEmpty()
                 ? Remark.of(Remark.Kind.CAUSE, first.summary())

@@ -62,7 +62,7 @@ public record PlanFactory(List<Runbook> runbooks) {
         }
         var what = "I planned nothing for " + seen.name() + ".";
         if (SlowBotDetector.missedAnyAnswer(seen)) {
-            var why = "My machine is too slow for me to tell how all members are.";
+            var why = "The machine that I run on is overloaded, so I cannot tell the state of every member.";
             return Optional.of(new Refusal(what, why, Remedy.beforeAskingAgain(SlowBotDetector.CURE)));
         }
         return findManagingDistro(cluster, seen)

@@ -1,5 +1,6 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.Plan;
@@ -14,7 +15,6 @@ import dev.quorate.core.runner.TransferProgress;
 
 /// Checks, before anybody approves a plan, that the bot's own disk has space for the plan's first snapshot.
 record SnapshotSpaceGuard(Disk disk) {
-    private static final int MIB = 20;
 
     /// Returns the plan, or a refusal if the snapshot would leave the audit record less than half the space that a
     /// run needs to start.
@@ -40,7 +40,8 @@ record SnapshotSpaceGuard(Disk disk) {
     /// A restore moves the present data aside on every host, so its snapshot is not the only way back.
     private static Plan withoutSnapshot(Plan plan) {
         var none = Remark.of(
-                Remark.Kind.WARNING, "My own disk has no room for a snapshot of the present data, so I save none.");
+                Remark.Kind.WARNING,
+                "This plan saves no snapshot of the current data, because my own disk has no room for one.");
         return plan.with(new Remarks(plan.typedRemarks().all().stream()
                         .map(remark -> remark.kind() == Remark.Kind.SAVES_FIRST ? none : remark)
                         .toList()))
@@ -54,9 +55,9 @@ record SnapshotSpaceGuard(Disk disk) {
     private static Refusal refuseForSpace(Plan plan, Disk.Space space, long bytes) {
         return new Refusal(
                 "I did not plan to " + plan.title() + ".",
-                "The plan begins with a snapshot of " + (bytes >> MIB) + " MiB on my own disk, and only "
-                        + space.describeFree() + "; my record needs " + ((space.neededBytes() / 2) >> MIB)
-                        + " MiB of them.",
+                "The plan begins with a snapshot of " + Amounts.bytes(bytes) + " on my own disk, and only "
+                        + space.describeFree() + ". The audit record needs " + Amounts.bytes(space.neededBytes() / 2)
+                        + " of that space.",
                 "Make room there, for instance by moving old snapshots to another disk, then ask again.");
     }
 }

@@ -107,14 +107,14 @@ class CheckTest {
     static Stream<Arguments> cluster() {
         var all = new ClusterCheck.AllHealthy(3, 41);
         return Stream.of(
-                row("anything", new Check.Anything(), Scene.of(3), "holds", "looked at 3 endpoints"),
-                row("anything, blind", new Check.Anything(), lost(), "holds", "looked at 3 endpoints"),
+                row("anything", new Check.Anything(), Scene.of(3), "holds", "checked 3 endpoints"),
+                row("anything, blind", new Check.Anything(), lost(), "holds", "checked 3 endpoints"),
                 row("still down", new ClusterCheck.StillDown(TWO), dead(), "holds", "is down: connection refused"),
                 row("answers again", new ClusterCheck.StillDown(TWO), Scene.of(3), "never", "answers again"),
                 row("gone", new ClusterCheck.StillDown(TWO), Scene.of(3).gone(2), "never", "no longer in the cluster"),
-                row("no quorum", new ClusterCheck.StillDown(TWO), lost(), "not", "no endpoint can read from a quorum"),
+                row("no quorum", new ClusterCheck.StillDown(TWO), lost(), "not", "the cluster has no quorum"),
                 row("holds nothing more", withoutMore(), data(1), "holds", "the cluster has all its data"),
-                row("holds more", withoutMore(), data(298), "never", "10.0.1.2 has revision 298 (last written"),
+                row("has newer data", withoutMore(), data(298), "never", "10.0.1.2 has revision 298 (last written"),
                 row("not read", withoutMore(), dead(), "not", "I cannot read the revision"),
                 row("up again", withoutMore(), Scene.of(3), "never", "answers again"),
                 row("another leads", new ClusterCheck.LedByAnother(TWO), Scene.of(3), "holds", "the leader is 10.0.1."),
@@ -138,7 +138,12 @@ class CheckTest {
                         "not",
                         "the leader is 10.0.1.2"),
                 row("follows", new ClusterCheck.Leads(TWO), Scene.of(3), "not", "the leader is 10.0.1.1"),
-                row("absent", new ClusterCheck.Absent(TWO), Scene.of(3).gone(2), "holds", "member removed; 2 left"),
+                row(
+                        "absent",
+                        new ClusterCheck.Absent(TWO),
+                        Scene.of(3).gone(2),
+                        "holds",
+                        "is removed, and the cluster now has 2 members"),
                 row("listed though dead", new ClusterCheck.Absent(TWO), dead(), "not", "10.0.1.2 is still a member"),
                 row("absence is not seen through a lost quorum", new ClusterCheck.Absent(TWO), lost(), "not", "quorum"),
                 row(
@@ -207,15 +212,15 @@ class CheckTest {
                                                 1,
                                                 false)),
                         "never",
-                        "answers as " + Scene.id(66)),
-                row("caught up", new ClusterCheck.CaughtUp(PEER, 10), applied(42), "holds", "9 entries behind"),
-                row("behind", new ClusterCheck.CaughtUp(PEER, 10), applied(41), "not", "10 entries behind"),
+                        "answers with the member id " + Scene.id(66)),
+                row("caught up", new ClusterCheck.CaughtUp(PEER, 10), applied(42), "holds", "9 log entries behind"),
+                row("behind", new ClusterCheck.CaughtUp(PEER, 10), applied(41), "not", "10 log entries behind"),
                 row(
                         "ahead of the leader's answer",
                         new ClusterCheck.CaughtUp(PEER, 10),
                         applied(99),
                         "holds",
-                        "0 entries"),
+                        "has caught up"),
                 row(
                         "learner silent",
                         new ClusterCheck.CaughtUp(PEER, 10),
@@ -288,7 +293,12 @@ class CheckTest {
                         "not",
                         "CORRUPT alarm is raised"),
                 row("jumped", new RecoveryCheck.Reached(9), Scene.of(3).revision(9), "holds", "revision 9"),
-                row("not jumped", new RecoveryCheck.Reached(9), Scene.of(3).revision(8), "never", "lower than 9"),
+                row(
+                        "not jumped",
+                        new RecoveryCheck.Reached(9),
+                        Scene.of(3).revision(8),
+                        "never",
+                        "expected at least 9"),
                 row(
                         "back and full",
                         new RecoveryCheck.AllBack(3),
@@ -331,7 +341,7 @@ class CheckTest {
                         new DataCheck.NotOverruled(Scene.address(2), List.of(Scene.address(1))),
                         both(298, 10).host(1, host -> host.end = Optional.of(new LogEnd(9, 10, 10, 9, false))),
                         "never",
-                        "10.0.1.1 has less data than 10.0.1.2 and a later term"),
+                        "10.0.1.1 has less data than 10.0.1.2 but a later Raft term"),
                 row(
                         "all of a log is committed",
                         new DataCheck.LogCommitted(Scene.address(1)),
@@ -343,7 +353,7 @@ class CheckTest {
                         new DataCheck.LogCommitted(Scene.address(1)),
                         both(298, 10).host(1, host -> host.end = Optional.of(new LogEnd(2, 10, 8, 2, false))),
                         "not",
-                        "committed up to 8"),
+                        "committed only up to 8"),
                 row(
                         "joiners will get all data",
                         new RecoveryCheck.Reproducible(Scene.address(1)),
@@ -374,7 +384,7 @@ class CheckTest {
                                 Optional.empty()),
                         both(298, 10),
                         "holds",
-                        "its side"),
+                        "the same side"),
                 row(
                         "its own side has more",
                         new RecoveryCheck.FurthestOfSide(
@@ -383,13 +393,13 @@ class CheckTest {
                                 Optional.empty()),
                         both(298, 10),
                         "never",
-                        "holds more"),
+                        "has newer data"),
                 row(
                         "joiners may not",
                         new RecoveryCheck.Reproducible(Scene.address(1)),
                         both(298, 10),
                         "never",
-                        "changes that its log lacks"),
+                        "changes that are not in its write-ahead log"),
                 row(
                         "nobody has more",
                         new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),
@@ -401,7 +411,7 @@ class CheckTest {
                         new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),
                         both(298, 299),
                         "never",
-                        "10.0.1.1 holds more than 10.0.1.2: revision 299, log index 299, against revision 298"),
+                        "10.0.1.1 has newer data (revision 299, log index 299) than 10.0.1.2 (revision 298"),
                 row(
                         "one that cannot be read",
                         new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),
@@ -428,15 +438,20 @@ class CheckTest {
                 row("somebody else alone", new ClusterCheck.StandsAlone(TWO), Scene.of(1), "not", "members"),
                 row("voters back", new ClusterCheck.HealthyVoters(2), dead(), "holds", "2 of 3 members"),
                 row("too few back", new ClusterCheck.HealthyVoters(3), dead(), "not", "2 of 3 members"),
-                row("nothing answers", new ClusterCheck.NoneAnswers(), gone(), "holds", "none of 2 endpoints"),
-                row("one answers", new ClusterCheck.NoneAnswers(), dead(), "not", "answers as " + Scene.id(1)),
+                row("nothing answers", new ClusterCheck.NoneAnswers(), gone(), "holds", "answers at no endpoint"),
+                row(
+                        "one answers",
+                        new ClusterCheck.NoneAnswers(),
+                        dead(),
+                        "not",
+                        "still answers at http://10.0.1.1:2379"),
                 row("its peer URL", new ClusterCheck.PeerUrlIs(TWO, PEER), Scene.of(3), "holds", "the peer URL is"),
                 row(
                         "another peer URL",
                         new ClusterCheck.PeerUrlIs(TWO, Scene.peer(9)),
                         Scene.of(3),
                         "not",
-                        "its peer URLs are"),
+                        "the member's peer URLs are"),
                 row(
                         "nobody's peer URL",
                         new ClusterCheck.PeerUrlIs(Scene.id(9), PEER),
@@ -454,7 +469,7 @@ class CheckTest {
                         new ClusterCheck.SnapshotSince(Scene.AT),
                         Scene.of(3).snapshot(snapshot("2026-11-22T02:11:40Z")),
                         "holds",
-                        "20512 bytes at revision 41"),
+                        "20 KiB at revision 41"),
                 row(
                         "old snapshot",
                         new ClusterCheck.SnapshotSince(Scene.AT),
@@ -483,9 +498,9 @@ class CheckTest {
         var onDisk = new HostCheck.DropInOnDisk(HOST, FILE, "ab".repeat(32));
         var dropInGone = new HostCheck.DropInGone(HOST, FILE);
         return Stream.of(
-                row("cleared", new HostCheck.Cleared(HOST, UNIT), host(host -> {}), "holds", "its own settings"),
+                row("cleared", new HostCheck.Cleared(HOST, UNIT), host(host -> {}), "holds", "its usual settings"),
                 row("not cleared", new HostCheck.Cleared(HOST, UNIT), host(SceneHost::fenced), "not", "is masked"),
-                row("fenced", fenced, host(SceneHost::fenced), "holds", "masked and inactive"),
+                row("fenced", fenced, host(SceneHost::fenced), "holds", "stopped and masked"),
                 row("running", fenced, host(host -> {}), "not", "loaded and active (running)"),
                 row(
                         "masked, still running",
@@ -521,9 +536,9 @@ class CheckTest {
                         host(host -> host.owner = Optional.of(new HostView.Nobody("no unit"))),
                         "not",
                         "no etcd unit"),
-                row("unmasked", unmasked, host(host -> {}), "holds", "loaded and active"),
+                row("unmasked", unmasked, host(host -> {}), "holds", "not masked, and is active"),
                 row("masked", unmasked, host(SceneHost::fenced), "not", "is masked"),
-                row("no data", noData, host(SceneHost::wiped), "holds", "holds nothing"),
+                row("no data", noData, host(SceneHost::wiped), "holds", "is empty"),
                 row(
                         "only what was set aside",
                         noData,
@@ -532,8 +547,8 @@ class CheckTest {
                             host.entries.add("member.quorate-1");
                         }),
                         "holds",
-                        "holds member.quorate-1"),
-                row("member there", noData, host(host -> {}), "not", "holds member"),
+                        "contains no active member data"),
+                row("member there", noData, host(host -> {}), "not", "still contains member"),
                 row(
                         "proxy there",
                         noData,
@@ -542,37 +557,52 @@ class CheckTest {
                             host.entries.add("proxy");
                         }),
                         "not",
-                        "holds proxy"),
+                        "still contains proxy"),
                 row("another directory", noData, host(host -> host.dataPath = "/data"), "never", "directory is /data"),
                 row("data unknown", noData, host(host -> host.dataKnown = false), "not", "10.0.1.2"),
-                row("nothing aside", aside, host(host -> {}), "holds", "nothing in"),
-                row("something aside", aside, host(host -> host.entries.add("member.quorate-1")), "not", "still holds"),
-                row("on disk", onDisk, host(host -> host.addDropIn(FILE, "ab".repeat(32))), "holds", "is on disk"),
+                row("nothing aside", aside, host(host -> {}), "holds", "no data that this run moved aside"),
+                row(
+                        "something aside",
+                        aside,
+                        host(host -> host.entries.add("member.quorate-1")),
+                        "not",
+                        "still contains"),
+                row(
+                        "on disk",
+                        onDisk,
+                        host(host -> host.addDropIn(FILE, "ab".repeat(32))),
+                        "holds",
+                        "has the planned content"),
                 row(
                         "on disk with other bytes",
                         onDisk,
                         host(host -> host.addDropIn(FILE, "cd".repeat(32))),
                         "not",
-                        "not on disk as planned"),
-                row("not on disk", onDisk, host(host -> {}), "not", "not on disk as planned"),
+                        "does not have the planned content"),
+                row("not on disk", onDisk, host(host -> {}), "not", "does not have the planned content"),
                 row("drop-in gone", dropInGone, host(host -> {}), "holds", "is gone"),
-                row("settings of ours on disk", onDisk, host(host -> ours(host)), "holds", "is on disk"),
+                row("settings of ours on disk", onDisk, host(host -> ours(host)), "holds", "has the planned content"),
                 row("settings of ours there", dropInGone, host(host -> ours(host)), "not", "is still there"),
-                row("starts at boot", new HostCheck.Enabled(HOST, UNIT, true), host(host -> {}), "holds", "is enabled"),
+                row(
+                        "starts at boot",
+                        new HostCheck.Enabled(HOST, UNIT, true),
+                        host(host -> {}),
+                        "holds",
+                        "starts at boot (enabled)"),
                 row(
                         "does not start at boot",
                         new HostCheck.Enabled(HOST, UNIT, true),
                         host(host -> host.enablement = "disabled"),
                         "not",
-                        "is disabled"),
+                        "does not start at boot (disabled)"),
                 row("serves", new CureCheck.ServesNobody(HOST), host(host -> {}), "never", "serves clients again"),
                 row(
                         "all answer",
                         new SpaceCheck.MayBlock(Scene.id(2), 3),
                         Scene.of(3),
                         "holds",
-                        "no member is blocked"),
-                row("not examined", new RestartCheck.ComesBack(HOST, "", 3), Scene.of(3), "not", "could not read"),
+                        "no member is being defragmented"),
+                row("not examined", new RestartCheck.ComesBack(HOST, "", 3), Scene.of(3), "not", "could not inspect"),
                 row(
                         "as it was",
                         new RestartCheck.Steady(Scene.id(2), "3.5.16"),
@@ -582,7 +612,7 @@ class CheckTest {
                 row("running", new RestartCheck.Resumed(HOST, "etcd2.service"), Scene.of(3), "holds", "is active"),
                 row("as large", new SpaceCheck.Shrunk(Scene.id(2), 1), Scene.of(3), "not", "still has"),
                 row("unconfirmed", new SpaceCheck.Compacted(Scene.id(2), 41), Scene.of(3), "not", "not confirmed"),
-                row("caught up", new SpaceCheck.Replayed(Scene.peer(2)), Scene.of(3), "holds", "0 entries behind"),
+                row("caught up", new SpaceCheck.Replayed(Scene.peer(2)), Scene.of(3), "holds", "has caught up"),
                 row(
                         "small",
                         new SpaceCheck.FitsQuota(Scene.peer(2), 1L << 30),
@@ -661,10 +691,10 @@ class CheckTest {
                         new HostCheck.DataEntry(HOST, DATA, "copy"),
                         host(host -> {}),
                         "not",
-                        "has no copy"),
-                row("its log", holdsLog(2), host(host -> {}), "holds", "holds the log of member " + TWO),
-                row("another's log", holdsLog(3), host(host -> {}), "not", "holds the log of member " + TWO),
-                row("no log", holdsLog(2), host(SceneHost::wiped), "not", "holds no log"),
+                        "does not contain copy"),
+                row("its log", holdsLog(2), host(host -> {}), "holds", "has the data of the expected member"),
+                row("another's log", holdsLog(3), host(host -> {}), "not", "has the data of member " + TWO),
+                row("no log", holdsLog(2), host(SceneHost::wiped), "not", "has no write-ahead log"),
                 row("drop-in there", dropInGone, host(host -> host.addDropIn(FILE, "00")), "not", "is still there"));
     }
 
@@ -727,13 +757,13 @@ class CheckTest {
                 row("not read yet", computed, host(host -> host.needsReload = true), "not", "needs a daemon-reload"),
                 row("masked", computed, host(SceneHost::fenced), "not", "is masked"),
                 row("restarts from its log", restarts, host(host -> {}), "holds", "will rejoin"),
-                row("no log yet", restarts, host(SceneHost::wiped), "not", "holds no log yet"),
+                row("no log yet", restarts, host(SceneHost::wiped), "not", "has no write-ahead log yet"),
                 row(
                         "the log of another",
                         restarts,
                         host(host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER))),
                         "never",
-                        "holds the log of"),
+                        "has the data of member"),
                 row("settings differ", restarts, host(host -> host.environment.clear()), "not", "not as planned"),
                 row("not a member", restarts, Scene.of(3).gone(2), "never", "no member has the peer URL"));
     }

@@ -20,7 +20,7 @@ final class ClusterIdGuardTest {
     void endpoints_that_answer_as_another_cluster_are_not_worked_on() {
         assertThat(ClusterIdGuard.findRefusal(Scene.of(3).state().with(OTHER)))
                 .map(Refusal::why)
-                .contains("Its endpoints answer as cluster 181c969f82c4656, but I expect b.");
+                .contains("Its endpoints belong to cluster 181c969f82c4656, but I expect b.");
     }
 
     /// Two clusters share three hosts, and each host shows the etcd of the healthy one.
@@ -28,7 +28,7 @@ final class ClusterIdGuardTest {
     void logs_of_another_cluster_on_the_hosts_of_one_that_is_silent_are_not_touched() {
         assertThat(ClusterIdGuard.findRefusal(silent().state().with(OTHER)))
                 .map(Refusal::why)
-                .contains("10.0.1.1 holds a log of cluster 181c969f82c4656, but I expect b.");
+                .contains("10.0.1.1 has data of cluster 181c969f82c4656, but I expect b.");
     }
 
     @Test

@@ -123,6 +123,6 @@ final class LineageReaderTest {
         assertThat(ClusterIdGuard.findRefusal(withLog.state().with(lineage))).isEmpty();
         assertThat(ClusterIdGuard.findRefusal(Scene.of(3).state().with(lineage)))
                 .map(Refusal::why)
-                .contains("Its endpoints answer as cluster " + FIRST + ", but I expect c.");
+                .contains("Its endpoints belong to cluster " + FIRST + ", but I expect c.");
     }
 }

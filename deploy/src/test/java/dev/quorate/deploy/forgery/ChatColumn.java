@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// A phone's width of a chat, as SVG. It is filled from the top.
+/// A column of a chat, as SVG. It is filled from the top.
 final class ChatColumn {
-    static final int WIDTH = 420;
+    static final int PHONE_WIDTH = 420;
 
     /// Characters that no message holds. They switch a style on and off.
     static final String BOLD = "\1";
@@ -20,7 +20,7 @@ final class ChatColumn {
     static final String MENTION = "\3";
 
     private static final int LEFT = 58;
-    private static final int ROOM = WIDTH - LEFT - 14;
+    private static final double BOLD_FACTOR = 1.14;
 
     enum Theme {
         LIGHT("#ffffff", "#1d1c1d", "#616061", "#f6f6f6", "#dddddd", "#c01343", "#1264a3", "#007a5a", "#4a154b"),
@@ -59,13 +59,17 @@ final class ChatColumn {
     }
 
     private final Theme theme;
+    private final int width;
+    private final int room;
     private final StringBuilder svg = new StringBuilder();
     private int y = 44;
     private int buttonsEnd;
 
-    ChatColumn(Theme theme, String title) {
+    ChatColumn(Theme theme, String title, int width) {
         this.theme = theme;
-        add("<path d='M0 44V12q0-12 12-12H%dq12 0 12 12V44z' fill='%s'/>", WIDTH - 12, theme.bar);
+        this.width = width;
+        room = width - LEFT - 14;
+        add("<path d='M0 44V12q0-12 12-12H%dq12 0 12 12V44z' fill='%s'/>", width - 12, theme.bar);
         add("<text x='16' y='28' fill='#fff' font-weight='bold'>%s</text>", escaped(title));
     }
 
@@ -75,7 +79,7 @@ final class ChatColumn {
 
     String svg(int x, int height) {
         return "<g transform='translate(%d 1)' fill='%s'>\n<rect width='%d' height='%d' rx='12' fill='%s' stroke='%s'/>\n%s</g>\n"
-                .formatted(x, theme.ink, WIDTH, height, theme.ground, theme.rule, svg);
+                .formatted(x, theme.ink, width, height, theme.ground, theme.rule, svg);
     }
 
     void speaker(String name, boolean isBot) {
@@ -86,7 +90,7 @@ final class ChatColumn {
                 y + 25, name.substring(0, 1).toUpperCase(Locale.ROOT));
         y += 13;
         add(
-                "<text x='%d' y='%d' font-weight='bold'>%s<tspan dx='6' font-size='10' fill='%s'>%s</tspan></text>",
+                "<text x='%d' y='%d' font-weight='bold'>%s<tspan dx='6' font-size='13' fill='%s'>%s</tspan></text>",
                 LEFT, y, escaped(name), theme.faint, isBot ? "APP" : "");
         y += 3;
     }
@@ -102,19 +106,23 @@ final class ChatColumn {
 
     void text(String text) {
         text.lines().forEach(line -> {
-            y += 3;
-            wrapped(line, 15, theme.ink);
+            if (line.isBlank()) {
+                gap();
+            } else {
+                y += 3;
+                wrapped(line, 15, theme.ink);
+            }
         });
     }
 
     void small(String text) {
         y += 6;
-        wrapped(text, 11, theme.faint);
+        wrapped(text, 13, theme.faint);
     }
 
     void rule() {
         y += 12;
-        add("<path d='M%d %dh%d' stroke='%s'/>", LEFT, y, ROOM, theme.rule);
+        add("<path d='M%d %dh%d' stroke='%s'/>", LEFT, y, room, theme.rule);
     }
 
     void monospaced(String text) {
@@ -124,7 +132,7 @@ final class ChatColumn {
                 .toList();
         add(
                 "<rect x='%d' y='%d' width='%d' height='%d' rx='4' fill='%s' stroke='%s'/>",
-                LEFT, y + 8, ROOM, rows.size() * 16 + 12, theme.box, theme.rule);
+                LEFT, y + 8, room, rows.size() * 16 + 12, theme.box, theme.rule);
         y += 10;
         for (var row : rows) {
             y += 16;
@@ -144,8 +152,8 @@ final class ChatColumn {
 
     /// `style` is `primary`, `danger` or empty.
     void button(String label, String style, boolean beginsRow) {
-        var wide = (int) width(label, 14) + 28;
-        if (beginsRow || buttonsEnd + wide > LEFT + ROOM) {
+        var wide = (int) (width(label, 14) * BOLD_FACTOR) + 14;
+        if (beginsRow || buttonsEnd + wide > LEFT + room) {
             buttonsEnd = LEFT;
             y += 42;
         }
@@ -161,13 +169,13 @@ final class ChatColumn {
 
     void picture(byte[] png) {
         var size = ByteBuffer.wrap(png);
-        var high = ROOM * size.getInt(20) / size.getInt(16);
+        var high = room * size.getInt(20) / size.getInt(16);
         add(
                 "<image x='%d' y='%d' width='%d' height='%d' href='data:image/png;base64,%s'/>",
-                LEFT, y + 8, ROOM, high, Base64.getEncoder().encodeToString(png));
+                LEFT, y + 8, room, high, Base64.getEncoder().encodeToString(png));
         add(
                 "<rect x='%d' y='%d' width='%d' height='%d' rx='3' fill='none' stroke='%s'/>",
-                LEFT, y + 8, ROOM, high, theme.rule);
+                LEFT, y + 8, room, high, theme.rule);
         y += high + 8;
     }
 
@@ -181,8 +189,8 @@ final class ChatColumn {
                 .map(MatchResult::group)
                 .toList()) {
             var wide = width(word.replaceAll("[\1-\3]", ""), size)
-                    * (styles.contains(BOLD) || word.contains(BOLD) ? 1.08 : 1);
-            if (taken + wide > ROOM && taken > 0) {
+                    * (styles.contains(BOLD) || word.contains(BOLD) ? BOLD_FACTOR : 1);
+            if (taken + wide > room && taken > 0) {
                 row(row.toString(), size, color);
                 row.setLength(0);
                 taken = 0;
@@ -212,20 +220,26 @@ final class ChatColumn {
         add("<text x='%d' y='%d' font-size='%d' fill='%s'>%s</text>", LEFT, y, size, color, row);
     }
 
-    /// Estimates the width in Arial, since SVG does not wrap text.
+    /// Estimates the width, since SVG does not wrap text. It assumes DejaVu Sans, which is wider than Arial and takes
+    /// its place on many systems.
     private static double width(String text, int size) {
-        return size
-                * text.codePoints()
-                        .mapToDouble(c -> c > 0x2600
-                                ? 1.25
-                                : c > 0x2000
-                                        ? 0.72
-                                        : " iljtfrI.,:;'\"()-·".indexOf(c) >= 0
-                                                ? 0.29
-                                                : "mwMW@".indexOf(c) >= 0
-                                                        ? 0.84
-                                                        : Character.isUpperCase(c) ? 0.69 : 0.55)
-                        .sum();
+        return size * text.codePoints().mapToDouble(ChatColumn::widthInEms).sum();
+    }
+
+    private static double widthInEms(int character) {
+        if (character > 0x2600) {
+            return 1.25;
+        }
+        if (" iljI.,:;'·|/".indexOf(character) >= 0) {
+            return 0.31;
+        }
+        if ("tfr\"()-".indexOf(character) >= 0) {
+            return 0.4;
+        }
+        if ("mwMW@".indexOf(character) >= 0) {
+            return 0.95;
+        }
+        return Character.isUpperCase(character) ? 0.72 : Character.isDigit(character) ? 0.64 : 0.615;
     }
 
     private static String escaped(String text) {

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Draws messages as a fake chat has received them into `target/pictures`, in columns of a phone's width. The words,
+/// Draws messages as a fake chat has received them into `target/pictures`, in columns. The words,
 /// buttons and files are the bot's; the frame around them only resembles the chat.
 public final class ThreadPicture {
     private static final int GAP = 20;
@@ -26,17 +26,23 @@ public final class ThreadPicture {
     private final ChatColumn.Theme theme;
     private final Map<String, String> names;
     private final List<ChatColumn> columns = new ArrayList<>();
+    private final int columnWidth;
     private int lines;
 
     /// `names` are those of the accounts, by their ids.
     public ThreadPicture(String chat, Map<String, String> names) {
+        this(chat, names, ChatColumn.PHONE_WIDTH);
+    }
+
+    public ThreadPicture(String chat, Map<String, String> names, int columnWidth) {
+        this.columnWidth = columnWidth;
         theme = chat.equals("discord") ? ChatColumn.Theme.DARK : ChatColumn.Theme.LIGHT;
         this.names = names;
     }
 
     /// Begins a column.
     public ThreadPicture column(String title) {
-        columns.add(new ChatColumn(theme, title));
+        columns.add(new ChatColumn(theme, title, columnWidth));
         return this;
     }
 
@@ -168,11 +174,11 @@ public final class ThreadPicture {
     /// Writes the columns so far side by side into `NAME.svg`.
     public void save(String name) throws IOException {
         var height = columns.stream().mapToInt(ChatColumn::height).max().orElseThrow();
-        var width = columns.size() * (ChatColumn.WIDTH + GAP) - GAP + 2;
+        var width = columns.size() * (columnWidth + GAP) - GAP + 2;
         var svg = new StringBuilder("<svg xmlns='http://www.w3.org/2000/svg' width='" + width + "' viewBox='0 0 "
                 + width + " " + (height + 2) + "' font-family='Arial,Helvetica,sans-serif' font-size='15'>\n");
         for (var at = 0; at < columns.size(); at++) {
-            svg.append(columns.get(at).svg(1 + at * (ChatColumn.WIDTH + GAP), height));
+            svg.append(columns.get(at).svg(1 + at * (columnWidth + GAP), height));
         }
         Files.writeString(Files.createDirectories(Path.of("target/pictures")).resolve(name + ".svg"), svg + "</svg>\n");
     }

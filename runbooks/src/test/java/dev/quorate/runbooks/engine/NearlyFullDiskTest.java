@@ -68,7 +68,9 @@ final class NearlyFullDiskTest {
 
             assertThat(shown.card().request().plan().actions(Action.SaveSnapshot.class))
                     .isEmpty();
-            assertThat(shown.text()).contains("so I save none").doesNotContain("It becomes `latest`");
+            assertThat(shown.text())
+                    .contains("saves no snapshot of the current data")
+                    .doesNotContain("It becomes `latest`");
         }
     }
 

@@ -83,7 +83,7 @@ final class TrialsTest {
         var first = new AtomicBoolean(true);
         hosts.answer(into(2).and(_ -> first.getAndSet(false)), DROPPED);
 
-        assertThat(bot.answer("alice", REPLACE)).contains("Ready: I tried");
+        assertThat(bot.answer("alice", REPLACE)).contains("Ready: The preflight checks passed");
     }
 
     @Test
@@ -103,7 +103,7 @@ final class TrialsTest {
         hosts.answer(outOf(3), new Probe.Result.Untried("there is no bash"));
 
         assertThat(bot.answer("alice", REPLACE))
-                .contains("I could not try the peer port from 10.0.1.3 to 10.0.1.2.")
+                .contains("I could not check the peer port from 10.0.1.3 to 10.0.1.2.")
                 .doesNotContain("both directions");
     }
 

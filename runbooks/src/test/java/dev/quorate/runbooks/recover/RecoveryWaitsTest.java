@@ -53,7 +53,7 @@ class RecoveryWaitsTest {
             bot.interceptor.before("CopyData", () -> bot.interceptor.logsAreWhole = false);
             bot.runs(ASK);
 
-            assertThat(bot.outcome().text()).contains("may now hold changes that its log lacks");
+            assertThat(bot.outcome().text()).contains("may now have changes that are not in its write-ahead log");
             assertThat(bot.kinds()).doesNotContain("StartAlone");
         }
     }

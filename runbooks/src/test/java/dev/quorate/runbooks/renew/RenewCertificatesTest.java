@@ -185,7 +185,8 @@ final class RenewCertificatesTest {
                 new Flaw("is not valid before", draft -> draft.from = 1),
                 new Flaw("a critical extension", draft -> draft.hasUnknownExtension = true),
                 new Flaw("signed with SHA-1", draft -> draft.algorithm = "SHA1withECDSA"),
-                new Flaw("could split the members", draft -> draft.signer = TestCertificate.OTHER_CA),
+                new Flaw(
+                        "could make the members distrust each other", draft -> draft.signer = TestCertificate.OTHER_CA),
                 new Flaw("does not trust", draft -> draft.signer = intermediate),
                 new Flaw("an intermediate authority that expired", draft -> {
                     draft.signer = intermediate;
@@ -249,7 +250,8 @@ final class RenewCertificatesTest {
     void kubeadm_does_not_sign_with_an_authority_that_was_made_anew_or_has_expired() {
         withKubeadm();
         files.values().forEach(host -> host.authority = TestCertificate.OTHER_CA.selfSigned(3650));
-        assertThat(refusal()).contains("ca.crt on 10.0.1.1 has not signed", "could split the members");
+        assertThat(refusal())
+                .contains("ca.crt on 10.0.1.1 has not signed", "could make the members distrust each other");
         files.values().forEach(host -> host.authority = TestCertificate.CA.selfSigned(-1));
         assertThat(refusal()).contains("ca.crt on 10.0.1.1 expired on 2026-11-21");
     }

@@ -72,7 +72,7 @@ final class RenewalRunTest {
     void a_renewal_restarts_nobody_and_ends_with_the_new_dates() throws InterruptedException {
         open(9);
         bot.runs("renew certificates");
-        assertThat(bot.awaits(RunState.DONE).text()).contains("The certificates on 10.0.1.3 now end on 2027-11-22.");
+        assertThat(bot.awaits(RunState.DONE).text()).contains("The certificates on 10.0.1.3 now expire on 2027-11-22.");
         assertThat(daysLeft()).containsExactly(365L, 365L, 365L);
         assertThat(bot.cluster.acts()).isEmpty();
     }
@@ -83,7 +83,8 @@ final class RenewalRunTest {
         open(9);
         onThirdHost = draft -> draft.signer = TestCertificate.OTHER_CA;
         bot.runs("renew certificates");
-        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("on 10.0.1.3", "could split the members");
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text())
+                .contains("on 10.0.1.3", "could make the members distrust each other");
         assertThat(daysLeft()).containsExactly(365L, 365L, 9L);
 
         bot.says("bob", "abort");

@@ -113,7 +113,7 @@ final class ThreadTest {
         assertThat(call.getMentionedUsers()).containsExactlyInAnyOrder(BOB, CAROL);
         assertThat(Oracle.alive(RenderedJson.of(call), Set.of(BOB, CAROL))).isEmpty();
         assertThat(call.isSuppressedNotifications()).isFalse();
-        assertThat(RENDERING.renderReminder(card, List.of(BOB)).getContent()).contains("Half of the time is gone");
+        assertThat(RENDERING.renderReminder(card, List.of(BOB)).getContent()).contains("Reminder: plan");
 
         assertThat(RENDERING.renderMention(card, List.of("nobody")).getMentionedUsers())
                 .isEmpty();

@@ -76,7 +76,7 @@ final class ThreadTest {
         assertThat(RenderedJson.of(call).get("blocks").toString())
                 .contains("\"user_id\":\"U024BE7LH\"", "\"user_id\":\"W02\"")
                 .doesNotContain("S1");
-        assertThat(RENDERING.renderReminder(card, List.of("U1")).text()).contains("Half of the time is gone", "<@U1>");
+        assertThat(RENDERING.renderReminder(card, List.of("U1")).text()).contains("Reminder: plan", "<@U1>");
     }
 
     @Test

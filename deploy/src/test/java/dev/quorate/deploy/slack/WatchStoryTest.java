@@ -1,0 +1,103 @@
+package dev.quorate.deploy.slack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dev.quorate.chat.slack.SlackChat;
+import dev.quorate.chat.slack.fake.FakeSlack;
+import dev.quorate.chat.slack.inbound.SlackMenus;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.store.Store;
+import dev.quorate.core.rehearsal.MemoryAuditRecord;
+import dev.quorate.core.rehearsal.MemoryPeople;
+import dev.quorate.core.rehearsal.RehearsalCluster;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
+import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.deploy.forgery.ThreadPicture;
+import dev.quorate.runbooks.stage.TestBot;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The first picture of the README: the bot tells a room what is wrong, and somebody asks for the repair.
+@Tag("slow")
+final class WatchStoryTest {
+    private static final String ROOM = SlackFixture.OPS;
+    private static final ClusterName NAME = new ClusterName("prod");
+    /// With its frame, the picture is as wide as the README shows it.
+    private static final int COLUMN_WIDTH = 638;
+
+    private final SettableClock clock = new SettableClock(Instant.now());
+    private final RehearsalCluster cluster = new RehearsalCluster(NAME, 3, clock);
+    private final Store store = new MemoryAuditRecord().toStore();
+
+    @Test
+    void the_bot_speaks_first_and_a_request_brings_the_card() throws IOException, InterruptedException {
+        try (var slack = FakeSlack.start(new WallClock());
+                var engine = buildEngine();
+                var chat = new SlackChat(
+                        SlackFixture.settings(slack),
+                        new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, new WallClock()))) {
+            slack.channel(ROOM, SlackPeople.ALICE.id(), SlackPeople.BOB.id());
+            engine.connect(List.of(chat));
+            engine.recover();
+            chat.start(engine, SlackMenus.NONE);
+            Await.until("a socket", () -> slack.openSockets() > 0);
+            watch(engine, 6);
+
+            cluster.wipeMemberData(2);
+            watch(engine, 2);
+            var incident = awaitMessage(slack, "its data is gone");
+            var request = "replace member 10.0.1.2 because its disk was wiped";
+            slack.person(SlackPeople.ALICE.id()).mentions(ROOM, request);
+            var card = awaitMessage(slack, "no way back");
+
+            assertThat(incident.toString()).contains("replace member 10.0.1.2");
+            assertThat(incident.toString() + card).doesNotContain("etcd2");
+            assertThat(slack.violations()).isEmpty();
+            var names = Map.of(SlackPeople.ALICE.id(), "alice", SlackPeople.BOB.id(), "bob");
+            var picture = new ThreadPicture("slack", names, COLUMN_WIDTH).column("# ops");
+            picture.told(List.of(incident), slack::file);
+            picture.typed("alice", request).told(List.of(card), slack::file);
+            picture.save("watch");
+        }
+    }
+
+    private Engine buildEngine() {
+        var onCall = Set.of("etcd-oncall");
+        return TestBot.builder(clock, store)
+                .cluster(cluster.inventory(List.of("slack:" + ROOM)), cluster)
+                .people(new MemoryPeople(Map.of(
+                        new People.Account("slack", SlackPeople.ALICE.id()), new Person("alice", onCall),
+                        new People.Account("slack", SlackPeople.BOB.id()), new Person("bob", onCall))))
+                .watch(new WatchSettings(Map.of(NAME, onCall), true, WatchSettings.DEFAULT_INTERVAL))
+                .build();
+    }
+
+    private void watch(Engine engine, int rounds) throws InterruptedException {
+        for (var round = 0; round < rounds; round++) {
+            clock.advance(WatchSettings.DEFAULT_INTERVAL);
+            engine.watch().runOneRound();
+        }
+    }
+
+    private static JsonObject awaitMessage(FakeSlack slack, String words) {
+        Supplier<Optional<JsonObject>> found = () -> slack.messages(ROOM).stream()
+                .filter(message -> message.has("bot_id") && message.toString().contains(words))
+                .findFirst();
+        Await.until(words, () -> found.get().isPresent());
+        return found.get().orElseThrow().deepCopy();
+    }
+}
