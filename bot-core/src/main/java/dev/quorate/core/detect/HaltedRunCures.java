@@ -67,11 +67,10 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
 
     private List<Cure> adviseAbortFirst(Finding cause) {
         return List.of(
-                abortCommand("Repairing " + cause.subject().word()
-                        + " takes a new plan. Abort this plan first, and then ask " + BotCommand.DIAGNOSE
-                        + " for the next step."),
+                abortCommand("Repairing " + cause.subject().word() + " takes a new plan. First abort plan " + run.plan()
+                        + ", which is still open."),
                 continueCommand("Or, if you have already repaired "
-                        + cause.subject().word() + " yourself, continue this plan instead."));
+                        + cause.subject().word() + " yourself, continue plan " + run.plan() + " instead."));
     }
 
     private Optional<List<Cure>> adviseOnAbsentHosts(List<Finding> causes) {

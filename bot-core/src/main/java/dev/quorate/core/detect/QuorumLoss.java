@@ -143,9 +143,9 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         finding.meaning("Do not start the stopped members by hand, because that could lose writes."),
                         away);
             }
-            var returns = finding.meaning(
-                    "It works again as soon as a majority of the members is up. No recovery is needed if"
-                            + " they still have their data.");
+            var returns =
+                    finding.meaning("The cluster works again as soon as a majority of its members is up. No recovery is"
+                            + " needed if a majority still has its data.");
             var reachesNoHost =
                     seen.hosts().stream().allMatch(host -> host.seen().isEmpty());
             return away.isEmpty() || reachesNoHost ? returns : addRebuildCures(returns, away);
@@ -172,7 +172,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var isSilent = away.stream().allMatch(host -> AbsentHostCures.isUnreachable(host, seen));
         var hosts = Amounts.list(away);
         var summary = isSilent
-                ? "There is no quorum, and neither etcd nor SSH answers on " + hosts + "."
+                ? "Too few members are reachable for a quorum: neither etcd nor SSH answers on " + hosts + "."
                 : "There is no quorum, because etcd is not running on " + hosts + ".";
         var meaning = isSilent
                 ? "Each host that does not answer is either down, or cut off by a network partition and"
@@ -247,7 +247,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             var words = "Rebuild the cluster from " + survivor.get()
                     + ", which has the newest intact data that I could read. Writes that never reached this"
                     + " host will be lost.";
-            var recovery = new Cure.Command(words, source.recoverCommand(survivor.get()));
+            var recovery = offerRebuild(words, source.recoverCommand(survivor.get()));
             var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
             var best = Copy.on(survivor.get(), seen);
             if (best.isEmpty()) {
@@ -256,7 +256,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             var cures = adviseStopToCompare(survivor.get(), best.get()).orElse(usual);
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
-        var restore = snapshot.<Cure>map(one -> new Cure.Command(
+        var restore = snapshot.<Cure>map(one -> offerRebuild(
                         (survivor.isEmpty() ? MOVED_DATA_HINT + "\nIf you find no data, restore" : "Restore")
                                 + " the snapshot taken at "
                                 + Utc.day(one.at())
@@ -290,6 +290,13 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .map(unit -> List.of(
                         new Cure.ByHand(words, unit.stopCommand()),
                         new Cure.Command("Then I can tell you which copy is the newest.", BotCommand.DIAGNOSE)));
+    }
+
+    private static Cure offerRebuild(String words, BotCommand command) {
+        var leftOut = command.clause().isEmpty()
+                ? ""
+                : " The word `lost` leaves " + command.clause() + " out of the rebuilt cluster.";
+        return new Cure.Command(words + leftOut, command);
     }
 
     private boolean hasDamagedData(Address host) {

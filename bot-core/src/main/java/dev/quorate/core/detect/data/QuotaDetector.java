@@ -140,7 +140,7 @@ public final class QuotaDetector implements Detector {
         return QUOTA_EXCEEDED
                 .inCluster("A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.toEvidence())
-                .meaning("etcd refuses writes. Reads and deletes still work, and no member needs to be replaced.")
+                .meaning("etcd refuses writes. Reads and deletes still work. Replacing a member would not help.")
                 .curedBy(
                         fullest.shareOfQuota() > LOWERED_QUOTA_RATIO
                                 ? adviseRaisingQuota(fullest)
