@@ -2,6 +2,8 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -9,6 +11,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -21,7 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The plan for a majority that still has its data and was only stopped. It starts all members before it waits for
-/// any, because one alone finds no quorum (k0sproject/k0sctl#561). Nothing is lost, not even the last write. A
+/// any, because one alone finds no quorum (k0sproject/k0sctl#561). The start loses nothing that a disk still holds. A
 /// member that lags behind the majority starts last, after a comparison.
 record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
     Plan plan(List<SurvivingMember> survivors) {
@@ -125,8 +128,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
 
     private Remarks remarks(List<SurvivingMember> survivors) {
         var remarks = new Remarks.Builder();
-        remarks.add(survivors.size() + " of " + cluster.voterCount()
-                + " members still have their data, and I start them together. Nothing is lost.");
+        remarks.add(describeOutcome(survivors));
         survivors.forEach(one -> remarks.add(one.describe() + "."));
         findLaggingMembers(survivors)
                 .forEach(one -> remarks.add(one.address() + " has older data than the others, so it starts last."
@@ -145,6 +147,26 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks.build();
+    }
+
+    /// An acknowledged write is on a majority of the disks. Unless a majority is intact, it may be on none of those.
+    private Remark describeOutcome(List<SurvivingMember> survivors) {
+        var intact = survivors.stream().filter(this::hasOriginalData).toList();
+        var ofAll = " of " + cluster.voterCount() + " members";
+        return cluster.isMajority(intact)
+                ? Remark.of(
+                        Remark.Kind.NOTE,
+                        survivors.size() + ofAll
+                                + " still have their data, and I start them together. Nothing is lost.")
+                : Remark.of(
+                        Remark.Kind.DATA_RISK,
+                        "I found the original data on only " + intact.size() + ofAll + ". That is not a majority, so"
+                                + " recent writes may be missing from the cluster after the start.");
+    }
+
+    private boolean hasOriginalData(SurvivingMember one) {
+        var start = StartRequest.toRejoin(one.address(), one.log().cluster(), cluster.voterCount());
+        return new StartSafety(cluster.seen(), start).defect().isEmpty();
     }
 
     private Version version(List<SurvivingMember> survivors) {

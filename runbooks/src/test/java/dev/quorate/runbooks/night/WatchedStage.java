@@ -12,6 +12,9 @@ final class WatchedStage extends MemoryStage {
     /// Long enough for a warning to be told.
     private static final Duration MORNING = Duration.ofMinutes(3);
 
+    /// A recovery that only starts members announces a loss with these words.
+    private static final String LOSS_WARNING = "recent writes may be missing";
+
     private final CallJudge judge = new CallJudge();
     private final int members;
     private boolean hasChanged;
@@ -50,7 +53,8 @@ final class WatchedStage extends MemoryStage {
     @Override
     void noteLine(Line line) {
         if (line.kind().equals("plan")) {
-            isRebuild = line.text().matches("(recover|restore) cluster.*");
+            isRebuild = line.text().matches("(recover|restore) cluster.*")
+                    || line.remarks().stream().anyMatch(remark -> remark.contains(LOSS_WARNING));
         } else if (line.kind().equals("step") && line.state().equals("started")) {
             judge.noteAct();
             judge.noteRebuilding(isRebuild);
