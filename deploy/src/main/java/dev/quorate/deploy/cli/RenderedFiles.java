@@ -50,7 +50,9 @@ public record RenderedFiles(NewHost host, RenderedHostFiles rendering, Optional<
     }
 
     private Stream<String> remarks() {
-        return rendering.remarks().stream().filter(remark -> only.isEmpty() || !remark.startsWith("Container Linux"));
+        return Stream.concat(
+                rendering.remarks().stream(),
+                only.isEmpty() ? rendering.containerLinuxRemarks().stream() : Stream.empty());
     }
 
     private List<OutputFile> listFiles() {

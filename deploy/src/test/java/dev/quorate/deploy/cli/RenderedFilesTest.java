@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.runbooks.provision.EtcdConfigSection;
+import dev.quorate.runbooks.provision.HostFileFormat;
 import dev.quorate.runbooks.provision.NewHost;
 import dev.quorate.runbooks.provision.RenderedHostFiles;
 import dev.quorate.runbooks.provision.SystemdDropIn;
@@ -13,15 +14,29 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class RenderedFilesTest {
-    private final RenderedFiles files = new RenderedFiles(
-            new NewHost("node4", new Address("10.0.1.4")),
-            new RenderedHostFiles(
-                    "etcd:\n",
-                    List.of(new SystemdDropIn("20-a.conf", "[Service]\nA=\"b\"\n")),
-                    "{}\n",
-                    List.of("Add it first."),
-                    new EtcdConfigSection(Optional.empty(), List.of())),
-            Optional.empty());
+    private final RenderedFiles files = render(List.of(), Optional.empty());
+
+    private static RenderedFiles render(List<String> containerLinuxRemarks, Optional<HostFileFormat> only) {
+        return new RenderedFiles(
+                new NewHost("node4", new Address("10.0.1.4")),
+                new RenderedHostFiles(
+                        "etcd:\n",
+                        List.of(new SystemdDropIn("20-a.conf", "[Service]\nA=\"b\"\n")),
+                        "{}\n",
+                        List.of("Add it first."),
+                        containerLinuxRemarks,
+                        new EtcdConfigSection(Optional.of("3.5.16"), List.of())),
+                only);
+    }
+
+    @Test
+    void a_remark_about_container_linux_is_left_out_for_another_format() {
+        var remarks = List.of("It mounts one directory.");
+        assertThat(render(remarks, Optional.empty()).toLines()).contains("! It mounts one directory.");
+        assertThat(render(remarks, Optional.of(HostFileFormat.ENV)).toLines())
+                .contains("# Add it first.")
+                .noneMatch(line -> line.contains("mounts"));
+    }
 
     @Test
     void people_get_each_form_below_its_title() {

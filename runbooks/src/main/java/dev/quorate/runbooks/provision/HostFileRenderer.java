@@ -68,7 +68,7 @@ public final class HostFileRenderer {
                         "peer", health.members().stream().map(Member::peerUrls).toList()))
                 .or(() -> refuseWithoutCommonPort("client", startedClientUrls()))
                 .or(this::refuseUnknownVersion)
-                .orElseGet(() -> new Rendered(RenderedHostFiles.of(buildConfigSection(), remarks())));
+                .orElseGet(() -> new Rendered(renderFiles()));
     }
 
     private static Result refuse(NewHost host, String why, String instead) {
@@ -174,9 +174,10 @@ public final class HostFileRenderer {
                 .toList();
     }
 
-    private List<String> remarks() {
-        var usual = new ProvisionRemarks(seen, host, findUnstartedMember(), clientPorts(), peerPorts()).toList();
-        return Stream.concat(usual.stream(), RaftLogReplay.warningFor(host.address(), seen).stream())
+    private RenderedHostFiles renderFiles() {
+        var remarks = new ProvisionRemarks(seen, host, findUnstartedMember(), clientPorts(), peerPorts());
+        var general = Stream.concat(remarks.toList().stream(), RaftLogReplay.warningFor(host.address(), seen).stream())
                 .toList();
+        return RenderedHostFiles.of(buildConfigSection(), general, remarks.forContainerLinux());
     }
 }

@@ -35,16 +35,24 @@ record ProvisionRemarks(
                         + " `member count is unequal`.");
     }
 
+    private boolean usesTls() {
+        return Stream.concat(clientPorts.stream(), peerPorts.stream()).anyMatch(SchemeAndPort::isSecure);
+    }
+
     private List<String> explainTls() {
-        return Stream.concat(clientPorts.stream(), peerPorts.stream()).anyMatch(SchemeAndPort::isSecure)
-                ? List.of(
-                        "In each file, replace <..._FILE> with a path and <..._CLIENT_CERT_AUTH> with"
-                                + " true or false, as on the other members. The certificates must name "
-                                + host.address()
-                                + ". Peer certificates must allow both server and client authentication.",
-                        "Container Linux mounts only one directory of certificates into etcd's"
-                                + " container: /etc/ssl/certs. To use another one, put"
-                                + " Environment=\"ETCD_SSL_DIR=DIRECTORY\" into a drop-in.")
+        return usesTls()
+                ? List.of("In each file, replace <..._FILE> with a path and <..._CLIENT_CERT_AUTH> with"
+                        + " true or false, as on the other members. The certificates must name "
+                        + host.address()
+                        + ". Peer certificates must allow both server and client authentication.")
+                : List.of();
+    }
+
+    List<String> forContainerLinux() {
+        return usesTls()
+                ? List.of("Container Linux mounts only one directory of certificates into etcd's"
+                        + " container: /etc/ssl/certs. To use another one, put"
+                        + " Environment=\"ETCD_SSL_DIR=DIRECTORY\" into a drop-in.")
                 : List.of();
     }
 }

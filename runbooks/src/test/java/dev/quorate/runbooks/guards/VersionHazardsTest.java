@@ -40,11 +40,11 @@ final class VersionHazardsTest {
                 .isInstanceOfSatisfying(
                         Refusal.class,
                         refusal -> assertThat(refusal.text())
-                                .isEqualTo(
-                                        "I planned nothing for prod-eu. etcd 3.6.2 may panic at its next start once a"
-                                                + " promoted member was removed (etcd-io/etcd#20340). Nothing is wrong"
-                                                + " yet. First install the newest 3.6, one member at a time. Then ask"
-                                                + " again."));
+                                .isEqualTo("I planned nothing for prod-eu. etcd 3.6.2 may panic at its next start"
+                                        + " once a promoted member was removed (etcd-io/etcd#20340)."
+                                        + " The cluster is healthy, so there is time to avoid this bug."
+                                        + " First install the newest 3.6 release, one member at a time."
+                                        + " Then ask again."));
         assertThat(removing(2, running(3, "3.6.4"))).isInstanceOf(Plan.class);
     }
 
@@ -54,9 +54,9 @@ final class VersionHazardsTest {
                 .isInstanceOfSatisfying(
                         Plan.class,
                         plan -> assertThat(plan.remarks())
-                                .contains("WARNING: etcd 3.6.2 may panic at its next start once a promoted member was"
-                                        + " removed: install 3.6.4 or newer on every member before you restart one"
-                                        + " (etcd-io/etcd#20340)"));
+                                .contains("WARNING: etcd 3.6.2 may panic at its next start once a promoted member"
+                                        + " was removed: install 3.6.4 or newer on every member before you restart"
+                                        + " one (etcd-io/etcd#20340)."));
     }
 
     @Test

@@ -28,6 +28,7 @@ final class RenderedHostFilesTest {
                         .append('\n'));
         text.append("\n--- ignition\n").append(rendering.ignition());
         text.append("\n--- remarks\n").append(String.join("\n", rendering.remarks()));
+        rendering.containerLinuxRemarks().forEach(remark -> text.append('\n').append(remark));
         return text.toString();
     }
 

@@ -138,9 +138,10 @@ class FurthestCopyTest {
                         "Back up /var/lib/etcd2/member on 10.0.1.1")
                 .contains("Start etcd2.service on 10.0.1.1 as a one-member cluster");
         assertThat(plan.remarks())
-                .contains("WARNING: the healthy two hold revision 1, 10.0.1.1 has revision 290. I stop the healthy"
-                        + " members. All that clients wrote to them since they lost their data is not in the"
-                        + " cluster afterwards. That data is moved aside, not deleted.");
+                .contains("WARNING: The running members have lost data that 10.0.1.1 still has: the healthy two"
+                        + " hold revision 1, 10.0.1.1 has revision 290. I stop the running members."
+                        + " Anything that clients wrote to them since that loss will not be in the recovered"
+                        + " cluster. Their data is moved aside, not deleted.");
     }
 
     @Test
@@ -213,8 +214,8 @@ class FurthestCopyTest {
                 .contains("10.0.1.2 has newer data than 10.0.1.1: ");
         assertThat(remarks(asking("10.0.1.2" + lost, scene).plan()))
                 .contains("newest first: 10.0.1.2 has")
-                .contains("WARNING: If 10.0.1.3, 10.0.1.4, 10.0.1.5 are only cut off by the network, they are the"
-                        + " majority and still serve. This plan throws them out");
+                .contains("If 10.0.1.3, 10.0.1.4 and 10.0.1.5 are only cut off by the network, they are the"
+                        + " majority and are still serving clients. This plan removes them");
     }
 
     private static String remarks(Plan plan) {

@@ -78,9 +78,9 @@ class UniqueDataTest {
         assertThat(new RunbookCall(new RemoveMember(), "remove member 10.0.1.4", scene.learner(4))
                         .plan()
                         .remarks())
-                .contains("10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1, 10.0.1.1 has"
-                        + " revision 298 (last written 01:32 UTC). Keep etcd stopped there, and see `recover"
-                        + " cluster from 10.0.1.1`.");
+                .contains("WARNING: 10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1,"
+                        + " 10.0.1.1 has revision 298 (last written 01:32 UTC)."
+                        + " Keep etcd stopped there, and see `recover cluster from 10.0.1.1`.");
     }
 
     @Test
