@@ -12,8 +12,8 @@ groups:
         for: 3m
         labels: {severity: critical, origin: quorate}
         annotations:
-          summary: No Quorate is ready, so nobody may hear of a failing etcd.
-          description: The bot is down, hangs, cannot lead or is not scraped. See `journalctl -u quorate`, and Prometheus' page /targets.
+          summary: No Quorate instance is ready, so an etcd failure may go unreported.
+          description: Quorate is down, hangs, cannot become the leading bot, or is not being scraped. Check `journalctl -u quorate` and the page /targets of Prometheus.
       - alert: QuorateRestarting
         expr: max by (job) (changes(process_start_time_seconds{job=~"quorate.*"}[30m])) >= 4
         labels: {severity: warning, origin: quorate}
@@ -24,7 +24,7 @@ groups:
         for: 5m
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: Quorate's watch is over a minute late for at least one cluster.
+          summary: Quorate's health check of at least one cluster is more than a minute overdue, so failures may be reported late.
       - alert: QuorateChatUnreachable
         expr: |
           min by (job, chat) (quorate_chat_connected) == 0
@@ -32,14 +32,14 @@ groups:
         for: 5m
         labels: {severity: critical, origin: quorate}
         annotations:
-          summary: Quorate cannot hear {{ $labels.chat }}, or its messages do not arrive there.
+          summary: Quorate is not connected to {{ $labels.chat }}, or its messages do not arrive there.
       - alert: QuorateDropsAlerts
         expr: |
           sum by (job, outcome) (increase(quorate_webhook_requests_total{outcome=~"unauthorized|malformed|not_found|too_large"}[15m])) > 0
           or sum by (job, outcome) (increase(quorate_webhook_alerts_total{outcome="unmatched"}[15m])) > 0
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: Quorate has dropped alerts as {{ $labels.outcome }}. Check the receiver in Alertmanager.
+          summary: Quorate's webhook has rejected alerts ({{ $labels.outcome }}). Check the receiver in Alertmanager.
 
   - name: quorate-clusters
     rules:
@@ -54,7 +54,7 @@ groups:
         for: 5m
         labels: {severity: critical, origin: quorate}
         annotations:
-          summary: Quorate cannot see etcd cluster {{ or $labels.exported_cluster $labels.cluster }}. It may be healthy, or all its hosts may be down.
+          summary: Quorate cannot reach etcd cluster {{ or $labels.exported_cluster $labels.cluster }}. It may be healthy, or all its hosts may be down.
       - alert: QuorateClusterDegraded
         expr: max by (job, cluster, exported_cluster) (quorate_cluster_state{state="degraded"}) == 1 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
         for: 15m
@@ -66,12 +66,12 @@ groups:
         for: 15m
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: A run on {{ or $labels.exported_cluster $labels.cluster }} stands still halfway. Ask Quorate for `status`.
+          summary: A run on {{ or $labels.exported_cluster $labels.cluster }} is halted before its last step and waits for a person. Ask Quorate for `status`.
       - alert: QuorateCertificateExpires
         expr: min by (job, cluster, exported_cluster, kind) (quorate_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: A certificate ({{ $labels.kind }}) of {{ or $labels.exported_cluster $labels.cluster }} has less than 14 days left. Ask Quorate for `certificates`.
+          summary: A certificate ({{ $labels.kind }}) of {{ or $labels.exported_cluster $labels.cluster }} expires in less than 14 days, or has expired. Ask Quorate for `certificates`.
       # Only for a cluster that has had a proven restore. To demand one everywhere, add:
       #   or (max by (job, cluster, exported_cluster) (quorate_cluster_quiet) unless on (job, cluster, exported_cluster) quorate_last_proven_restore_timestamp_seconds)
       - alert: QuorateRestoreNotProven
@@ -79,7 +79,7 @@ groups:
         for: 1h
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: No snapshot of {{ or $labels.exported_cluster $labels.cluster }} passed a restore test for 8 days. Ask Quorate for `snapshots`.
+          summary: No snapshot of {{ or $labels.exported_cluster $labels.cluster }} has passed a restore test in the last 8 days. Ask Quorate for `snapshots`.
       # These findings leave the cluster's state at `healthy`. The bot knows the schedule, so no age is set here.
       - alert: QuorateSnapshotTrouble
         expr: max by (job, cluster, exported_cluster, code) (quorate_findings{code=~"snapshot-.+", severity="warning"}) > 0 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1

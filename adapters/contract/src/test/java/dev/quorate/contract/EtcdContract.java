@@ -3,6 +3,7 @@ package dev.quorate.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
@@ -100,7 +101,7 @@ public abstract class EtcdContract {
         freezeMember(1);
         var silent = assertTimeoutPreemptively(Await.DEADLINE, () -> silent(1, SHORT));
         assertThat(silent.kind()).isEqualTo(EndpointView.Silence.TIMEOUT);
-        assertThat(silent.why()).isEqualTo("no answer within " + SHORT.toMillis() + " ms");
+        assertThat(silent.why()).isEqualTo("no answer within " + Amounts.duration(SHORT));
         assertEndedInTime(silent);
         thawMember(1);
         eventually("it reads again", () -> currentAt(1));
@@ -161,7 +162,7 @@ public abstract class EtcdContract {
         assertThat(etcd().readHash(endpoints().get(1), 1, Await.DEADLINE))
                 .isEqualTo(new DataHash.Failed("connection refused"));
         assertThat(etcd().readHash(endpoints().get(2), 1, SHORT))
-                .isEqualTo(new DataHash.Failed("no answer within " + SHORT.toMillis() + " ms"));
+                .isEqualTo(new DataHash.Failed("no answer within " + Amounts.duration(SHORT)));
         thawMember(2);
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.EndpointView.NotCurrent;
 import dev.quorate.core.cluster.EndpointView.Reading;
@@ -270,7 +271,7 @@ final class GrpcMemberObserver {
             throw thrown;
         }
         return switch (failure.code()) {
-            case DEADLINE_EXCEEDED -> "it cannot read from a quorum within " + within.toMillis() + " ms";
+            case DEADLINE_EXCEEDED -> "it cannot read from a quorum within " + Amounts.duration(within);
             case RESOURCE_EXHAUSTED -> "it has too many requests to answer a read";
             case DATA_LOSS -> "it holds corrupt data";
             case UNAVAILABLE, FAILED_PRECONDITION -> explainUnavailable(failure);
@@ -285,7 +286,7 @@ final class GrpcMemberObserver {
                     OUT_OF_RANGE,
                     UNIMPLEMENTED,
                     INTERNAL,
-                    UNAUTHENTICATED -> "it answers a read with " + failure.code();
+                    UNAUTHENTICATED -> "it fails a read with the error " + failure.code();
         };
     }
 

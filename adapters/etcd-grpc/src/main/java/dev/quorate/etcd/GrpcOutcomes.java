@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.CallOutcome.NotNow;
@@ -54,7 +55,7 @@ final class GrpcOutcomes {
     }
 
     static CallOutcome timedOut(Duration within) {
-        return new Unknown("no answer within " + within.toMillis() + " ms");
+        return new Unknown("no answer within " + Amounts.duration(within));
     }
 
     /// A definite refusal that etcd 3.4 to 3.6 send with the code UNKNOWN: server/etcdserver/api/v3rpc/util.go answers
@@ -64,8 +65,9 @@ final class GrpcOutcomes {
     }
 
     private static CallOutcome refuseTooFewMembers() {
-        return new Refused("Too few members have started for this change; start or remove those that were added"
-                + " and never started.");
+        return new Refused(
+                "etcd refuses this change, because too few members have started. Start or remove the members that were"
+                        + " added but never started.");
     }
 
     private static CallOutcome unknownOutcome(CallFailure failure) {
@@ -99,7 +101,7 @@ final class GrpcOutcomes {
                     + " is already in the cluster. Ask `members` to see whether it is the right one.");
         }
         if (failure.mentions("too many learner members")) {
-            return new Refused("etcd allows no further learner. Promote or remove the existing one first.");
+            return new Refused("etcd allows no more learners. Promote or remove the existing one first.");
         }
         if (lacksStartedMembers(failure)) {
             return refuseTooFewMembers();
@@ -110,8 +112,8 @@ final class GrpcOutcomes {
         if (failure.mentions("bad leader transferee")) {
             return new Refused(describeCallTarget(call) + " is not a voter of this cluster. Pick a healthy voter.");
         }
-        return new Refused(
-                "etcd says that the cluster is not ready for it" + quoteMessage(failure) + "; nothing was changed.");
+        return new Refused("etcd says that the cluster is not ready for this change" + quoteMessage(failure)
+                + "; nothing was changed.");
     }
 
     /// Clients usually retry on UNAVAILABLE, but etcd sends it both for refusals and for lost proposals.
@@ -128,13 +130,13 @@ final class GrpcOutcomes {
 
     private static String explainUnknownOutcome(CallFailure failure) {
         if (failure.mentions("leader changed") || failure.mentions("leader failure")) {
-            return "the leader changed while etcd was deciding";
+            return "the leader changed while etcd was processing the request";
         }
         if (failure.mentions("timed out")) {
             return "etcd timed out waiting for a quorum";
         }
         return failure.isFromEtcd()
-                ? "etcd broke off the call" + quoteMessage(failure)
+                ? "etcd aborted the call" + quoteMessage(failure)
                 : "the connection broke before an answer came";
     }
 
@@ -144,7 +146,7 @@ final class GrpcOutcomes {
         }
         return failure.mentions("database space exceeded")
                 ? new Refused("etcd's database is full (NOSPACE) and refuses changes; ask `free space` first.")
-                : new Unknown("the answer was larger than this bot reads");
+                : new Unknown("etcd's answer exceeded my size limit");
     }
 
     static String describeCallTarget(EtcdCall call) {

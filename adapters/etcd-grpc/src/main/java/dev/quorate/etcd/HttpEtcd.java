@@ -114,12 +114,12 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
-        return new StoredMembers.Unread("nobody can read its database from here");
+        return new StoredMembers.Unread("its database cannot be read through the v2 API");
     }
 
     @Override
     public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
-        return new Probe.Result.Untried("this API has no way to ask");
+        return new Probe.Result.Untried("the v2 API cannot check this");
     }
 
     /// Metrics and certificates do not depend on the API, so [EtcdApiRouter] never asks here.

@@ -93,7 +93,7 @@ final class KeyspaceReader {
     /// Reads one snapshot at a time, so that repeated questions cannot load the cluster.
     Usage readUsage(Url endpoint, Duration within) {
         if (!downloadPermit.tryAcquire()) {
-            return new Usage.Unread("I am reading a snapshot of it for somebody else");
+            return new Usage.Unread("I am already reading a snapshot of it for another request");
         }
         var deadline = GrpcDeadlines.after(within);
         try {

@@ -79,7 +79,7 @@ record MaintenanceCalls(GrpcDialer dialer, ClientInterceptor login, Url via, Dur
         try {
             try {
                 if (!GrpcDialer.awaitConnection(channel, GrpcDeadlines.after(CONNECT_TIMEOUT))) {
-                    return new CallOutcome.NotNow(via + " takes no connection; nothing was sent.");
+                    return new CallOutcome.NotNow(via + " does not accept connections; nothing was sent.");
                 }
             } catch (StatusRuntimeException e) {
                 return GrpcOutcomes.notSent(e, via, CONNECT_TIMEOUT);

@@ -48,7 +48,8 @@ record MutatingCalls(GrpcDialer dialer, AuthTokens logins, SnapshotSaver saver) 
                 case EtcdCall.Remove(var member) -> {
                     var left = session.await(session.cluster().removeMember(member.value()))
                             .getMembers();
-                    yield succeeded("removed member " + member.hex() + ", " + left.size() + " members are left");
+                    yield succeeded("removed member " + member.hex() + ", "
+                            + Amounts.count(left.size(), "member is", "members are") + " left");
                 }
                 case EtcdCall.Add(var peerUrl, var learner) -> {
                     var answer = session.await(session.cluster().addMember(toUris(peerUrl), learner));

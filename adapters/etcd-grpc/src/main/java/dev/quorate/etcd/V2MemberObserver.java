@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.EndpointView.NotCurrent;
 import dev.quorate.core.cluster.EndpointView.Reading;
@@ -33,8 +34,7 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
     private static final int MAX_POLLS = 21;
 
     GrpcMemberObserver.Observation observe() throws IOException, InterruptedException {
-        var said =
-                ReportedVersion.parse(http.get("/version")).orElseThrow(() -> notAMember("tells no version of etcd"));
+        var said = ReportedVersion.parse(http.get("/version")).orElseThrow(() -> notAMember("reports no etcd version"));
         if (http.get("/v2/config/local/proxy").isSuccess()) {
             throw new NoStatusException(Silence.OTHER, "a proxy answers there, not a member");
         }
@@ -83,7 +83,7 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
             return readCurrentMembers(http.get(QUORUM_READ_PATH, LOCAL_MEMBERS_TIME));
         } catch (HttpTimeoutException _) {
             return new NotCurrent(
-                    "it cannot read from a quorum within " + within.toMillis() + " ms", readLocalMembers());
+                    "it cannot read from a quorum within " + Amounts.duration(within), readLocalMembers());
         }
     }
 
@@ -135,6 +135,6 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
     }
 
     private static NoStatusException notAMember(String how) {
-        return new NoStatusException(Silence.OTHER, "what answers there " + how);
+        return new NoStatusException(Silence.OTHER, "the server at that address " + how);
     }
 }

@@ -137,7 +137,7 @@ final class EtcdApiRouterTest {
             assertThat(etcd.observe(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
-                            silent -> assertThat(silent.why()).contains("does not speak etcd's version 3 API"));
+                            silent -> assertThat(silent.why()).contains("does not speak etcd's v3 API"));
         }
     }
 
@@ -148,7 +148,7 @@ final class EtcdApiRouterTest {
             old.freezes();
             assertThat(etcd.observe(old.url(), SHORT)).isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                 assertThat(silent.kind()).isEqualTo(Silence.TIMEOUT);
-                assertThat(silent.why()).isEqualTo("no answer within 1000 ms");
+                assertThat(silent.why()).isEqualTo("no answer within 1 s");
             });
         }
     }

@@ -47,7 +47,7 @@ final class FullDiskTest {
                     .asString()
                     .contains(
                             SmallDisk.isRoot()
-                                    ? "of 64 MiB are free in " + directory + ", and the record"
+                                    ? "of 64 MiB are free in " + directory + ", and that space is reserved"
                                     : "saved large.db");
             assertThat(saved instanceof CallOutcome.Refused).isEqualTo(SmallDisk.isRoot());
         }

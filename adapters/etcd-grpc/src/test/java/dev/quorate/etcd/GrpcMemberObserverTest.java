@@ -175,7 +175,7 @@ final class GrpcMemberObserverTest {
             assertThat(etcd.observe(new Url("http", "127.0.0.1", server.getLocalPort()), Await.DEADLINE))
                     .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                         assertThat(silent.kind()).isEqualTo(Silence.OTHER);
-                        assertThat(silent.why()).startsWith("what answers there does not speak etcd's version 3 API");
+                        assertThat(silent.why()).startsWith("the server at that address does not speak etcd's v3 API");
                     });
         }
     }

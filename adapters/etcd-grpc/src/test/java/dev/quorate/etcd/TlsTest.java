@@ -96,22 +96,22 @@ final class TlsTest {
             assertThat(silence(etcd, endpoint())).isEqualTo("TLS: its certificate is not signed by the configured CA");
             assertThat(silence(namesake, endpoint())).isEqualTo(silence(etcd, endpoint()));
             assertThat(etcd.call(new EtcdCall.Save("never.db"), endpoint(), Await.DEADLINE))
-                    .isEqualTo(new CallOutcome.Refused(
-                            endpoint() + " gives no snapshot: its certificate is not signed by the configured CA."));
+                    .isEqualTo(new CallOutcome.Refused(endpoint()
+                            + " refuses to send a snapshot: its certificate is not signed by the configured CA."));
         }
     }
 
     @Test
     void a_member_refuses_a_bot_that_another_authority_signed() {
         try (var etcd = etcd(tls(ours.ca(), theirs))) {
-            assertThat(silence(etcd, endpoint())).startsWith("TLS: it ").contains("our client certificate");
+            assertThat(silence(etcd, endpoint())).startsWith("TLS: it ").contains("my client certificate");
         }
     }
 
     @Test
     void a_member_refuses_a_bot_without_a_certificate() {
         try (var etcd = etcd(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.empty())))) {
-            assertThat(silence(etcd, endpoint())).startsWith("TLS: it ").contains("our client certificate");
+            assertThat(silence(etcd, endpoint())).startsWith("TLS: it ").contains("my client certificate");
         }
     }
 
@@ -128,8 +128,8 @@ final class TlsTest {
     void plain_http_to_a_member_that_wants_https_is_silence() {
         try (var etcd = etcd(tls(ours.ca(), ours))) {
             assertThat(silence(etcd, new Url("http", "127.0.0.1", endpoint().port())))
-                    .isEqualTo("OTHER: it closed the connection without an answer; it may need https://, or it is"
-                            + " stopping");
+                    .isEqualTo("OTHER: it closed the connection without an answer; either its endpoint must start with"
+                            + " https://, or it is stopping");
         }
     }
 
@@ -161,7 +161,7 @@ final class TlsTest {
     void a_file_that_is_no_certificate_is_named() throws IOException {
         var prose = Files.writeString(home.resolve("prose.pem"), "not a certificate");
         try (var etcd = etcd(tls(prose, ours))) {
-            assertThat(silence(etcd, endpoint())).startsWith("TLS: I cannot use what is in " + prose);
+            assertThat(silence(etcd, endpoint())).startsWith("TLS: I cannot read " + prose);
         }
     }
 

@@ -55,7 +55,7 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
                     ? Optional.of(new HostDiagnosticsParser(report, redaction).parse(certificatePaths()))
                     : Optional.empty();
         } catch (RuntimeException e) {
-            LOG.warn("what {} answers to the diagnostic script makes no sense", host.address(), e);
+            LOG.warn("cannot parse the output of the diagnostic script on {}", host.address(), e);
             return Optional.empty();
         }
     }

@@ -48,7 +48,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 .orElseGet(() -> Optional.of(buildCommand(action)));
         if (alone.isEmpty()) {
             return withoutObservation(new CallOutcome.NotNow(
-                    "The end of the log on " + action.host() + " cannot be read; nothing was changed."));
+                    "The end of the write-ahead log on " + action.host() + " cannot be read; nothing was changed."));
         }
         var command = observation.map(alone.get()::thenObserve).orElse(alone.get());
         return switch (connection.run(command.withWalDirectory(walDirectory), deadline)) {
@@ -85,24 +85,26 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
             case Action.StartDependents(_, var units, _) ->
                 faultUnless(
                         units.stream().allMatch(ScriptArguments::isAnyUnit),
-                        "The name of a unit has characters that I do not allow");
+                        "The name of a unit contains characters that I do not allow in a command");
             case Action.Disable(_, var unit) -> validateUnit(unit);
             case Action.Enable(_, var unit) -> validateUnit(unit);
             case Action.CopyData(_, var directory, var suffix) -> validateDataPath(directory, suffix);
             case Action.BackUpData(_, var directory, var suffix) -> validateDataPath(directory, suffix);
             case Action.CommitLog(_, var directory) -> validateDataPath(directory, "member");
             case Action.Mount(_, var directory, _) ->
-                faultUnless(ScriptArguments.isPath(directory), "The mount point has characters that I do not allow");
+                faultUnless(
+                        ScriptArguments.isPath(directory),
+                        "The mount point contains characters that I do not allow in a command");
             case Action.ChangeOwner(_, var directory, var owner) ->
                 ScriptArguments.isUser(owner)
                         ? validateDataPath(directory, "member")
-                        : Optional.of("The user's name has characters that I do not allow");
+                        : Optional.of("The user's name contains characters that I do not allow in a command");
             case Action.WriteSettings(_, var path, var owner, _) -> validateSettingsFile(path, owner);
             case Action.RemoveSettings(_, var path) -> validateSettingsFile(path, "root");
             case Action.MoveManifest(_, var from, var to) ->
                 faultUnless(
                         ScriptArguments.isManifestMove(from, to) || ScriptArguments.isManifestMove(to, from),
-                        "We only move a second manifest out of kubelet's folder and back");
+                        "I only move a duplicate manifest out of kubelet's directory, or back into it");
             case Action.OnCertificates certificates -> CertificateScript.validate(certificates);
             case Action.SendSnapshot sent -> validateSnapshot(sent);
             case Action.RestoreData restore -> validateRestore(restore);
@@ -231,34 +233,37 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 .redactLines(SystemdWarnings.findForUnit(unit, lines).stream())
                 .toList();
         return complaints.isEmpty()
-                ? new CallOutcome.Done(List.of("systemd reloaded and has no complaints about " + unit))
-                : new CallOutcome.Refused(
-                        action.host() + ": systemd reloaded and complains: " + String.join("; ", complaints) + ".");
+                ? new CallOutcome.Done(List.of("systemd was reloaded, and reports no problem with " + unit))
+                : new CallOutcome.Refused(action.host() + ": systemd was reloaded, and reports a problem: "
+                        + String.join("; ", complaints) + ".");
     }
 
     private static Optional<String> validateUnit(String unit) {
-        return faultUnless(ScriptArguments.isUnit(unit), "The name of the unit has characters that I do not allow");
+        return faultUnless(
+                ScriptArguments.isUnit(unit),
+                "The name of the unit contains characters that I do not allow in a command");
     }
 
     private static Optional<String> validateDataPath(String directory, String suffix) {
         var isValid = ScriptArguments.isPath(directory)
                 && directory.indexOf('/', 1) > 0
                 && ScriptArguments.isNameSuffix(suffix);
-        return faultUnless(isValid, "The data directory or the suffix has characters that I do not allow");
+        return faultUnless(
+                isValid, "The data directory or the suffix contains characters that I do not allow in a command");
     }
 
     private static Optional<String> validateSettingsFile(String path, String owner) {
         var isValid = ScriptArguments.isOurSettingsFile(path) && ScriptArguments.isUser(owner);
-        return faultUnless(isValid, "We only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
+        return faultUnless(isValid, "I only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
     }
 
     private static Optional<String> validateSnapshot(Action.SendSnapshot sent) {
         if (!ScriptArguments.isSnapshotName(sent.name()) || !ScriptArguments.isSha256(sent.sha256())) {
-            return Optional.of("The snapshot has a name or a checksum that we may not use");
+            return Optional.of("The name or the checksum of the snapshot is not valid");
         }
         return Files.isRegularFile(Path.of(sent.fileName()))
                 ? validateDataPath(sent.dataDirectory(), sent.name())
-                : Optional.of("The snapshot " + sent.fileName() + " is not there any more");
+                : Optional.of("The snapshot " + sent.fileName() + " no longer exists");
     }
 
     /// etcd's names, lists and tokens contain no blank and nothing that starts an option.
@@ -273,12 +278,12 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 && RestoredIdCalculator.computeIds(restore).isPresent();
         return isValid
                 ? validateDataPath(restore.dataDirectory(), restore.fromAside().orElse(restore.snapshotName()))
-                : Optional.of("The restore has a name, a list or a token that we may not use");
+                : Optional.of("The member name, the member list or the cluster token of the restore is not valid");
     }
 
     private static Optional<String> validateDropIn(String unit, String path) {
         var isValid = ScriptArguments.isUnit(unit) && ScriptArguments.isOurDropIn(path, unit);
-        return faultUnless(isValid, "We only write and remove /run/systemd/system/UNIT.d/zz-quorate-*.conf");
+        return faultUnless(isValid, "I only write and remove /run/systemd/system/UNIT.d/zz-quorate-*.conf");
     }
 
     private static Optional<String> faultUnless(boolean isValid, String fault) {

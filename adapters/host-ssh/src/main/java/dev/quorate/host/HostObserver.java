@@ -39,10 +39,12 @@ final class HostObserver {
     private static final int MAX_CANDIDATE_UNITS = 8;
     private static final Failed UNSAFE_FOCUS = new Failed(
             Obstacle.OTHER,
-            "the plan names a unit or a directory that no command may name",
+            "the plan has a unit name or a directory that I do not allow in a command",
             "Unit names end in .service; directories are absolute paths of plain characters.");
     private static final Failed UNREADABLE = new Failed(
-            Obstacle.OTHER, "I cannot parse its answer", "Log in there and see whether somebody has changed the host.");
+            Obstacle.OTHER,
+            "I cannot parse the output of my script there",
+            "Log in there and see whether somebody has changed the host.");
 
     private final Map<Address, Integer> clientPorts;
     private final Clock clock;
@@ -100,7 +102,7 @@ final class HostObserver {
                     .flatMap(fullObservation -> parser.updateFacts(fullObservation.facts()))
                     .map(facts -> new Reached(host, new Evidence(clock.now(), "ssh " + host, took), facts));
         } catch (RuntimeException e) {
-            LOG.warn("what {} answers after an act makes no sense", host, e);
+            LOG.warn("cannot parse the state of {} after an action", host, e);
             return Optional.empty();
         }
     }
@@ -116,7 +118,7 @@ final class HostObserver {
             return tryObserveBriefly(host, connection, focus, deadline)
                     .orElseGet(() -> toView(host, observeFully(host, connection, focus, deadline), start));
         } catch (RuntimeException e) {
-            LOG.warn("what {} answers to an observation makes no sense", host, e);
+            LOG.warn("cannot parse the output of the inspection of {}", host, e);
             return toView(host, UNREADABLE, start);
         }
     }
@@ -214,7 +216,10 @@ final class HostObserver {
         return switch (connection.run(command, deadline)) {
             case ScriptOutcome.NotSent(var obstacle, var why, var instead) -> new Failed(obstacle, why, instead);
             case ScriptOutcome.Lost(var obstacle, var why) ->
-                new Failed(obstacle, why + " while I read", "I only read there, so it is safe to ask again.");
+                new Failed(
+                        obstacle,
+                        why + " while I was inspecting the host",
+                        "I changed nothing there, so it is safe to ask again.");
             case ScriptOutcome.Exited exited -> parseOutput(host, connection, exited, directory, cachedVersions);
         };
     }
@@ -236,7 +241,7 @@ final class HostObserver {
             return new Failed(
                     Obstacle.OTHER,
                     "it has no busctl, which comes with systemd",
-                    "Host plans need a host that runs systemd.");
+                    "I can only inspect and repair hosts that run systemd.");
         }
         if (report.has("unanswered")) {
             return new Failed(

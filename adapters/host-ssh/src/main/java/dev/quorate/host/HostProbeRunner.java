@@ -30,7 +30,8 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
 
     Map<Probe, Probe.Result> run(List<Probe> probes, SshConnection connection, Deadline deadline) {
         var results = new HashMap<Probe, Probe.Result>();
-        probes.forEach(probe -> results.put(probe, new Probe.Result.Untried("its name is not one that I may use")));
+        probes.forEach(probe -> results.put(
+                probe, new Probe.Result.Untried("its name contains characters that I do not allow in a command")));
         var sent =
                 probes.stream().filter(probe -> toArguments(probe).isPresent()).toList();
         var words = sent.stream()
@@ -57,7 +58,7 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
             case ScriptOutcome.NotSent(_, var why, _) -> why;
             case ScriptOutcome.Lost(_, var why) -> why;
             case ScriptOutcome.Exited exited
-            when exited.out().contains("begun\n") -> "a command did not end in time, as on a disk that hangs";
+            when exited.out().contains("begun\n") -> "a command timed out, which can mean that a disk hangs";
             case ScriptOutcome.Exited exited ->
                 "sudo without a password does not work for " + user + redaction.quoteInParens(exited.err());
         };

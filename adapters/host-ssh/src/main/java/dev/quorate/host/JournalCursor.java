@@ -22,7 +22,7 @@ final class JournalCursor {
                 ? Math.max(0, to.getAsLong() - from.getAsLong() - 1) + " entries of all units"
                 : "an unknown number of entries";
         return "lines may be missing here: " + count + formatTime(lostCursor, "", " from ")
-                + formatTime(foundCursor, " up to", " ") + " are between what we read and what the host still has";
+                + formatTime(foundCursor, " up to", " ") + " were deleted from the journal before I read them";
     }
 
     private static String formatTime(String cursor, String before, String between) {

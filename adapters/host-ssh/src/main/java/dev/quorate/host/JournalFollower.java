@@ -69,7 +69,7 @@ final class JournalFollower implements JournalTail {
     static JournalTail start(
             SshConnection connection, String unit, String container, Clock clock, JournalLineParser parser) {
         if (!ScriptArguments.isUnit(unit)) {
-            LOG.warn("no journal is followed: the unit has a name that no command may name");
+            LOG.warn("cannot follow the journal: the unit name contains characters that are not allowed");
             return JournalTail.NONE;
         }
         var following = new JournalFollower(connection, unit, container, clock, parser);

@@ -101,7 +101,7 @@ echo begun
 umask 077
 cd /
 { command exec 9<"${1%/*}"; } 2>/dev/null || no "${1%/*} is missing"
-flock -w 5 9 || no "another renewal is still at work in ${1%/*}"
+flock -w 5 9 || no "another renewal is still running in ${1%/*}"
 case $mode in
   kubeadm | command) renew "$@" ;;
   install) activate "$@" ;;

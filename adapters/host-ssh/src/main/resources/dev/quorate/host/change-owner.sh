@@ -15,7 +15,7 @@ command -v namei >/dev/null || no "there is no namei on this host"
 set --
 for place in "$directory" "$directory/member" ${QUORATE_WAL:+"$QUORATE_WAL"}; do
   [ -e "$place" ] || continue
-  [ -z "$(namei -mo -- "$place" | awk '$1 ~ /^l/ && $2 != "root"')" ] || no "the way to $place leads through a link that is not root's"
+  [ -z "$(namei -mo -- "$place" | awk '$1 ~ /^l/ && $2 != "root"')" ] || no "the path $place contains a symbolic link that root does not own"
   [ "$place" != "$directory" ] || continue
   [ ! -L "$place" ] || no "$place is a link"
   shared=$(find "$place" -xdev -type f -links +1 ! -user "$user" -print -quit)
@@ -23,7 +23,7 @@ for place in "$directory" "$directory/member" ${QUORATE_WAL:+"$QUORATE_WAL"}; do
   set -- "$@" "$place"
 done
 
-chown -h -- "$user:" "$directory/." || no "$directory could not be given to $user"
+chown -h -- "$user:" "$directory/." || no "the owner of $directory could not be changed to $user"
 # -execdir names each file from its own directory, so a folder on the way cannot be swapped for a link meanwhile.
 [ $# = 0 ] || find "$@" -xdev \( -type d -o -type f -links 1 \) ! -user "$user" -execdir chown -h -- "$user:" {} + || exit 4
 echo "$directory belongs to $user"

@@ -17,18 +17,18 @@ copy() { # FOLDER UNUSED-FOLDER
   exec 9< "$directory"
   flock 9 || no "$directory could not be locked"
   if [ -e "$to" ] && [ -e "$sums" ]; then
-    fits "$to" "$sums" || no "$to does not match its checksums; look at it and move both away"
+    fits "$to" "$sums" || no "$to does not match its checksums; inspect it, then move it and its checksum file elsewhere"
     echo "$to is there already"
     return
   fi
-  [ ! -e "$sums" ] || no "$sums exists without a copy; look at it and move it away"
+  [ ! -e "$sums" ] || no "$sums exists without a copy; inspect it, then move it elsewhere"
   if [ -e "$to" ]; then
-    [ -e "$part.sha256" ] && fits "$to" "$part.sha256" || no "$to exists without checksums; look at it and move it away"
+    [ -e "$part.sha256" ] && fits "$to" "$part.sha256" || no "$to exists without checksums; inspect it, then move it elsewhere"
   else
     # A process that holds the directory: by its open files, and, where it sees another path, by its locks on the log.
     real=$(readlink -f -- "$2") || no "$directory cannot be resolved"
     holder=$(holders_of "$real" | head -n 1)
-    [ -z "$holder" ] || no "process $holder holds files in $directory; stop it first"
+    [ -z "$holder" ] || no "process $holder has open files in $directory; stop it first"
     for log in "$from"/wal/*.wal "$from"/*.wal; do
       [ -f "$log" ] || continue
       device=$(stat -L -c %d -- "$log")
@@ -58,15 +58,15 @@ copy() { # FOLDER UNUSED-FOLDER
     case $? in
       0) ;;
       2) no "the checksums of $from could not be written; nothing was kept" ;;
-      3) no "the copy of $from differs from it; nothing of it was kept" ;;
-      4) no "the copy of $from could not be brought to the disk; nothing of it was kept" ;;
-      *) no "$from could not be copied whole; nothing of it was kept" ;;
+      3) no "the copy of $from differs from it; the partial result was discarded" ;;
+      4) no "the copy of $from could not be synced to disk; the partial result was discarded" ;;
+      *) no "$from could not be copied completely; the partial result was discarded" ;;
     esac
     trap '' HUP INT TERM
-    as_owner mv -T -- "$part" "$to" || no "$part could not be renamed to $to; nothing of it was kept"
+    as_owner mv -T -- "$part" "$to" || no "$part could not be renamed to $to; the partial result was discarded"
     trap - EXIT
   fi
-  as_owner mv -T -- "$part.sha256" "$sums" || { echo "$to is whole, but its checksums have no name yet" >&2; exit 4; }
+  as_owner mv -T -- "$part.sha256" "$sums" || { echo "$to is complete, but its checksum file could not be renamed" >&2; exit 4; }
   sync -- "$directory"
   echo "$to: $(as_owner cat -- "$sums" | wc -l) files, $(du -sk -- "$to" | cut -f1) KiB, sha256 of its checksums $(
     as_owner sha256sum -- "$sums" | cut -c1-16)"

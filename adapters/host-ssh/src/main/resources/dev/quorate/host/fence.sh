@@ -14,8 +14,8 @@ echo begun
 
 [ "$(load_state)" != not-found ] || no "systemd knows no $unit on this host"
 before=/etc/systemd/system.control/$unit
-[ ! -e "$before" ] || no "$before comes before every mask that ends with the next boot; move it away, reload systemd and ask again"
-[ ! -s "$place/$unit" ] || no "$place/$unit is a unit file of somebody else"
+[ ! -e "$before" ] || no "$before takes precedence over a runtime mask, so I cannot mask the unit; move that file elsewhere, reload systemd and ask again"
+[ ! -s "$place/$unit" ] || no "$place/$unit already exists, and I did not create it"
 # A masked unit has no ExecStop=, and a container outlives its client. So such a unit is stopped before the mask, too.
 unchanged=3
 case $(systemctl show --property=ExecStart --value -- "$unit") in
@@ -37,4 +37,4 @@ while [ "$unit" = kubelet.service ] && pids=$(pod_processes) && [ -n "$pids" ]; 
   tenths=$((tenths + 1))
   sleep 0.1
 done
-echo "$unit is masked until the next boot and stopped"
+echo "$unit is stopped, and masked until the next boot"

@@ -14,7 +14,7 @@ no() { echo "$1" >&2; exit 3; }
 echo begun
 
 set -- "${QUORATE_WAL:-$directory/member/wal}"/????????????????-????????????????.wal
-[ -f "$1" ] || no "$directory holds no log in member/wal"
+[ -f "$1" ] || no "$directory has no write-ahead log in member/wal"
 first_index() { name=${1%.wal}; echo $((0x${name##*-})); }
 if [ "$index" = replayed ] || [ "$count" = 0 ]; then
   for snapshot in "$directory"/member/snap/????????????????-????????????????.snap; do :; done
@@ -22,7 +22,7 @@ if [ "$index" = replayed ] || [ "$count" = 0 ]; then
   count=$#
 elif [ -n "$index" ]; then
   while [ $# -gt 1 ] && [ "$(first_index "$2")" -le "$index" ]; do shift; done
-  [ "$(first_index "$1")" -le "$index" ] || no "the log in $directory begins after entry $index"
+  [ "$(first_index "$1")" -le "$index" ] || no "the write-ahead log in $directory begins after entry $index"
   # The commit follows its entry closely, so the next file is rarely worth its 64 MB.
   if [ $# -gt 1 ] && [ "$(first_index "$2")" -le $((index + 1000)) ]; then set -- "$1" "$2"; else set -- "$1"; fi
 fi
@@ -35,7 +35,7 @@ real=$(readlink -f -- "$directory") || no "$directory cannot be resolved"
 holder=
 [ "$use" != stopped ] || holder=$(find /proc/[0-9]*/fd -lname "$real/member/*" -perm -200 -print -quit 2>/dev/null)
 holder=${holder#/proc/}
-[ -z "$holder" ] || no "process ${holder%%/*} holds files in $directory; stop it first"
+[ -z "$holder" ] || no "process ${holder%%/*} has open files in $directory; stop it first"
 for log; do
   [ "$use" = stopped ] || break
   device=$(stat -L -c %d -- "$log")

@@ -10,11 +10,11 @@ cd /
 echo begun
 
 if is_mounted; then echo "$directory is mounted already"; exit 0; fi
-[ "$(readlink -m -- "$directory")" = "$directory" ] || no "the way to $directory leads through a link"
+[ "$(readlink -m -- "$directory")" = "$directory" ] || no "the path $directory contains a symbolic link"
 # Such a process would go on writing to files that nobody sees any more.
 holder=$(find /proc/[0-9]*/fd -lname "$directory/*" -print -quit 2>/dev/null)
 holder=${holder#/proc/}
-[ -z "$holder" ] || no "process ${holder%%/*} holds files in $directory, which the mount would hide; stop it first"
+[ -z "$holder" ] || no "process ${holder%%/*} has open files in $directory, which the mount would hide; stop it first"
 
 if [ "$source" = unit ]; then systemctl start --quiet -- "$directory"; else mount --target "$directory"; fi
 is_mounted || no "$directory could not be mounted"

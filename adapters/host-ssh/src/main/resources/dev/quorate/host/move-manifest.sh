@@ -9,7 +9,7 @@ there() { [ -e "$1" ] || [ -L "$1" ]; }
 echo begun
 
 if there "$from"; then
-  ! there "$to" || no "both $from and $to exist; look at them and move one of them away"
+  ! there "$to" || no "both $from and $to exist; inspect them, then move one of them elsewhere"
   mv -nT -- "$from" "$to"
   there "$to" || no "$from could not be moved to $to"
   ! there "$from" || { echo "$to is written, but $from is still there" >&2; exit 4; }

@@ -33,10 +33,10 @@ has_process() { [ -n "$(find /proc -maxdepth 1 -user "$1" -print -quit)" ]; }
 keeper=$(keeper_of "$1")
 case ${QUORATE_WAL:+$(keeper_of "$QUORATE_WAL")} in
   '' | "$keeper") ;;
-  *) no "$QUORATE_WAL and $1 are in the hands of different users" ;;
+  *) no "$QUORATE_WAL and $1 are controlled by different users" ;;
 esac
 case $keeper in
-  /*) no "others than root can write in ${keeper#/}, on the way to $1; take that from them (chmod go-w)" ;;
+  /*) no "users other than root can write in ${keeper#/}, on the path to $1; remove that permission (chmod go-w)" ;;
   '' | "$(id -un)") as_owner() { "$@"; } ;;
   *)
     group=$(id -g -- "$keeper" 2>/dev/null) || group=65534

@@ -4,7 +4,7 @@ directory=$1 name=$2 sha256=$3
 path=$directory/$name
 end_if_there() {
   [ -e "$path" ] || [ -L "$path" ] || return 0
-  [ -f "$path" ] && echo "$sha256  $path" | as_owner sha256sum --check --status || no "$path exists and is something else"
+  [ -f "$path" ] && echo "$sha256  $path" | as_owner sha256sum --check --status || no "$path already exists with different content"
   echo "$path is there already"
   exit 0
 }
@@ -23,8 +23,8 @@ exec 9< "$part"
 flock 9
 as_owner sh -c 'cat > "$0"' "$part" || no "$path could not be written; is the disk full?"
 # A connection that breaks in the middle looks like an end of file.
-echo "$sha256  $part" | as_owner sha256sum --check --status || no "what arrived for $path is not what was sent; nothing was written"
-as_owner sync -- "$part" || no "$path could not be brought to the disk; nothing was written"
+echo "$sha256  $part" | as_owner sha256sum --check --status || no "the content for $path was damaged in transfer; nothing was written"
+as_owner sync -- "$part" || no "$path could not be synced to disk; nothing was written"
 as_owner ln -T -- "$part" "$path" || { end_if_there; exit 3; }
 sync -- "$directory"
 echo "$path is written, sha256 $sha256"

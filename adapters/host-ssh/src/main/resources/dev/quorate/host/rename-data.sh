@@ -22,7 +22,7 @@ renames=
 for name in ${QUORATE_WAL:+log} member proxy; do
   ends $name
   there "$from" || continue
-  there "$to" && no "both $from and $to exist; look at them and move one of them away"
+  there "$to" && no "both $from and $to exist; inspect them, then move one of them elsewhere"
   [ "$(stat -L -c %d -- "${from%/*}/")" = "$(stat -c %d -- "$from")" ] || no "$from is on another file system than ${from%/*}"
   renames="$renames $name"
 done
@@ -36,7 +36,7 @@ done
 # A process that holds the directory: by its open files, and, where it sees another path, by its locks on the log.
 real=$(readlink -f -- "$directory") || no "$directory cannot be resolved"
 holder=$(holders_of "$real" | head -n 1)
-[ -z "$holder" ] || no "process $holder holds files in $directory; stop it first"
+[ -z "$holder" ] || no "process $holder has open files in $directory; stop it first"
 for log in "$directory"/member*/wal/*.wal ${QUORATE_WAL:+"$QUORATE_WAL"/*.wal}; do
   [ -f "$log" ] || continue
   device=$(stat -c %d -- "$log")

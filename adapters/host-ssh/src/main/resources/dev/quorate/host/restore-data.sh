@@ -21,9 +21,9 @@ use_tool "$directory" "$program" "$owner"
 exec 9< "$directory"
 flock 9 || no "$directory could not be locked"
 if [ -e "$member" ] || [ -L "$member" ]; then
-  is_ours "${QUORATE_WAL:-$member/wal}" || no "$member exists; set it aside first"
+  is_ours "${QUORATE_WAL:-$member/wal}" || no "$member already exists; move it aside first"
   give
-  echo "$member is that member already"
+  echo "$member is already restored"
   exit 0
 fi
 [ -f "$snapshot" ] || no "$snapshot does not exist"
@@ -37,18 +37,18 @@ set -- snapshot restore "$snapshot" --name "$name" --initial-cluster "$list" --i
 case $snapshot in "$directory"/member.*/snap/db) set -- "$@" --skip-hash-check ;; esac
 [ "$bump" = 0 ] || set -- "$@" --bump-revision "$bump" --mark-compacted
 said=$(tool "$@" 2>&1 9<&-) || no "$program could not restore: $(printf '%s\n' "$said" | grep . | tail -n 1)"
-is_ours "$part/member/wal" || no "$program made another member than was planned; nothing of it was kept"
+is_ours "$part/member/wal" || no "$program restored a member with another id than planned; the partial result was discarded"
 # What is around it stays root's where root works: nobody comes near it before it has its name.
 as_owner chmod 0700 -- "$part/member" && as_owner chown -R -- "$owner:" "$part/member" ||
-  no "$part could not be given to $owner; nothing of it was kept"
-as_owner sync -f -- "$part" || no "the data could not be brought to the disk; nothing of it was kept"
+  no "the owner of $part could not be changed to $owner; the partial result was discarded"
+as_owner sync -f -- "$part" || no "the data could not be synced to disk; the partial result was discarded"
 trap '' HUP INT TERM
 if [ -n "${QUORATE_WAL:-}" ]; then
-  [ ! -e "$QUORATE_WAL" ] || no "$QUORATE_WAL exists; set it aside first"
+  [ ! -e "$QUORATE_WAL" ] || no "$QUORATE_WAL already exists; move it aside first"
   as_owner mv -T -- "$part/member/wal" "$QUORATE_WAL" && sync -f -- "$QUORATE_WAL" || half "the log could not be moved to $QUORATE_WAL"
 fi
 as_owner mv -nT -- "$part/member" "$member"
-[ ! -e "$part/member" ] || no "$part/member could not be renamed to $member; nothing of it was kept"
+[ ! -e "$part/member" ] || no "$part/member could not be renamed to $member; the partial result was discarded"
 sync -- "$directory"
 give
 echo "$member is restored from $snapshot as member $name of a new cluster"

@@ -9,7 +9,7 @@ use_tool() { # DIRECTORY PROGRAM OWNER
   tool_user=--user=$(as_owner id -u):$(as_owner id -g)
   # Before containerd 1.7, ctr runs everything as the image's user. That is root in the images of etcd.
   if [ "${program%%:*}" = ctr ] && ! ctr run --help | grep -q -e '--user '; then
-    be_root || no "this ctr cannot run the tool as $keeper, in whose hands $1 is"
+    be_root || no "this ctr cannot run the tool as $keeper, who controls $1"
     tool_user=
   fi
 }

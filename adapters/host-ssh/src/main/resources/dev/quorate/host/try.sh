@@ -11,7 +11,7 @@ untried() { echo "$1" >&2; exit 5; }
 nearest() {
   there=$1
   until [ -e "${there:-/}" ]; do
-    [ ! -L "$there" ] || no "$there is a link that leads nowhere"
+    [ ! -L "$there" ] || no "$there is a broken symbolic link"
     there=${there%/*}
   done
   there=${there:-/}
@@ -26,7 +26,7 @@ try_directory() {
 try_roots() {
   try_directory "$1"
   [ -e "$1" ] || return 0
-  [ ! -L "$1" ] && [ -O "$1" ] && [ -z "$(find "$1" -maxdepth 0 -perm /022)" ] || no "others than root can write in $1"
+  [ ! -L "$1" ] && [ -O "$1" ] && [ -z "$(find "$1" -maxdepth 0 -perm /022)" ] || no "users other than root can write in $1"
 }
 
 try_space() { # DIRECTORY BYTES
@@ -46,8 +46,8 @@ try_movable() {
   for folder in "$1/member" "$1/proxy" ${QUORATE_WAL:+"$QUORATE_WAL"}; do
     try_directory "${folder%/*}"
     [ -e "$folder" ] && [ ! -L "$folder" ] || continue
-    [ -w "$folder" ] || no "$folder is read-only or immutable, so it cannot be set aside"
-    ! grep -qF " $folder " /proc/self/mounts || no "$folder is a mount point, so it cannot be set aside"
+    [ -w "$folder" ] || no "$folder is read-only or immutable, so it cannot be moved aside"
+    ! grep -qF " $folder " /proc/self/mounts || no "$folder is a mount point, so it cannot be moved aside"
   done
 }
 
@@ -62,7 +62,7 @@ try_unused() {
   real=$(readlink -f -- "$1") && [ -d "$real" ] || return 0
   holders
   for holder in $(holders_of "$real"); do
-    is_etcd "$holder" 2>/dev/null || no "process $holder ($(cat "/proc/$holder/comm")) holds files in $1"
+    is_etcd "$holder" 2>/dev/null || no "process $holder ($(cat "/proc/$holder/comm")) has open files in $1"
   done
 }
 
@@ -77,7 +77,7 @@ try_user() { id -- "$1" >/dev/null 2>&1 || no "there is no user $1"; }
 # A unit may fetch its files before each start, see other paths than we do, or have more rights than its user.
 lacks() { # UNIT CLAUSE
   ! systemctl show --value --property=ExecStartPre,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths,SupplementaryGroups,AmbientCapabilities \
-    -- "$1" 2>/dev/null | grep -qvx '0\?' || untried "$2, but the unit may provide for that"
+    -- "$1" 2>/dev/null | grep -qvx '0\?' || untried "$2, but the unit's settings may take care of that"
   no "$2"
 }
 
@@ -177,7 +177,7 @@ try_without_v2() { # DIRECTORY
   holders
   for holder in $(holders_of "$real"); do
     ! grep -qszxE '(ETCD_ENABLE_V2=|--?enable-v2=)(true|1)|--?enable-v2' "/proc/$holder/environ" "/proc/$holder/cmdline" \
-      || no 'it still runs with `--enable-v2`, and writes entries into its log that the installed 3.6 panics at'
+      || no 'it still runs with `--enable-v2`, and so writes WAL entries that make the installed etcd 3.6 panic'
   done
   for snapshot in "$real"/member/snap/*.snap; do :; done
   ! grep -qsF '"Path":"/1/' -- "$snapshot" || no "it holds keys of the v2 API, and the installed 3.6 does not start with them"
@@ -224,7 +224,7 @@ try_flags() { # PROGRAM WORDS VARIABLES
   case $1 in /*)
     [ -x "$1" ] || return 0
     [ "$(head -c 2 -- "$1")" != '#!' ] || untried "$1 is a script"
-    setpriv --reuid=65534 --regid=65534 --clear-groups -- test -x "$1" || untried "$1 does not run without rights" ;;
+    setpriv --reuid=65534 --regid=65534 --clear-groups -- test -x "$1" || untried "$1 cannot be run by an unprivileged user" ;;
   esac
   variables=$3
   for _ in 1 2 3 4 5 6 7 8; do
@@ -242,7 +242,7 @@ try_flags() { # PROGRAM WORDS VARIABLES
     no "the installed etcd refuses its settings: $reason"
   done
   case $1 in /*) [ -n "$said" ] && [ "$status" -lt 126 ] || no "the program $1 does not run (exit status $status)" ;; esac
-  untried "etcd did not get as far as to read them"
+  untried "etcd exited before it read its settings"
 }
 
 try_restore_tool() { # DIRECTORY PROGRAM OWNER
@@ -279,7 +279,7 @@ try_connection() { # HOST PORT
     124:* | 137:*) no "no answer within 2.5 s, as when a firewall drops the packets" ;;
     1:*"Connection refused"*) exit 6 ;;
     2:*"Connection refused"*) no "a firewall rejects the connection" ;;
-    *"No such file or directory"*) untried "this bash makes no connections" ;;
+    *"No such file or directory"*) untried "bash on this host cannot open TCP connections" ;;
     *) no "$(printf '%s\n' "$said" | sed -n '1s/.*: //p')" ;;
   esac
 }

@@ -14,7 +14,7 @@ part=$(mktemp -- "$directory/.quorate-XXXXXXXXXX") || exit 3
 trap 'rm -f -- "$part"' EXIT
 cat > "$part" || exit 3
 # A connection that breaks in the middle looks like an end of file.
-echo "$sha256  $part" | sha256sum --check --status || no "what arrived for $path is not what was sent; nothing was written"
+echo "$sha256  $part" | sha256sum --check --status || no "the content for $path was damaged in transfer; nothing was written"
 chmod 0644 -- "$part" && chown root:root -- "$part" && sync -- "$part" || exit 3
 mv -fT -- "$part" "$path" || exit 3
 sync -- "$directory"

@@ -12,14 +12,14 @@ umask 077
 mkdir -p -m 0755 -- "$directory" || exit 3
 # Whoever else can write there could put another file in the place of ours.
 [ ! -L "$directory" ] && [ -O "$directory" ] && [ -z "$(find "$directory" -maxdepth 0 -perm /022)" ] ||
-  no "$directory can be written by others than root; see whose it is"
+  no "$directory is writable by users other than root; check its owner and mode"
 [ ! -d "$path" ] || no "$path is a directory"
 part=$(mktemp -- "$directory/.quorate-XXXXXXXXXX") || exit 3
 trap 'rm -f -- "$part"' EXIT
 trap 'exit 3' HUP INT TERM
 cat > "$part" || no "$path could not be written; is the disk full?"
 # A connection that breaks in the middle looks like an end of file.
-echo "$sha256  $part" | sha256sum --check --status || no "what arrived for $path is not what was sent; nothing was written"
+echo "$sha256  $part" | sha256sum --check --status || no "the content for $path was damaged in transfer; nothing was written"
 chmod 0600 -- "$part" && chown -- "$owner:" "$part" && sync -- "$part" || exit 3
 mv -fT -- "$part" "$path" || exit 3
 sync -- "$directory"

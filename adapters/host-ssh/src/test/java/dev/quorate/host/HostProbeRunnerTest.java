@@ -94,9 +94,9 @@ final class HostProbeRunnerTest {
         Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("rwxrwxrwx"));
 
         assertThat(result(new Probe.RootsDirectory(HOST, files.toString())))
-                .isEqualTo(unmet("others than root can write in " + files));
+                .isEqualTo(unmet("users other than root can write in " + files));
         assertThat(result(new Probe.WritableData(HOST, files.toString())).toString())
-                .contains("Unmet", "others than root can write in files");
+                .contains("Unmet", "users other than root can write in files");
     }
 
     @Test
@@ -121,7 +121,8 @@ final class HostProbeRunnerTest {
             assertThat(result(unused)).isEqualTo(MET);
             var shell = new ProcessBuilder("sh").directory(member.toFile()).start();
             try {
-                assertThat(result(unused)).isEqualTo(unmet("process " + shell.pid() + " (sh) holds files in " + files));
+                assertThat(result(unused))
+                        .isEqualTo(unmet("process " + shell.pid() + " (sh) has open files in " + files));
             } finally {
                 shell.destroy();
             }
@@ -220,7 +221,7 @@ final class HostProbeRunnerTest {
 
             member.stop();
             member.start();
-            assertThat(result(probe).toString()).contains("Unmet", "its log has requests");
+            assertThat(result(probe).toString()).contains("Unmet", "contains v2 API requests");
 
             member.stop();
             member.start("--enable-v2", "--snapshot-count=1");

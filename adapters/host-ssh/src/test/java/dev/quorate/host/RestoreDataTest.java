@@ -97,7 +97,7 @@ final class RestoreDataTest {
     void twice_is_as_good_as_once() throws Exception {
         assertThat(restore(made()).status()).isZero();
         assertThat(restore(made()))
-                .isEqualTo(new ScriptResult(0, "begun\n" + data + "/member is that member already\n", ""));
+                .isEqualTo(new ScriptResult(0, "begun\n" + data + "/member is already restored\n", ""));
     }
 
     @Test
@@ -139,7 +139,7 @@ final class RestoreDataTest {
     void another_member_stays_as_it_is() throws Exception {
         assertThat(restore(made()).status()).isZero();
         var before = identity();
-        assertNo(restore(named("node1", "http://10.0.1.1:2380")), "member exists; set it aside first");
+        assertNo(restore(named("node1", "http://10.0.1.1:2380")), "member already exists; move it aside first");
         assertThat(identity()).isEqualTo(before);
     }
 
@@ -164,7 +164,7 @@ final class RestoreDataTest {
                         .orElseThrow()));
         assertNo(
                 ScriptResult.of(HostScript.RESTORE_DATA, words.toArray(String[]::new)),
-                "made another member than was planned");
+                "restored a member with another id than planned");
         assertThat(names()).containsExactly("restore.db");
     }
 

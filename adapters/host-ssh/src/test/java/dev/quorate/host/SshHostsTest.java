@@ -179,7 +179,7 @@ final class SshHostsTest {
             });
             var unreached = unreached();
             assertThat(unreached.obstacle()).isEqualTo(Obstacle.OTHER);
-            assertThat(unreached.why()).isEqualTo("I cannot parse its answer");
+            assertThat(unreached.why()).isEqualTo("I cannot parse the output of my script there");
         }
     }
 
@@ -224,7 +224,7 @@ final class SshHostsTest {
         Files.writeString(host.knownHosts(), "");
         var unreached = unreached();
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.HOST_KEY);
-        assertThat(unreached.why()).contains("is not pinned").contains("SHA256:");
+        assertThat(unreached.why()).contains("is not in the known-hosts file").contains("SHA256:");
         assertThat(unreached.instead()).contains("Compare the fingerprint");
         assertThat(fence()).isInstanceOf(CallOutcome.Refused.class);
         assertThat(host.logins()).isZero();
@@ -235,7 +235,9 @@ final class SshHostsTest {
         host.pinAnotherKey();
         var unreached = unreached();
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.HOST_KEY);
-        assertThat(unreached.why()).contains("is not the pinned one").contains("SHA256:");
+        assertThat(unreached.why())
+                .contains("differs from the one in the known-hosts file")
+                .contains("SHA256:");
         assertThat(unreached.instead()).startsWith("Find out why before you continue");
         assertThat(host.logins()).isZero();
     }
@@ -258,7 +260,7 @@ final class SshHostsTest {
         host.hire(_ -> false);
         var unreached = unreached();
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.LOGIN);
-        assertThat(unreached.why()).isEqualTo("it refuses our key for user core");
+        assertThat(unreached.why()).isEqualTo("it refuses my key for user core");
         assertThat(unreached.instead()).contains("authorized_keys");
     }
 
@@ -272,7 +274,7 @@ final class SshHostsTest {
         var unreached = unreached();
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.UNREACHABLE);
         assertThat(unreached.why()).isEqualTo("it closed the connection before the login");
-        assertThat(unreached.instead()).contains("may be starting").contains("locked the account");
+        assertThat(unreached.instead()).contains("is starting").contains("the account is locked");
     }
 
     @Test
@@ -439,13 +441,13 @@ final class SshHostsTest {
                 .isInstanceOfSatisfying(
                         CallOutcome.Unknown.class,
                         unknown -> assertThat(unknown.why()).contains("the connection broke"));
-        assertThat(unreached().why()).contains("the connection broke while I read");
+        assertThat(unreached().why()).contains("the connection broke while I was inspecting the host");
     }
 
     @Test
     void an_end_without_an_exit_status_is_unknown() {
         host.behave(shell -> {
-            shell.say("begun\n" + UNIT + " is masked until the next boot and stopped\n");
+            shell.say("begun\n" + UNIT + " is stopped, and masked until the next boot\n");
             shell.channel().close(false);
         });
         assertThat(fence()).isInstanceOf(CallOutcome.Unknown.class);

@@ -109,7 +109,7 @@ public final class HttpListener implements AutoCloseable {
             return answer.handle(call);
         } catch (IOException e) {
             LOG.debug("a request broke off", e);
-            return HttpReply.text(400, "The request did not arrive whole.");
+            return HttpReply.text(400, "The request is incomplete.");
         } catch (RuntimeException e) {
             LOG.error("an HTTP request failed", e);
             return HttpReply.text(500, "I failed to answer. My log says why.");

@@ -101,7 +101,7 @@ final class PagingClientsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"302,a redirect", "401,another login", "404,path is wrong", "503,HTTP 503", "200,a web page"})
+    @CsvSource({"302,a redirect", "401,refuses my credentials", "404,path is wrong", "503,HTTP 503", "200,a web page"})
     void an_answer_that_is_not_alertmanagers_yes_is_a_failure(int status, String words) {
         answer = call -> {
             call.getResponseHeaders().add("Location", base + "/login");
@@ -120,7 +120,7 @@ final class PagingClientsTest {
         };
         try (var hasty = new WebClient(Network.withJavaDefaults(), Duration.ofSeconds(1))) {
             var alertmanager = new AlertmanagerClient(hasty, URI.create(base), Optional.empty(), Map.of());
-            assertThatThrownBy(() -> alertmanager.send(List.of())).hasMessage(base + " gives no answer within 1 s");
+            assertThatThrownBy(() -> alertmanager.send(List.of())).hasMessage(base + " does not answer within 1 s");
         }
     }
 
@@ -133,7 +133,7 @@ final class PagingClientsTest {
         answer = call -> ends(call, 404);
         assertThatThrownBy(heartbeat::sendHeartbeat).hasMessageContaining("404").hasMessageNotContaining("s3cret");
         server.stop(0);
-        assertThatThrownBy(heartbeat::sendHeartbeat).hasMessage(base + " takes no connection");
+        assertThatThrownBy(heartbeat::sendHeartbeat).hasMessage(base + " does not accept connections");
     }
 
     @Test

@@ -72,7 +72,7 @@ public final class AgeKeys {
             return Channels.newInputStream(new StandardDecryptingChannelFactory()
                     .newDecryptingChannel(new FullReadChannel(source), stanzaReaders()));
         } catch (GeneralSecurityException e) {
-            throw new IOException("no key in `key-file` opens the copy, or its start is damaged", e);
+            throw new IOException("no key in `key-file` can decrypt the copy, or its header is damaged", e);
         }
     }
 

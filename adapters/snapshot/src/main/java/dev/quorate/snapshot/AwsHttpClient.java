@@ -1,5 +1,6 @@
 package dev.quorate.snapshot;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.Clock;
@@ -117,7 +118,7 @@ final class AwsHttpClient implements AutoCloseable {
                     var cause = Objects.requireNonNullElse(e.getCause(), e);
                     if (++unanswered == TRIES_WITHOUT_ANSWER || cause instanceof HttpTimeoutException) {
                         var why = Objects.requireNonNullElse(cause.getMessage(), "no connection");
-                        throw new IOException(request.server() + " gives no answer (" + why + ")", e);
+                        throw new IOException(request.server() + " does not answer (" + why + ")", e);
                     }
                 }
                 backOff(tries, askedSeconds);
@@ -188,8 +189,8 @@ final class AwsHttpClient implements AutoCloseable {
                     cancellation.throwIfCanceled();
                 }
                 if (clock.elapsed().minus(lastByteAt).compareTo(request.idleTimeout()) > 0) {
-                    throw new HttpTimeoutException(request.server() + " did not answer for "
-                            + request.idleTimeout().toSeconds() + " s");
+                    throw new HttpTimeoutException(
+                            request.server() + " did not answer for " + Amounts.duration(request.idleTimeout()));
                 }
                 if (clock.elapsed().compareTo(end) > 0) {
                     throw new HttpTimeoutException(request.server() + " needed more than " + CALL_TIMEOUT.toMinutes()

@@ -1,5 +1,6 @@
 package dev.quorate.snapshot;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.RestoreTester;
 import java.io.IOException;
@@ -56,8 +57,8 @@ record CgroupMemoryGuard(List<Limit> limits) implements Cancellation {
                     .mapToLong(fields -> Long.parseLong(fields[1]))
                     .sum();
             if (used > limit.bytes() - Math.clamp(limit.bytes() / 8, MIN_RESERVE_BYTES, MAX_RESERVE_BYTES)) {
-                throw new RestoreTester.OutOfMemory("I stopped the restore test at " + (used >> 20)
-                        + " MiB, close to my memory limit of " + (limit.bytes() >> 20) + " MiB");
+                throw new RestoreTester.OutOfMemory("I stopped the restore test at " + Amounts.bytes(used)
+                        + ", close to my memory limit of " + Amounts.bytes(limit.bytes()));
             }
         }
     }

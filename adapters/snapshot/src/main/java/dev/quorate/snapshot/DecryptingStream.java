@@ -45,7 +45,7 @@ final class DecryptingStream extends InputStream {
             });
         } catch (IOException | RuntimeException _) {
             throw storageFailure.orElseGet(() -> new OffSiteStorage.DamagedCopy(
-                    "no key in `key-file` opens the copy, or its start is damaged", true));
+                    "no key in `key-file` can decrypt the copy, or its header is damaged", true));
         }
     }
 
@@ -61,7 +61,7 @@ final class DecryptingStream extends InputStream {
             return plaintext.read(bytes, offset, length);
         } catch (IOException | RuntimeException _) {
             throw storageFailure.orElseGet(
-                    () -> new OffSiteStorage.DamagedCopy("it was cut or changed after it was encrypted"));
+                    () -> new OffSiteStorage.DamagedCopy("it was truncated or changed after it was encrypted"));
         }
     }
 

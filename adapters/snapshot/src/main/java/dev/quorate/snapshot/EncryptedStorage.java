@@ -196,7 +196,7 @@ public final class EncryptedStorage implements OffSiteStorage {
             try (var back = session.read(name)) {
                 var bytes = (canDecrypt() ? keys.decryptFrom(back) : back).readNBytes(MAX_METADATA_BYTES);
                 if (canDecrypt() ? !Arrays.equals(bytes, words) : bytes.length <= words.length) {
-                    throw new IOException("it gave back something else than I wrote");
+                    throw new IOException("the test file that I read back differs from the one that I wrote");
                 }
             }
             try {

@@ -56,7 +56,7 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
                     }
                     return entries;
                 } catch (DirectoryIteratorException e) {
-                    throw new IOException("its list broke off", e);
+                    throw new IOException("listing its files failed", e);
                 }
             }
 

@@ -73,7 +73,7 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             var version = SnapshotInspector.readVersion(file);
             if (version.isEmpty()) {
-                return new NoEtcdBinary("it does not say which etcd made it");
+                return new NoEtcdBinary("the snapshot does not record which etcd version made it");
             }
             var toolset = programs.findToolset(version.get());
             if (toolset.isEmpty()) {

@@ -169,7 +169,7 @@ public record S3FileStorage(S3Bucket bucket, String cluster) implements FileStor
             var query = Map.of("partNumber", Integer.toString(partCount), "uploadId", upload.orElseThrow());
             var tag = s3.send(HttpMethod.PUT, key, query, bytes)
                     .header("ETag")
-                    .orElseThrow(() -> new IOException("it took a part and gave no ETag"));
+                    .orElseThrow(() -> new IOException("it accepted a part of the upload, but returned no ETag"));
             sentPartsXml.append("<Part><PartNumber>" + partCount + "</PartNumber><ETag>"
                     + tag.replace("&", "&amp;").replace("<", "&lt;") + "</ETag></Part>");
             bufferedBytes = 0;

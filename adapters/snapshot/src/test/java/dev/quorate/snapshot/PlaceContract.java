@@ -78,7 +78,7 @@ abstract class PlaceContract {
         assertThat(blind.canDecrypt()).isFalse();
         assertThat(blind.testAccess()).isEmpty();
         assertThatThrownBy(() -> place().open("one.db", Cancellation.NEVER))
-                .hasMessageContaining("no key in `key-file` opens");
+                .hasMessageContaining("no key in `key-file` can decrypt");
         var rotated = AgeKeys.of(Files.readString(key("age.key")) + Files.readString(key("offline.key")), List.of());
         try (var back = new EncryptedStorage(shelf(), rotated).open("one.db", Cancellation.NEVER)) {
             assertThat(back.readAllBytes()).isEqualTo(Files.readAllBytes(home.resolve("one.db")));

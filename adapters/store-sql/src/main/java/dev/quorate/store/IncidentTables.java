@@ -59,7 +59,7 @@ record IncidentTables(Jdbi database, RunTables rows, SqlAuditRecord record) impl
             if (entries.isEmpty()
                     ? incidentExists(incident)
                     : !(entries.getFirst().event() instanceof IncidentEvent.Opened)) {
-                throw new StoreException(incident + " cannot be believed: its opening is missing");
+                throw new StoreException(incident + " cannot be trusted: its opening is missing");
             }
             return List.copyOf(entries);
         });

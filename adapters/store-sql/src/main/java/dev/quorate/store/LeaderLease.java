@@ -1,5 +1,6 @@
 package dev.quorate.store;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,8 +39,8 @@ public final class LeaderLease {
     /// Whether this bot may act now.
     public synchronized boolean isHeld() {
         if (lossReason.isEmpty() && monotonic.elapsedAtMost().compareTo(expiresAt) >= 0) {
-            markLost("the lease ran out: no beat went through for "
-                    + timing.lease().toSeconds() + " s");
+            markLost("the leader lease expired, because it could not be renewed for "
+                    + Amounts.duration(timing.lease()));
         }
         return lossReason.isEmpty();
     }
@@ -86,7 +87,7 @@ public final class LeaderLease {
     }
 
     boolean release() {
-        markLost("it was given back");
+        markLost("it released the leader lease");
         return table.release(holder);
     }
 }

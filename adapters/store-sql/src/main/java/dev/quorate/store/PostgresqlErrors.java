@@ -47,9 +47,8 @@ final class PostgresqlErrors {
             case "42501" -> " cannot be used: the user lacks a privilege; let it own the database";
             case "42703", "42P01" ->
                 " has the tables of an older Quorate; they are brought up to date when a bot of this version leads";
-            case "25006" -> " cannot be written: the server only reads, as a replica does";
-            case "57014" ->
-                " took longer over one statement than its server may: it is overloaded, or the record is very large";
+            case "25006" -> " cannot be written: the server is read-only, so it may be a replica";
+            case "57014" -> " hit the statement timeout: the server is overloaded, or the audit record is very large";
             case "25P03" -> " cannot be written: this bot stalled during a write";
             default -> describeStateClass(state.substring(0, Math.min(STATE_CLASS_LENGTH, state.length())));
         };
@@ -57,14 +56,14 @@ final class PostgresqlErrors {
 
     private static String describeStateClass(String family) {
         return switch (family) {
-            case "08", "57" -> " cannot be reached: the server gives no connection, or is going down or starting";
+            case "08", "57" -> " cannot be reached: the server does not accept connections, or is stopping or starting";
             case "28" -> " cannot be opened: the server refuses the user or the password";
-            case "22" -> " cannot hold what was to be written";
+            case "22" -> " cannot be written: the server rejects the data";
             case "23" -> " already holds another event in that place, or forbids the change";
             case "40", "55" -> " was busy with other writes for too long";
             case "53" -> " cannot be used: the server is out of memory or space";
             case "58", "XX" -> " is damaged, or its server's disk reports an error";
-            case "" -> " was busy or away for too long";
+            case "" -> " was busy or unreachable for too long";
             default -> " cannot be used: PostgreSQL answers with a code of class " + family;
         };
     }

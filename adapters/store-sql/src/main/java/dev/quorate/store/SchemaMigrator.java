@@ -73,8 +73,8 @@ final class SchemaMigrator {
         if (Arrays.stream(steps.pending())
                 .anyMatch(
                         step -> step.getVersion() != null && !step.getVersion().equals(SIGNING_VERSION))) {
-            throw new StoreException(
-                    "the store " + storeName + " was written by an older Quorate; start this one's bot on it once");
+            throw new StoreException("the store " + storeName
+                    + " was written by an older Quorate; run `quorate serve` of this version once to upgrade it");
         }
         return steps.pending().length == 0;
     }

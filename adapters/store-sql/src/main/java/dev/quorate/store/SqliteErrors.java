@@ -48,7 +48,7 @@ public final class SqliteErrors {
                 Optional.of(" cannot be opened: SQLite's native library does not load from "
                         + System.getProperty("org.sqlite.tmpdir", "the directory for temporary files")
                         + ", which may be mounted noexec");
-            case InterruptedException _ -> Optional.of(" was not asked to the end: the one who asked was stopped");
+            case InterruptedException _ -> Optional.of(" did not finish a query, because the query was interrupted");
             case SQLTransientConnectionException _ -> Optional.of(" was busy with other writes for too long");
             case SQLException _ -> Optional.of(" cannot be used: the driver of SQLite gave no connection");
             case AccessDeniedException denied ->
@@ -63,11 +63,11 @@ public final class SqliteErrors {
             case SQLITE_NOTADB -> " is not a store: the file holds something else";
             case SQLITE_CORRUPT -> " is damaged: restore it from a backup";
             case SQLITE_FULL -> " cannot be written: the disk is full";
-            case SQLITE_READONLY -> " cannot be written: the file or its directory is read-only for us";
+            case SQLITE_READONLY -> " cannot be written: the file or its directory is read-only for the bot's user";
             case SQLITE_CANTOPEN, SQLITE_PERM, SQLITE_AUTH ->
                 " cannot be opened: check the permissions of the file and its directory";
             case SQLITE_IOERR -> " cannot be read or written: the disk reports an error";
-            case SQLITE_BUSY, SQLITE_LOCKED -> " is held by another program for too long";
+            case SQLITE_BUSY, SQLITE_LOCKED -> " was locked by another program for too long";
             case SQLITE_CONSTRAINT -> " already holds another event in that place, or forbids the change";
             case SQLITE_NOMEM -> " cannot be used: memory is exhausted";
             default -> " cannot be used: SQLite answers " + code.name();

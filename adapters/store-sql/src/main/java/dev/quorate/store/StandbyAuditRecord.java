@@ -33,7 +33,7 @@ final class StandbyAuditRecord extends SqlAuditRecord {
 
     @Override
     <T> T write(Supplier<T> change) {
-        throw new StoreException("this bot stands by, so it writes nothing of a run in the store " + address);
+        throw new StoreException("this bot is on standby, so it does not write runs to the store " + address);
     }
 
     /// Serializes the writes of all bots, because numbers are assigned within the transaction.

@@ -83,7 +83,7 @@ final class DamagedRecordTest {
     @Test
     void half_a_body_is_no_json() throws Exception {
         changed(3, "substr(body, 1, 20)");
-        reading().hasMessageContaining("event 3").hasMessageContaining("it is no whole JSON");
+        reading().hasMessageContaining("event 3").hasMessageContaining("it is not complete JSON");
     }
 
     @Test

@@ -32,7 +32,7 @@ final class InterruptedWaitTest {
         }
         assertThat(fault.get())
                 .isInstanceOf(StoreException.class)
-                .hasMessageEndingWith("journal.db was not asked to the end: the one who asked was stopped");
+                .hasMessageEndingWith("journal.db did not finish a query, because the query was interrupted");
     }
 
     private static Throwable interrupted(SqliteAuditRecord journal) {

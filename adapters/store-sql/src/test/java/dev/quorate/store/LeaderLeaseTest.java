@@ -130,7 +130,7 @@ final class LeaderLeaseTest {
         journal.lease().renew();
         assertThat(journal.lease().isHeld()).isFalse();
         assertThatThrownBy(() -> journal.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada")))
-                .hasMessageContaining("the lease ran out: no beat went through for 15 s");
+                .hasMessageContaining("the leader lease expired, because it could not be renewed for 15 s");
     }
 
     /// The frozen leader holds the lease's row in a transaction that it does not end.
@@ -334,7 +334,7 @@ final class LeaderLeaseTest {
         var fault = new SQLException("canceling statement due to statement timeout", "57014");
         assertThat(PostgresqlErrors.translate(address, fault))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("took longer over one statement than its server may");
+                .hasMessageContaining("hit the statement timeout");
     }
 
     @Test

@@ -153,7 +153,7 @@ final class StandbyStoreTest {
                         () -> store.outbox().keepNewest("console", 1)))
                 .allSatisfy(change -> assertThatThrownBy(change::run)
                         .isInstanceOf(StoreException.class)
-                        .hasMessageStartingWith("this bot stands by, so it writes nothing of a run"));
+                        .hasMessageStartingWith("this bot is on standby, so it does not write runs"));
         assertThat(leading.entries(RUN)).hasSize(1);
         assertThat(leading.inbox().unclaimed()).hasSize(1);
     }

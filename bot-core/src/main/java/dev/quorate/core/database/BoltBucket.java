@@ -28,7 +28,7 @@ public final class BoltBucket {
     static BoltBucket fromEntry(BoltFile file, BucketEntry entry) throws IOException {
         var numbers = entry.readValue(HEADER_BYTES);
         if (numbers.remaining() < HEADER_BYTES) {
-            throw new CorruptFileException("a bucket in it is none");
+            throw new CorruptFileException("one of its buckets is not valid");
         }
         var root = numbers.getLong(0);
         return new BoltBucket(file, root == 0 ? entry.readInlinePage(HEADER_BYTES) : file.readPage(root));
@@ -67,7 +67,7 @@ public final class BoltBucket {
 
     private void collectEntries(BoltPage page, int depth, List<BucketEntry> found) throws IOException {
         if (depth > MAX_DEPTH || found.size() > MAX_ENTRIES) {
-            throw new CorruptFileException("its pages are no tree");
+            throw new CorruptFileException("its pages do not form a valid tree");
         }
         for (var number = 0; number < page.count(); number++) {
             if (page.leaf()) {
@@ -96,7 +96,7 @@ public final class BoltBucket {
     private long walkBackward(BoltPage page, int depth, long budget, Optional<Visitor> visitor) throws IOException {
         var pages = page.countPages();
         if (depth > MAX_DEPTH || pages > budget) {
-            throw new CorruptFileException("its pages are no tree");
+            throw new CorruptFileException("its pages do not form a valid tree");
         }
         for (var number = page.count() - 1; number >= 0; number--) {
             if (!page.leaf()) {
@@ -116,7 +116,7 @@ public final class BoltBucket {
         var page = root;
         for (var depth = 0; !page.leaf(); depth++) {
             if (page.count() == 0 || depth > MAX_DEPTH) {
-                throw new CorruptFileException("its pages are no tree");
+                throw new CorruptFileException("its pages do not form a valid tree");
             }
             page = file.readPage(page.childPageId(childSelector.selectChild(page)));
         }

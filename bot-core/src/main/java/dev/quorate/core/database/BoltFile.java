@@ -46,7 +46,8 @@ public final class BoltFile {
                 .or(() -> second);
         return new BoltFile(
                 bytes,
-                newest.orElseThrow(() -> new CorruptFileException("neither of its first two pages fits its checksum")));
+                newest.orElseThrow(
+                        () -> new CorruptFileException("neither of its two meta pages matches its checksum")));
     }
 
     public Optional<BoltBucket> findBucket(String name) throws IOException {
@@ -88,7 +89,7 @@ public final class BoltFile {
         var start = id * pageSize;
         var window = FileWindow.of(bytes, start, (int) Math.min(pageSize, bytes.size() - start), order);
         if (window.slice(start, BoltPage.HEADER_BYTES).getLong(0) != id) {
-            throw new CorruptFileException("page " + id + " says that it is another one");
+            throw new CorruptFileException("page " + id + " has a wrong page id");
         }
         return BoltPage.read(window, start);
     }

@@ -19,7 +19,7 @@ record BoltPage(FileWindow window, long start, boolean leaf, int count) {
         var header = window.slice(start, HEADER_BYTES);
         var flags = header.getShort(8);
         if (flags != BRANCH_FLAG && flags != LEAF_FLAG) {
-            throw new CorruptFileException("the page at byte " + start + " belongs to no tree");
+            throw new CorruptFileException("the page at byte " + start + " is neither a branch nor a leaf page");
         }
         return new BoltPage(window, start, flags == LEAF_FLAG, Short.toUnsignedInt(header.getShort(10)));
     }

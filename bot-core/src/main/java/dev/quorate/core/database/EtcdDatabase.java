@@ -56,8 +56,10 @@ public final class EtcdDatabase {
     public static Result readLatestState(ByteSource file) throws IOException {
         try {
             var bolt = BoltFile.open(file);
-            var keys = bolt.findBucket("key").orElseThrow(() -> new CorruptFileException("it has no keys of etcd"));
-            var meta = bolt.findBucket("meta").orElseThrow(() -> new CorruptFileException("it has no numbers of etcd"));
+            var keys =
+                    bolt.findBucket("key").orElseThrow(() -> new CorruptFileException("it lacks etcd's bucket `key`"));
+            var meta = bolt.findBucket("meta")
+                    .orElseThrow(() -> new CorruptFileException("it lacks etcd's bucket `meta`"));
             var last = keys.findLast();
             var newest = last.isPresent() ? readLong(last.get().key()) : 1;
             // If the newest change was a deletion, it may be compacted away. etcd then counts from the compaction.
@@ -127,8 +129,8 @@ public final class EtcdDatabase {
     }
 
     private static StoredMembers readMembers(BoltFile bolt) throws IOException {
-        var stored =
-                bolt.findBucket("members").orElseThrow(() -> new CorruptFileException("it has no members of etcd"));
+        var stored = bolt.findBucket("members")
+                .orElseThrow(() -> new CorruptFileException("it lacks etcd's bucket `members`"));
         var members = new ArrayList<StoredMembers.One>();
         for (var entry : stored.readEntries()) {
             var id = MemberId.parse(decodeAscii(entry.key()))

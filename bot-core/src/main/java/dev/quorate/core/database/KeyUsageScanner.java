@@ -76,8 +76,10 @@ public final class KeyUsageScanner {
     private static Result scan(ByteSource file, int maxSlots) throws IOException {
         try {
             var bolt = BoltFile.open(file);
-            var keys = bolt.findBucket("key").orElseThrow(() -> new CorruptFileException("it has no keys of etcd"));
-            var meta = bolt.findBucket("meta").orElseThrow(() -> new CorruptFileException("it has no numbers of etcd"));
+            var keys =
+                    bolt.findBucket("key").orElseThrow(() -> new CorruptFileException("it lacks etcd's bucket `key`"));
+            var meta = bolt.findBucket("meta")
+                    .orElseThrow(() -> new CorruptFileException("it lacks etcd's bucket `meta`"));
             // The two meta pages and the list of buckets.
             var used = 3L;
             for (var bucket : bolt.listBuckets()) {
@@ -149,7 +151,7 @@ public final class KeyUsageScanner {
         } catch (BufferUnderflowException | IllegalArgumentException _) {
             // The value ends before its key begins.
         }
-        throw new CorruptFileException("a change in it has no key");
+        throw new CorruptFileException("a revision in it has no key");
     }
 
     /// FNV-1a over the whole key, however long, and a last round that spreads its bits.
@@ -158,7 +160,7 @@ public final class KeyUsageScanner {
         for (var done = 0L; done < length; ) {
             var piece = entry.readValue(start.position() + done, (int) Math.min(CHUNK_BYTES, length - done));
             if (!piece.hasRemaining()) {
-                throw new CorruptFileException("a key in it is longer than its change");
+                throw new CorruptFileException("a key in it is longer than its record");
             }
             done += piece.remaining();
             while (piece.hasRemaining()) {

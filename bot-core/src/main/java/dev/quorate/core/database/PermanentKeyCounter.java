@@ -50,7 +50,7 @@ final class PermanentKeyCounter {
             }
             return false;
         } catch (BufferUnderflowException | IllegalArgumentException _) {
-            throw new CorruptFileException("a change in it is cut off");
+            throw new CorruptFileException("a revision in it is truncated");
         }
     }
 }

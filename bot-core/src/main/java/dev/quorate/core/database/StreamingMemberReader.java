@@ -50,7 +50,7 @@ public final class StreamingMemberReader {
 
     /// Returns the result. A stream that ended without its members is damaged or is not an etcd database.
     public StoredMembers members() {
-        return members.orElseGet(() -> new StoredMembers.Unread("its database does not tell its members"));
+        return members.orElseGet(() -> new StoredMembers.Unread("its database has no member list"));
     }
 
     private void processFullPage() throws IOException {

@@ -51,7 +51,7 @@ final class ExplainedServerTrust extends X509ExtendedTrustManager {
                 var from = which.getNotBefore().toInstant();
                 var to = which.getNotAfter().toInstant();
                 var why = "its certificate is valid only from " + from + " to " + to;
-                return new CertificateRefused(why, "have it renewed, or correct this machine's clock", refusal);
+                return new CertificateRefused(why, "renew the certificate, or correct this machine's clock", refusal);
             }
             if (cause instanceof CertPathBuilderException) {
                 var issuer = chain[chain.length - 1].getIssuerX500Principal().getName();

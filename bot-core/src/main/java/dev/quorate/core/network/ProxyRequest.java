@@ -25,7 +25,8 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
         if (status / 100 != 2) {
             throw new ConnectionBlocked(
                     proxy + " does not allow " + target + " (HTTP " + status + ")",
-                    "have it allowed there. If it is inside your network, add " + target.host() + " to NO_PROXY");
+                    "ask the proxy's administrators to allow that address. If it is inside your network, add "
+                            + target.host() + " to NO_PROXY");
         }
     }
 

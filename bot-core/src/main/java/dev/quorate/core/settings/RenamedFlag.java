@@ -64,7 +64,7 @@ public record RenamedFlag(String name, String successor, boolean isGate) {
     public String describeReplacement(UnaryOperator<String> spelling, String value) {
         return "replace " + spelling.apply(name) + " with "
                 + (isGate
-                        ? successor + "=" + !SettingValues.isFalse(value) + " in the one list "
+                        ? successor + "=" + !SettingValues.isFalse(value) + " in a single, comma-separated "
                                 + spelling.apply(FEATURE_GATES)
                         : spelling.apply(successor));
     }

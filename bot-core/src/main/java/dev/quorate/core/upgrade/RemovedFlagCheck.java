@@ -32,15 +32,15 @@ record RemovedFlagCheck(ClusterState seen, ClusterHealth.Clear now, TargetReleas
                 if (!renamed.isEmpty()) {
                     steps.add("In the settings of etcd on " + member.where() + ", " + String.join("; ", renamed)
                             + ". Then restart it: " + to.minorVersion()
-                            + " exits at the old flag, and ignores the old variable.");
+                            + " does not start with the old flag, and ignores the old environment variable.");
                 }
                 var written = findSettings(
                         unit, name -> isDropped(name) && RenamedFlag.of(name).isEmpty());
                 if (!written.isEmpty()) {
                     var v2 = VersionEffect.V2_WRITES_STOP_START;
-                    steps.add("Take " + String.join(", ", written) + " out of the settings of etcd on " + member.where()
+                    steps.add("Remove " + String.join(", ", written) + " from the settings of etcd on " + member.where()
                             + " and restart it: " + to.minorVersion()
-                            + " exits at a flag that it does not know, and ignores such a variable."
+                            + " does not start with an unknown flag, and ignores an unknown environment variable."
                             + (writesV2(unit) ? " etcd " + v2.effect() + ": " + v2.remedy() + "." : ""));
                 }
             });
@@ -60,9 +60,9 @@ record RemovedFlagCheck(ClusterState seen, ClusterHealth.Clear now, TargetReleas
         }
         var hosts = hidden.size() == now.members().size() ? "any host" : String.join(", ", hidden);
         var hasSuccessor = RenamedFlag.ALL.stream().anyMatch(flag -> flags.has(flag.name()));
-        return List.of("I did not see the settings of etcd on " + hosts + ": look there for "
-                + String.join(", ", flags.flags()) + ", which " + to.minorVersion() + " no longer knows."
-                + (hasSuccessor ? " Replace those that have a successor: `etcd --help` names it." : ""));
+        return List.of("I did not see the settings of etcd on " + hosts + ". Check them for "
+                + String.join(", ", flags.flags()) + ", which " + to.minorVersion() + " no longer supports."
+                + (hasSuccessor ? " If a flag was renamed, use the new name, which `etcd --help` shows." : ""));
     }
 
     private List<Member> membersToUpgrade() {

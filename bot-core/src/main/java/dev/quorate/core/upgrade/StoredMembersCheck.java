@@ -27,8 +27,9 @@ record StoredMembersCheck(ClusterHealth.Clear now, TargetRelease to, Map<MemberI
         for (var member : UpgradeCheck.membersToRead(now, to)) {
             switch (stored.getOrDefault(member.id(), new StoredMembers.Unread("nobody read it"))) {
                 case StoredMembers.Unread(var why) ->
-                    steps.add("Let me read the database of " + member.where() + " (" + why
-                            + "): it may have members that " + to.minorVersion() + " cannot start with.");
+                    steps.add("I could not read the database of " + member.where() + " (" + why
+                            + "). Fix that first, because the database may list members that " + to.minorVersion()
+                            + " cannot start with.");
                 case StoredMembers.Listed(var records) -> {
                     var stale = StaleMembers.of(records, now);
                     marked.addAll(stale.learners());
@@ -47,15 +48,16 @@ record StoredMembersCheck(ClusterHealth.Clear now, TargetRelease to, Map<MemberI
         if (!marked.isEmpty()) {
             steps.add((restarting.isEmpty() ? "Restart" : "Then restart") + " etcd on "
                     + marked.stream().map(Member::where).collect(Collectors.joining(", "))
-                    + (marked.size() > 1 ? ", one after the other" : "") + ": databases still have "
+                    + (marked.size() > 1 ? ", one after the other" : "") + ": the members' databases still list "
                     + Amounts.plural(marked.size(), "it as a learner", "them as learners") + ", and "
                     + to.minorVersion()
                     + " trusts the database.");
         }
         staleMembers.forEach((member, who) -> {
             if (!restarting.contains(member)) {
-                steps.add("Restart etcd on " + member.where() + ": its database still has removed members ("
-                        + String.join(", ", who) + "), and with " + to.minorVersion() + " they would be back.");
+                steps.add("Restart etcd on " + member.where() + ": its database still lists removed members ("
+                        + String.join(", ", who) + "), and " + to.minorVersion()
+                        + " would add them to the cluster again.");
             }
         });
         return steps;

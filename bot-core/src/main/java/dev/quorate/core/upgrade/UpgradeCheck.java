@@ -51,8 +51,8 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) ->
                 refuse(
-                        "My view of the cluster contradicts itself or is blocked: " + String.join(" ", reasons),
-                        "`health` shows what I see. Make the endpoints agree, then ask again.");
+                        "The endpoints contradict each other, or I cannot read from them: " + String.join(" ", reasons),
+                        "`health` shows what I see. Fix that, then ask again.");
             case ClusterHealth.NoQuorum _ ->
                 refuse("No endpoint can read from a quorum.", "`health` says how to get it back. Then ask again.");
             case ClusterHealth.Clear now ->
@@ -98,8 +98,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
             return Optional.of(newRefusal(
                     to,
                     "It runs etcd " + from + ", so that would be a downgrade.",
-                    "etcd goes back by one minor version, from 3.6 on and with `etcdctl downgrade`; I do not"
-                            + " check that."));
+                    "From 3.6 on, `etcdctl downgrade` can go back by one minor version. I do not check downgrades."));
         }
         if (to.major() == from.major() && to.minor() > from.minor() + 1) {
             return Optional.of(new Refusal(
@@ -113,7 +112,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                 ? Optional.empty()
                 : Optional.of(newRefusal(
                         to,
-                        "I know what changes with " + known + ", and not with " + to.minorVersion() + ".",
+                        "I know the changes in etcd " + known + ", but not those in " + to.minorVersion() + ".",
                         "Read etcd's upgrade guide for " + to.minorVersion() + " first."));
     }
 
@@ -151,7 +150,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                 .map(kind -> switch (kind) {
                     case NOSPACE -> "Free space in the database, which is full (alarm NOSPACE): `health` says how.";
                     case CORRUPT -> "Find out whose data is right (alarm CORRUPT): `health` says how.";
-                    case UNKNOWN -> "Find out what the alarm means that I do not know: `etcdctl alarm list` names it.";
+                    case UNKNOWN -> "Investigate an alarm that I do not recognize: `etcdctl alarm list` shows it.";
                 })
                 .toList();
     }
@@ -188,8 +187,9 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                         : tooOld.stream()
                                 .map(member -> member.where() + " (now " + versionOf(now, member) + ")")
                                 .collect(Collectors.joining(", ")))
-                + ", one after the other and the leader last; go on to the next when `health` calls all healthy. "
-                + to.minorVersion() + " may not come up after " + oldest + " ("
+                + ", one after the other and the leader last; continue with the next member when `health` shows that"
+                + " all members are up. "
+                + to.minorVersion() + " may fail to start on the data of " + oldest + " ("
                 + rows.stream().map(VersionEffect::source).collect(Collectors.joining(", ")) + ").");
     }
 
@@ -213,15 +213,15 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
         return to.exactly().stream()
                 .flatMap(wanted -> List.of(VersionEffect.CRASH_PARTS_DATA, VersionEffect.RESTART_PANICS).stream()
                         .filter(row -> row.in(wanted))
-                        .map(row -> "Then take " + row.next(wanted).orElseThrow() + " or later instead of " + wanted
-                                + ", which " + row.effect() + " (" + row.source() + ")."))
+                        .map(row -> "For the upgrade, use " + row.next(wanted).orElseThrow() + " or later instead of "
+                                + wanted + ", which " + row.effect() + " (" + row.source() + ")."))
                 .toList();
     }
 
     private UpgradeVerdict readyVerdict(ClusterHealth.Clear now, RemovedFlagCheck flags) {
         return new UpgradeVerdict.Ready(
                 now.members().size() + " members run " + listVersions(now) + ", all healthy, no alarm, no learner"
-                        + (stored.isEmpty() ? "" : ", and their databases name the same members"),
+                        + (stored.isEmpty() ? "" : ", and their databases list the same members"),
                 listNextSteps(now),
                 flags.describeUnchecked());
     }
@@ -229,24 +229,25 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
     private List<String> listNextSteps(ClusterHealth.Clear now) {
         var next = new ArrayList<String>();
         if (now.versions().stream().noneMatch(to::hasSameMinor)) {
-            next.add("Save a snapshot first: there is no plain way back once all members run " + to.minorVersion()
+            next.add("Save a snapshot first: there is no simple downgrade once all members run " + to.minorVersion()
                     + ".");
         }
         if (!membersToRead(now, to).isEmpty()) {
             next.add("If a member ever ran with `--enable-v2`, upgrade with " + BotCommand.RESTART_MEMBERS
-                    + ", which reads each log first. By hand, run `etcdutl check v2store` of 3.5.32 or a later 3.5"
-                    + " before: older ones miss the entries that 3.6 panics at.");
+                    + ", which checks each write-ahead log first. If you upgrade by hand, first run `etcdutl"
+                    + " check v2store` of 3.5.32 or a later 3.5. Older releases miss the entries that make 3.6"
+                    + " panic.");
         }
         var newest = "the newest " + to.minorVersion()
                 + VersionEffect.firstWithout(to.major(), to.minor())
-                        .map(version -> " (" + version + " or later has none of the faults I know)")
+                        .map(version -> " (" + version + " or later has none of the bugs that I know of)")
                         .orElse("");
         next.add("Install " + to.exactly().map(Version::toString).orElse(newest)
-                + " on one member at a time, the leader last; go on to the next when `health` calls all"
-                + " healthy.");
+                + " on one member at a time, the leader last; continue with the next member when `health`"
+                + " shows that all members are up.");
         if (now.quorum().failureTolerance() == 0) {
-            next.add("Clients wait while a member restarts: "
-                    + Amounts.count(now.quorum().voters(), "voter alone has", "voters have") + " nobody to spare.");
+            next.add("Clients must wait while a member restarts, because a cluster of "
+                    + Amounts.count(now.quorum().voters(), "member") + " has no quorum without it.");
         }
         return next;
     }

@@ -92,6 +92,6 @@ final class StreamingMemberReaderTest {
         var bytes = snapshot();
         bytes[16]++;
         bytes[4096 + 16]++;
-        assertThat(passing(bytes, 4096)).isEqualTo(new StoredMembers.Unread("its database does not tell its members"));
+        assertThat(passing(bytes, 4096)).isEqualTo(new StoredMembers.Unread("its database has no member list"));
     }
 }

@@ -61,13 +61,10 @@ final class UpgradeCheckTest {
     void a_clean_cluster_is_ready_and_is_told_how_to_go_on() {
         databases(3);
         assertThat(answer(running("3.5.36", "3.5.36", "3.5.36"), "3.6")).isEqualTo("""
-            prod-eu is ready for etcd 3.6: 3 members run 3.5.36, all healthy, no alarm, no learner, and their \
-            databases name the same members, observed 02:11:40 UTC
-              Save a snapshot first: there is no plain way back once all members run 3.6.
-              If a member ever ran with `--enable-v2`, upgrade with `restart members`, which reads each log first. \
-            By hand, run `etcdutl check v2store` of 3.5.32 or a later 3.5 before: older ones miss the entries that \
-            3.6 panics at.
-              Install the newest 3.6 (3.6.17 or later has none of the faults I know) on one member at a time, the leader last; go on to the next when `health` calls all healthy.\
+            prod-eu is ready for etcd 3.6: 3 members run 3.5.36, all healthy, no alarm, no learner, and their databases list the same members, observed 02:11:40 UTC
+              Save a snapshot first: there is no simple downgrade once all members run 3.6.
+              If a member ever ran with `--enable-v2`, upgrade with `restart members`, which checks each write-ahead log first. If you upgrade by hand, first run `etcdutl check v2store` of 3.5.32 or a later 3.5. Older releases miss the entries that make 3.6 panic.
+              Install the newest 3.6 (3.6.17 or later has none of the bugs that I know of) on one member at a time, the leader last; continue with the next member when `health` shows that all members are up.\
             """);
     }
 
@@ -76,9 +73,8 @@ final class UpgradeCheckTest {
         assertThat(answer(running("3.5.16", "3.5.16"), "3.5.36")).isEqualTo("""
             prod-eu is ready for etcd 3.5.36: 2 members run 3.5.16, all healthy, no alarm, no learner, observed \
             02:11:40 UTC
-              Install 3.5.36 on one member at a time, the leader last; go on to the next when `health` \
-            calls all healthy.
-              Clients wait while a member restarts: 2 voters have nobody to spare.\
+              Install 3.5.36 on one member at a time, the leader last; continue with the next member when `health` shows that all members are up.
+              Clients must wait while a member restarts, because a cluster of 2 members has no quorum without it.\
             """);
     }
 
@@ -88,9 +84,8 @@ final class UpgradeCheckTest {
         assertThat(answer(running("3.5.16", "3.5.16", "3.5.16"), "3.6")).isEqualTo("""
             prod-eu is not ready for etcd 3.6, observed 02:11:40 UTC. To do, in this order:
              1 Install the newest 3.5, 3.5.26 or later, on every member (now 3.5.16), one after the other and \
-            the leader last; go on to the next when `health` calls all healthy. 3.6 may not come up after \
-            3.5.16 (etcd-io/etcd#19557, etcd-io/etcd#20995).
-             2 Then restart etcd on 10.0.1.3: databases still have it as a learner, and 3.6 trusts the database.
+            the leader last; continue with the next member when `health` shows that all members are up. 3.6 may fail to start on the data of 3.5.16 (etcd-io/etcd#19557, etcd-io/etcd#20995).
+             2 Then restart etcd on 10.0.1.3: the members' databases still list it as a learner, and 3.6 trusts the database.
              3 Ask `check upgrade 3.6` again.\
             """);
     }
@@ -99,8 +94,10 @@ final class UpgradeCheckTest {
     void records_that_are_still_wrong_under_the_newest_3_5_want_one_more_start_of_their_members() {
         databases(3, 2, 3);
         assertThat(answer(running("3.5.36", "3.5.36", "3.5.36"), "3.6"))
-                .contains(" 1 Restart etcd on 10.0.1.2, 10.0.1.3, one after the other: databases still have them as"
-                        + " learners, and 3.6 trusts the database.\n 2 Ask `check upgrade 3.6` again.");
+                .contains(
+                        " 1 Restart etcd on 10.0.1.2, 10.0.1.3, one after the other: the members' databases still list"
+                                + " them as learners, and 3.6 trusts the database.\n"
+                                + " 2 Ask `check upgrade 3.6` again.");
     }
 
     @Test
@@ -115,8 +112,8 @@ final class UpgradeCheckTest {
     void a_removed_member_in_a_database_would_come_back() {
         databases(4);
         assertThat(answer(running("3.5.36", "3.5.36", "3.5.36"), "3.6"))
-                .contains(" 1 Restart etcd on 10.0.1.1: its database still has removed members"
-                        + " (http://10.0.1.4:2380), and with 3.6 they would be back.");
+                .contains(" 1 Restart etcd on 10.0.1.1: its database still lists removed members"
+                        + " (http://10.0.1.4:2380), and 3.6 would add them to the cluster again.");
     }
 
     @Test
@@ -125,7 +122,7 @@ final class UpgradeCheckTest {
         stored.put(Scene.id(2), new StoredMembers.Unread("no answer within 20 s"));
         assertThat(answer(running("3.5.36", "3.5.36", "3.5.36"), "3.6"))
                 .contains("not ready")
-                .contains(" 1 Let me read the database of 10.0.1.2 (no answer within 20 s)");
+                .contains(" 1 I could not read the database of 10.0.1.2 (no answer within 20 s)");
     }
 
     @Test
@@ -156,11 +153,11 @@ final class UpgradeCheckTest {
                 .host(2, host -> host.environment.put("ETCD_PROXY", "off"))
                 .host(3, host -> host.isUnreached(HostView.Obstacle.LOGIN, "no login", "make one"));
         assertThat(answer(scene, "3.6"))
-                .contains(" 1 Take --enable-v2, --proxy out of the settings of etcd on 10.0.1.1 and restart it: 3.6"
-                        + " exits")
+                .contains(" 1 Remove --enable-v2, --proxy from the settings of etcd on 10.0.1.1 and restart it: 3.6"
+                        + " does not start")
                 .contains("`--snapshot-count=1`", "`etcdutl check v2store` of 3.5.32 or a later 3.5 finds nothing")
-                .contains(" 2 Take ETCD_PROXY out of the settings of etcd on 10.0.1.2")
-                .contains("! I did not see the settings of etcd on 10.0.1.3: look there for --enable-v2, ");
+                .contains(" 2 Remove ETCD_PROXY from the settings of etcd on 10.0.1.2")
+                .contains("! I did not see the settings of etcd on 10.0.1.3. Check them for --enable-v2, ");
     }
 
     @Test
@@ -177,14 +174,14 @@ final class UpgradeCheckTest {
                 .host(3, host -> host.environment.put("ETCD_EXPERIMENTAL_UNHEARD_OF", "true"));
         assertThat(answer(scene, "3.7"))
                 .contains(
-                        "replace --experimental-initial-corrupt-check with InitialCorruptCheck=true in the one list"
-                                + " --feature-gates",
+                        "replace --experimental-initial-corrupt-check with InitialCorruptCheck=true in a single,"
+                                + " comma-separated --feature-gates",
                         "with TxnModeWriteWithSharedBuffer=false in",
                         "with --watch-progress-notify-interval",
                         "replace ETCD_EXPERIMENTAL_PEER_SKIP_CLIENT_SAN_VERIFICATION with"
                                 + " ETCD_PEER_SKIP_CLIENT_SAN_VERIFICATION",
-                        "ETCD_EXPERIMENTAL_UNHEARD_OF out")
-                .doesNotContain("Take --experimental", "VERIFICATION out");
+                        "ETCD_EXPERIMENTAL_UNHEARD_OF from the")
+                .doesNotContain("Remove --experimental", "VERIFICATION from the");
     }
 
     @Test
@@ -212,7 +209,7 @@ final class UpgradeCheckTest {
                 .withoutHost(3);
         assertThat(answer(scene, "3.6"))
                 .startsWith("prod-eu is ready for etcd 3.6")
-                .contains("! I did not see the settings of etcd on any host: look there for");
+                .contains("! I did not see the settings of etcd on any host. Check them for");
     }
 
     @Test
@@ -222,7 +219,7 @@ final class UpgradeCheckTest {
                         scene.state(), TargetRelease.parse("3.7").orElseThrow()))
                 .isEmpty();
         assertThat(answer(scene, "3.7"))
-                .contains("Take ETCD_DISCOVERY out of the settings of etcd on 10.0.1.1")
+                .contains("Remove ETCD_DISCOVERY from the settings of etcd on 10.0.1.1")
                 .contains("Install the newest 3.6, 3.6.11 or later, on 10.0.1.1 (now 3.6.4), one after the other");
     }
 
@@ -245,11 +242,12 @@ final class UpgradeCheckTest {
                     + " on all members. Ask `check upgrade 3.5` and upgrade; when every member runs it, `check upgrade"
                     + " 3.6`.",
                 "3.6.17 | 3.5 | so that would be a downgrade",
-                "3.7.4 | 3.8 | I know what changes with 3.5, 3.6, 3.7, and not with 3.8.",
+                "3.7.4 | 3.8 | I know the changes in etcd 3.5, 3.6, 3.7, but not those in 3.8.",
                 "2.3.8 | 3.6 | Follow etcd's own guide from 2.3 to 3.0",
                 "3.6.17 | 3.6 | prod-eu runs 3.6.17 already",
                 "3.6.17 | 3.6.4 | prod-eu runs 3.6.17 already",
-                "3.5.36 | 3.6.2 | Then take 3.6.4 or later instead of 3.6.2, which may panic at its next start",
+                "3.5.36 | 3.6.2 | For the upgrade, use 3.6.4 or later instead of 3.6.2, which may panic at its next"
+                        + " start",
             })
     void every_way_has_its_answer(String from, String to, String says) {
         databases(3);

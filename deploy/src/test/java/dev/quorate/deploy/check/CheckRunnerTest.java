@@ -369,9 +369,10 @@ final class CheckRunnerTest {
                 "store: sqlite:quorate.db",
                 "store: postgresql://quorate@127.0.0.1:1/quorate\nstore-password-file: etcd-password"));
         assertThat(lines())
-                .contains("fail  store: the store postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the"
-                        + " server gives no connection, or is going down or starting  - check the database server;"
-                        + " if the database is new, the first start of the bot creates its tables");
+                .contains(
+                        "fail  store: the store postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the server"
+                            + " does not accept connections, or is stopping or starting  - check the database server;"
+                            + " if the database is new, the first start of the bot creates its tables");
     }
 
     @Test

@@ -98,7 +98,7 @@ final class MainTest {
         assertThat(quorate("serve", "--config", config)).isEqualTo(1);
         assertThat(err())
                 .isEqualTo("quorate: the store postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the server"
-                        + " gives no connection, or is going down or starting\n");
+                        + " does not accept connections, or is stopping or starting\n");
         assertThat(quorate("record", "list", "--config", config)).isEqualTo(1);
     }
 

@@ -138,7 +138,7 @@ final class SshdLabTest {
                 .isInstanceOfSatisfying(
                         Unreached.class,
                         unreached -> assertThat(unreached.why())
-                                .isEqualTo("its sshd blocks our address for a while, after failed logins"
+                                .isEqualTo("its sshd has temporarily blocked my address after failed logins"
                                         + " (PerSourcePenalties)"));
         try (var hosts = hosts(rightKey(), known)) {
             // The penalty lasts up to a minute.

@@ -190,7 +190,7 @@ final class BackInTimeTest {
 
         sh("echo other > backup.db.key");
         assertThat(quorate("record", "restore", backup).text())
-                .contains("I restored nothing", "signature does not fit");
+                .contains("I restored nothing", "signature is not valid");
         sh("rm backup.db.key");
         assertThat(quorate("record", "restore", backup).text()).contains("backup.db.key is missing");
         assertThat(run().state()).isEqualTo(RunState.DENIED);

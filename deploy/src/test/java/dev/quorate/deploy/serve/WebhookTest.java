@@ -59,7 +59,7 @@ final class WebhookTest {
             assertThat(send("/alerts", delivery(alert)).body()).startsWith("Alerts taken: 1.");
             var first = told();
             assertThat(first.getLast().text())
-                    .contains("so its scrape fails", "no scrape")
+                    .contains("Prometheus cannot scrape etcd", "no scrape")
                     .doesNotContain("elsewhere");
             send("/alerts", delivery(alert));
             assertThat(told()).isEqualTo(first);

@@ -85,7 +85,8 @@ final class LeaderElectionTest {
             clock.now = clock.now.plus(LEASE);
             assertThat(term.open().mayChangeClusters()).isFalse();
             clock.free.release();
-            assertThat(term.awaitEnd()).isEqualTo("the lease ran out: no beat went through for 300 s");
+            assertThat(term.awaitEnd())
+                    .isEqualTo("the leader lease expired, because it could not be renewed for 5 min 0 s");
             ada.releaseLease(term);
         }
     }

@@ -25,7 +25,7 @@ final class UpgradeTest {
             assertThat(bot.answer("alice", "check upgrade v3.6"))
                     .startsWith("prod-eu is not ready for etcd 3.6")
                     .contains(" 1 Install the newest 3.5, 3.5.26 or later, on every member (now 3.5.16)")
-                    .contains(" 2 Then restart etcd on 10.0.1.2: databases still have it as a learner");
+                    .contains(" 2 Then restart etcd on 10.0.1.2: the members' databases still list it as a learner");
         }
     }
 

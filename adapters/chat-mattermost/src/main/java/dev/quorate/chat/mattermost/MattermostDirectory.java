@@ -62,11 +62,14 @@ public final class MattermostDirectory implements AutoCloseable {
             case Result.Done<String>(var why) ->
                 why.isEmpty()
                         ? Optional.empty()
-                        : refuse(why, "Use a full account in a channel of this server alone, or the console.");
+                        : refuse(
+                                why,
+                                "Use a regular member's account in a channel that is not shared with another server,"
+                                        + " or use the console.");
             case Result.Refused<String>(var error, var whatToDo, _) -> refuse(unconfirmed + error + ".", whatToDo);
             case Result.Unreached<String>(var why) -> refuse(unconfirmed + why + ".", later);
             case Result.Unknown<String>(var why) -> refuse(unconfirmed + why + ".", later);
-            case Result.Later<String> _ -> refuse(unconfirmed + "it limits my calls.", later);
+            case Result.Later<String> _ -> refuse(unconfirmed + "it is rate-limiting my requests.", later);
         };
     }
 

@@ -96,7 +96,7 @@ final class MattermostRest implements AutoCloseable {
             return new Result.Unknown<>("no answer in time");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Result.Unknown<>("we are going down");
+            return new Result.Unknown<>("the bot is shutting down");
         } finally {
             answer.cancel(true);
         }

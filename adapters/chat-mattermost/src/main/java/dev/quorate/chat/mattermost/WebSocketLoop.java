@@ -79,7 +79,7 @@ final class WebSocketLoop implements Reconnector.Loop {
                 socket.request(1);
             }
         } catch (RuntimeException e) {
-            return "brought what I could not take (" + e + ")";
+            return "sent an event that I could not process (" + e + ")";
         } finally {
             socket.abort();
         }

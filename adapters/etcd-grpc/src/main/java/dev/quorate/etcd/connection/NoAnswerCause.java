@@ -1,5 +1,6 @@
 package dev.quorate.etcd.connection;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -55,7 +56,7 @@ public record NoAnswerCause(Silence kind, String clause) {
     }
 
     public static NoAnswerCause timeout(Duration within) {
-        return new NoAnswerCause(Silence.TIMEOUT, "no answer within " + within.toMillis() + " ms");
+        return new NoAnswerCause(Silence.TIMEOUT, "no answer within " + Amounts.duration(within));
     }
 
     private static Optional<NoAnswerCause> findClosedTunnel(CallFailure failure) {
@@ -96,7 +97,7 @@ public record NoAnswerCause(Silence kind, String clause) {
 
     private static String explainHandshake(CallFailure failure) {
         if (failure.findCause(NotSslRecordException.class).isPresent()) {
-            return "it does not speak TLS: its endpoint starts with http://";
+            return "it does not use TLS, so its endpoint must start with http://";
         }
         if (failure.findCause(CertificateExpiredException.class).isPresent()) {
             return "its certificate has expired";
@@ -109,7 +110,7 @@ public record NoAnswerCause(Silence kind, String clause) {
         }
         return failure.findCause(CertificateException.class).isPresent()
                 ? "its certificate is not for this address"
-                : "it refused our client certificate or the TLS handshake";
+                : "it refused my client certificate or the TLS handshake";
     }
 
     /// Two exceptions mean the same: no CA of that name is known, or the known one has a different signature.
@@ -151,11 +152,12 @@ public record NoAnswerCause(Silence kind, String clause) {
                 endpoint.scheme().equals("http")
                         ? new NoAnswerCause(
                                 Silence.OTHER,
-                                "it closed the connection without an answer; it may need https://, or it is stopping")
+                                "it closed the connection without an answer; either its endpoint must start with"
+                                        + " https://, or it is stopping")
                         : new NoAnswerCause(
                                 Silence.TLS,
-                                "it closed the connection during the TLS handshake; it may need http://, or it refuses"
-                                        + " our client certificate"));
+                                "it closed the connection during the TLS handshake; either its endpoint must start"
+                                        + " with http://, or it refuses my client certificate"));
     }
 
     private static String explainOther(CallFailure failure) {
@@ -173,6 +175,6 @@ public record NoAnswerCause(Silence kind, String clause) {
         }
         return failure.isFromEtcd()
                 ? "it answers with an error: " + failure.text()
-                : "what answers there does not speak etcd's version 3 API (" + failure.code() + ")";
+                : "the server at that address does not speak etcd's v3 API (" + failure.code() + ")";
     }
 }

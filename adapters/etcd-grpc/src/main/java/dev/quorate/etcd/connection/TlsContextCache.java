@@ -83,7 +83,7 @@ public final class TlsContextCache {
         } catch (IOException | CertificateException | IllegalArgumentException e) {
             var names =
                     String.join(", ", listFiles().stream().map(Path::toString).toList());
-            throw new UnusableFilesException("I cannot use what is in " + names + " as PEM certificates and key", e);
+            throw new UnusableFilesException("I cannot read " + names + " as PEM certificates and a key", e);
         }
     }
 }

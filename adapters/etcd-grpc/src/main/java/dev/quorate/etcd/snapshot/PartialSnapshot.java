@@ -89,7 +89,7 @@ public final class PartialSnapshot extends OutputStream {
         if (bytesWritten >= nextSpaceCheck) {
             nextSpaceCheck = bytesWritten + SPACE_CHECK_BYTES;
             if (!space.hasSpace()) {
-                throw new IOException("the record needs what is left of the disk");
+                throw new IOException("the remaining disk space is reserved for the audit record");
             }
             syncInBackground();
         }

@@ -156,7 +156,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
     public void receive(Snapshot described, InputStream bytes, Cancellation cancellation) throws IOException {
         var name = described.fileName();
         if (!isValidName(name)) {
-            throw new IOException("that is no name for a snapshot");
+            throw new IOException("that is not a valid snapshot name");
         }
         try (var part = beginSnapshot(name)) {
             var buffer = new byte[BUFFER_BYTES];
@@ -199,7 +199,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
                         "it does not end with its own checksum. It is compressed, encrypted or damaged, or `etcdctl"
                                 + " snapshot save` did not make it"));
         var end = SnapshotAlarmCache.readDatabaseEnd(file)
-                .orElseThrow(() -> new IOException("it holds no database of etcd"));
+                .orElseThrow(() -> new IOException("it is not an etcd database"));
         var written = Files.getLastModifiedTime(file).toInstant();
         var at = written.isAfter(now) ? now : written;
         var imported = new Snapshot(at, file.toString(), Files.size(file), sum, end.revision());
@@ -230,7 +230,8 @@ public final class SnapshotDirectory implements SnapshotFolder {
             var space = space();
             return hasEnoughSpace(space)
                     ? "I cannot write in " + directory
-                    : "The disk is too full for a snapshot: " + space.describeFree() + ", and the record needs them";
+                    : "The disk is too full for a snapshot: " + space.describeFree()
+                            + ", and that space is reserved for the audit record";
         } catch (IOException _) {
             return "I cannot use the directory " + directory;
         }

@@ -1,5 +1,6 @@
 package dev.quorate.etcd.snapshot;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
@@ -55,7 +56,8 @@ public record SnapshotSaver(SnapshotDirectory snapshotDirectory, GrpcDialer dial
     }
 
     private CallOutcome refuseUnwritable() {
-        return new Refused(snapshotDirectory.explainWriteFailure() + "; make room or repair it. No snapshot was kept.");
+        return new Refused(snapshotDirectory.explainWriteFailure()
+                + "; free some space or fix the directory. No snapshot was kept.");
     }
 
     private CallOutcome download(
@@ -81,16 +83,17 @@ public record SnapshotSaver(SnapshotDirectory snapshotDirectory, GrpcDialer dial
                 return new NotNow("The snapshot was canceled as asked. None was kept.");
             }
             if (transferResult == TransferResult.STALLED) {
-                return new Refused(via + " sent nothing for " + stallTimeout.toSeconds() + " s, after "
-                        + (part.bytesWritten() >> 20) + " MiB of its snapshot. None was kept.");
+                return new Refused(via + " sent nothing for " + Amounts.duration(stallTimeout) + ", after "
+                        + Amounts.bytes(part.bytesWritten()) + " of its snapshot. None was kept.");
             }
             var origin =
                     new SnapshotDirectory.Origin(at, via, before.getRevision(), new ClusterId(before.getClusterId()));
             return part.commit(origin)
-                    .<CallOutcome>map(kept -> new CallOutcome.Done(List.of("saved " + fileName + ": " + kept.bytes()
-                            + " bytes, revision " + kept.revision() + ", SHA-256 " + kept.sha256())))
-                    .orElseGet(() ->
-                            new NotNow("What " + via + " sent does not match its checksum; no snapshot was kept."));
+                    .<CallOutcome>map(kept ->
+                            new CallOutcome.Done(List.of("saved " + fileName + ": " + Amounts.bytes(kept.bytes())
+                                    + ", revision " + kept.revision() + ", SHA-256 " + kept.sha256())))
+                    .orElseGet(() -> new NotNow(
+                            "The snapshot from " + via + " does not match its checksum, so it was not kept."));
         } catch (ExecutionException e) {
             part.rethrowFailure();
             return explainFailure(CallFailure.of(e), via, stallTimeout);
@@ -136,13 +139,13 @@ public record SnapshotSaver(SnapshotDirectory snapshotDirectory, GrpcDialer dial
         var why = NoAnswerCause.of(failure.causes().getFirst(), via, within);
         return switch (why.kind()) {
             case TIMEOUT -> timedOut(via, within);
-            case TLS, DENIED -> new Refused(via + " gives no snapshot: " + why.clause() + ".");
+            case TLS, DENIED -> new Refused(via + " refuses to send a snapshot: " + why.clause() + ".");
             case REFUSED, OTHER, TUNNEL, BOT_LATE ->
                 new NotNow(via + " sent no complete snapshot: " + why.clause() + ". None was kept.");
         };
     }
 
     private static CallOutcome timedOut(Url via, Duration within) {
-        return new NotNow(via + " sent no complete snapshot within " + within.toSeconds() + " s. None was kept.");
+        return new NotNow(via + " sent no complete snapshot within " + Amounts.duration(within) + ". None was kept.");
     }
 }

@@ -118,7 +118,9 @@ final class SnapshotDirectoryTest {
         Files.createDirectories(directory);
         var looks = new AtomicInteger();
         try (var part = PartialSnapshot.open(directory.resolve("endless.db"), () -> looks.incrementAndGet() < 3)) {
-            assertThatThrownBy(() -> fill(part)).isInstanceOf(IOException.class).hasMessageContaining("the record");
+            assertThatThrownBy(() -> fill(part))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("the audit record");
             assertThat(Files.size(directory.resolve("endless.db.part"))).isEqualTo(32L << 20);
             assertThatThrownBy(part::rethrowFailure).isInstanceOf(IOException.class);
         }

@@ -211,7 +211,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
         var unit = report.text("unit");
         if (findInstalledUnit().isPresent()) {
             return unit + " is installed, but " + Container.MANIFEST
-                    + " is missing, or is no manifest of under 64 KiB with a container called etcd";
+                    + " is missing, is 64 KiB or larger, or has no container named etcd";
         }
         return unit.isEmpty()
                 ? "none of etcd2.service, etcd-member.service and etcd.service is installed, nor another unit whose"

@@ -23,7 +23,7 @@ public final class CertificateScript {
         var hasPaths = !action.files().isEmpty() && action.files().stream().allMatch(ScriptArguments::isPath);
         return fits && hasPaths && ScriptArguments.isNameSuffix(action.suffix())
                 ? Optional.empty()
-                : Optional.of("The path of a certificate has characters that I do not allow");
+                : Optional.of("The path of a certificate contains characters that I do not allow in a command");
     }
 
     public static ScriptCommand buildCommand(Action.OnCertificates action) {

@@ -70,9 +70,9 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
     public boolean verify(String host, int port, PublicKey key) {
         if (revoked.stream().anyMatch(line -> line.forbids(host, port, key))) {
             rejection = Optional.of(new Rejection(
-                    "its host key is revoked in the known-hosts file: it shows " + describeKey(key),
-                    "Do not trust that key again: give the host a new one (ssh-keygen -A makes those that are missing)"
-                            + " and pin it."));
+                    "its host key is revoked in the known-hosts file: it presents " + describeKey(key),
+                    "Do not trust that key again. Give the host a new key (`ssh-keygen -A` creates missing"
+                            + " keys), and add the new key to the known-hosts file."));
             return false;
         }
         if (!super.verify(host, port, key)) {
@@ -97,7 +97,7 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
             return hostKeyChangedAction(host, key);
         }
         rejection = Optional.of(new Rejection(
-                "its host key is not pinned: it shows " + describeKey(key) + describeBadLine(),
+                "its host key is not in the known-hosts file: it presents " + describeKey(key) + describeBadLine(),
                 "Compare the fingerprint on the host's own console (ssh-keygen -lf of its host key) and add the key to"
                         + " the known-hosts file."));
         return false;
@@ -114,7 +114,7 @@ final class PinnedHostKeys extends OpenSSHKnownHosts {
             return false;
         }
         rejection = Optional.of(new Rejection(
-                "its host key is not the pinned one: it shows " + describeKey(key),
+                "its host key differs from the one in the known-hosts file: it presents " + describeKey(key),
                 "Find out why before you continue: the host was reinstalled, or another machine answers in its place."
                         + " If it was reinstalled, replace its line in the known-hosts file."));
         return false;

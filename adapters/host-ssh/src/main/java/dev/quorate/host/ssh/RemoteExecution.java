@@ -176,7 +176,7 @@ final class RemoteExecution {
     private static ScriptOutcome notStartedOutcome() {
         return new ScriptOutcome.NotSent(
                 Obstacle.TIMEOUT,
-                "our command did not start in time",
+                "my command did not start in time",
                 "Check whether sudo hangs there. It often waits for a DNS or LDAP server that is down.");
     }
 

@@ -69,7 +69,7 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
         if (!acquireChannel(sending)) {
             return new ScriptOutcome.NotSent(
                     Obstacle.TIMEOUT,
-                    MAX_CHANNELS + " commands of ours already run there and none ended in time",
+                    MAX_CHANNELS + " of my commands are already running there, and none finished in time",
                     "Wait for them, or see why the host is so slow.");
         }
         var execution = new RemoteExecution(this, command, reader, sending);
@@ -144,15 +144,15 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
             drop(fresh);
             return new NoChannel(new ScriptOutcome.NotSent(
                     Obstacle.OTHER,
-                    "it lets us log in and then refuses to run anything",
-                    "See MaxSessions, ForceCommand and what sshd on the host logs."));
+                    "it accepts my login, but refuses to run commands",
+                    "Check MaxSessions and ForceCommand in the host's sshd_config, and read sshd's log."));
         }
     }
 
     private SshDialer.Result dial(Deadline deadline, Consumer<SSHClient> onClient) {
         if (!tryLock(deadline)) {
             return new SshDialer.Failed(new ScriptOutcome.NotSent(
-                    Obstacle.TIMEOUT, "connecting takes too long", "Check that the host is up and not frozen."));
+                    Obstacle.TIMEOUT, "the SSH connection timed out", "Check that the host is up and not frozen."));
         }
         try {
             var kept = client.get();

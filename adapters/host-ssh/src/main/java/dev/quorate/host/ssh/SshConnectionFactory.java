@@ -59,8 +59,8 @@ public final class SshConnectionFactory {
         var name = jump.address() + (jump.port() == PinnedHostKeys.DEFAULT_PORT ? "" : " (port " + jump.port() + ")");
         return new ScriptOutcome.NotSent(
                 Obstacle.JUMP_HOST,
-                "I cannot get through the jump host " + name + ": " + failure.why(),
-                "Repair the way through " + name + ". " + failure.instead());
+                "I cannot connect through the jump host " + name + ": " + failure.why(),
+                "Fix the SSH connection to the jump host " + name + ". " + failure.instead());
     }
 
     /// Made at the first use, because a bot without `ssh` need not load sshj.

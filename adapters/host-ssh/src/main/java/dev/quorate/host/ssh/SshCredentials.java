@@ -71,8 +71,8 @@ final class SshCredentials {
 
     /// Explains that the host took none of the offers.
     ScriptOutcome.NotSent explainRefusal() {
-        var refused = "it refuses our " + (offersCertificate ? "certificate and our key" : "key") + " for user "
-                + login.user();
+        var refused =
+                "it refuses my " + (offersCertificate ? "certificate and my key" : "key") + " for user " + login.user();
         if (!problems.isEmpty()) {
             var problem = problems.getLast();
             var why = agentDeclined ? problem.why() : refused + ", and " + problem.why();
@@ -87,7 +87,9 @@ final class SshCredentials {
                 refused,
                 "Add " + key + " to that user's authorized_keys."
                         + (offersCertificate ? " Or check TrustedUserCAKeys and the certificate's principals." : "")
-                        + (login.jump().isPresent() ? " A from= there must name the jump host." : ""));
+                        + (login.jump().isPresent()
+                                ? " If that line has a `from=` option, the option must allow the jump host."
+                                : ""));
     }
 
     private void addKeyFile(Path file, KeyProvider key) throws UnusableKeyException {
@@ -148,7 +150,7 @@ final class SshCredentials {
             return agent.sign(identity, algorithm, data);
         } catch (IOException e) {
             problems.add(new Problem(
-                    agent + " does not sign",
+                    agent + " refuses to sign my login",
                     "Add a key that needs no confirmation and no touch: ssh-add without -c."));
             agentDeclined = true;
             throw e;

@@ -48,7 +48,7 @@ final class SshDialer {
     private static final Duration MIN_BLOCK_TIME = Duration.ofSeconds(15);
 
     static final String CHECK_HOST_ADVICE =
-            "Check that the host is up and not frozen, and that no firewall drops our packets.";
+            "Check that the host is up and not frozen, and that no firewall drops my packets.";
     static final ScriptOutcome.NotSent NO_ROUTE = new ScriptOutcome.NotSent(
             Obstacle.UNREACHABLE,
             "there is no route to it",
@@ -245,16 +245,16 @@ final class SshDialer {
         return failure(
                 Obstacle.UNREACHABLE,
                 "it closed the connection before the login",
-                "Read sshd's log on the host. sshd may be starting or overloaded, need other ciphers, have locked the"
-                        + " account, or block our address (PerSourcePenalties).");
+                "Read sshd's log on the host. Possible causes: sshd is starting or overloaded, it needs other ciphers,"
+                        + " the account is locked, or sshd blocks my address (PerSourcePenalties).");
     }
 
     private static Failed penaltyFailure() {
         return failure(
                 Obstacle.LOGIN,
-                "its sshd blocks our address for a while, after failed logins (PerSourcePenalties)",
-                "Wait up to 10 minutes, or restart sshd there. Fix what failed: its log names it. Then put the bot's"
-                        + " address into PerSourcePenaltyExemptList in its sshd_config.");
+                "its sshd has temporarily blocked my address after failed logins (PerSourcePenalties)",
+                "Wait up to 10 minutes, or restart sshd there. Read sshd's log to see why the logins failed, and fix"
+                        + " that. Then add the bot's address to PerSourcePenaltyExemptList in sshd_config.");
     }
 
     private static Failed failure(Obstacle obstacle, String why, String instead) {

@@ -187,7 +187,7 @@ final class SshForwarder implements IdleConnections.Connection {
         return attributeFailure(new ScriptOutcome.NotSent(
                 Obstacle.OTHER,
                 "the connection to it broke",
-                "Check that sshd runs there. I connect again by myself."));
+                "Check that sshd runs there. I reconnect automatically."));
     }
 
     /// A failure of an earlier jump host stays attributed to that host.

@@ -104,7 +104,7 @@ public final class SshTunnel implements SshTunnelPort {
         if (failure.equals(SshDialer.NO_ROUTE)) {
             return failure;
         }
-        var why = "I cannot tunnel through " + host + ": " + failure.why();
+        var why = "I cannot open an SSH tunnel through " + host + ": " + failure.why();
         return new ScriptOutcome.NotSent(failure.obstacle(), why, failure.instead());
     }
 

@@ -15,7 +15,7 @@ record RemoteFile(long size, ScriptRequests requests, ScriptLineReader answers) 
         requests.send(offset + " " + length);
         var answer = answers.readLine();
         if (answer == null) {
-            throw new EOFException("the host says no more");
+            throw new EOFException("the host stopped sending data");
         }
         var bytes = decodeBase64(answer);
         if (bytes.length != length) {
@@ -28,7 +28,7 @@ record RemoteFile(long size, ScriptRequests requests, ScriptLineReader answers) 
         try {
             return Base64.getDecoder().decode(answer);
         } catch (IllegalArgumentException e) {
-            throw new IOException("it is no base64", e);
+            throw new IOException("the data is not valid base64", e);
         }
     }
 }

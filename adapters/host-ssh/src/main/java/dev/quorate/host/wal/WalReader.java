@@ -78,10 +78,12 @@ public record WalReader(
         if (!(runScript(stream, "1", "any", "replayed") instanceof ScriptOutcome.Exited)
                 || stream.commitBuilder().isEmpty()) {
             return new Probe.Result.Untried(
-                    "I did not get through its log, so run `etcdutl check v2store` of 3.5.32 or a later 3.5 there");
+                    "I could not read all of its write-ahead log, so run `etcdutl check v2store` of 3.5.32 or a later"
+                            + " 3.5 there");
         }
         return stream.replaysV2()
-                ? new Probe.Result.Unmet("its log has requests of the v2 API, and the installed 3.6 panics at them")
+                ? new Probe.Result.Unmet(
+                        "its write-ahead log contains v2 API requests, which make the installed etcd 3.6 panic")
                 : new Probe.Result.Met();
     }
 
@@ -96,14 +98,17 @@ public record WalReader(
 
     private Finished readBackToLastEntry(WriterState writer, Address host) {
         if (!ScriptArguments.isPath(directory)) {
-            return notRead("The data directory is not one that we may name; nothing was sent to " + host + ".");
+            return notRead(
+                    "The path of the data directory contains characters that I do not allow in a command; nothing was"
+                            + " sent to "
+                            + host + ".");
         }
         for (var count = 1; count <= 2; count++) {
             if (readLastFiles(count, writer, host) instanceof Finished finished) {
                 return finished;
             }
         }
-        return notRead(host + ": the log in " + directory
+        return notRead(host + ": the write-ahead log in " + directory
                 + " has no entry in its last two files. Look for files that were moved away.");
     }
 
@@ -113,8 +118,9 @@ public record WalReader(
             case ScriptOutcome.NotSent(_, var why, var instead) ->
                 notRead(host + ": " + why + "; nothing was read. " + instead);
             case ScriptOutcome.Lost(var obstacle, var why) ->
-                notRead(host + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " while we read the log")
-                        + ". I only read there, so it is safe to ask again.");
+                notRead(host + ": " + why
+                        + (obstacle == Obstacle.TIMEOUT ? "" : " while I was reading the write-ahead log")
+                        + ". I changed nothing there, so it is safe to ask again.");
             case ScriptOutcome.Exited exited ->
                 count != ALL_SINCE_SNAPSHOT
                                 && stream.needsEarlierFiles()
@@ -140,10 +146,12 @@ public record WalReader(
             case 0 ->
                 stream.result()
                         .map(result -> toAttempt(result, stream, host))
-                        .orElseGet(() -> notRead(host + ": the log in " + directory + " did not arrive whole"
-                                + redaction.quoteInParens(exited.err()) + ". Check that its disk is readable."));
+                        .orElseGet(() -> notRead(host + ": the write-ahead log in " + directory
+                                + " was not transferred completely" + redaction.quoteInParens(exited.err())
+                                + ". Check that its disk is readable."));
             case ScriptCommand.EXIT_TIMED_OUT, ScriptCommand.EXIT_KILLED ->
-                notRead(host + ": the log in " + directory + " was not read in time. Check the load on the host.");
+                notRead(host + ": the write-ahead log in " + directory
+                        + " was not read in time. Check the load on the host.");
             default -> notRead(host + " refused: " + exited.describeFailure(redaction) + ".");
         };
     }
@@ -155,7 +163,7 @@ public record WalReader(
             case WalEnd.NoEntry _ -> new NoEntry();
             case WalEnd.Damaged(var why) ->
                 new Finished(new Damaged(
-                        host + ": the log in " + directory + " is damaged: " + why
+                        host + ": the write-ahead log in " + directory + " is damaged: " + why
                                 + ". Recover from another host, or try to start etcd on a copy of the data.",
                         database));
         };

@@ -168,7 +168,7 @@ final class WalRecordReader {
     private byte[] readFully(int count) throws IOException {
         var read = wal.readNBytes(count);
         if (read.length < count) {
-            throw new EOFException("the log ended before its time");
+            throw new EOFException("the write-ahead log ended unexpectedly");
         }
         offset += count;
         return read;

@@ -86,7 +86,7 @@ final class BackUpDataTest {
 
     @Test
     void without_a_log_or_an_etcdctl_nothing_is_done_and_nothing_left() throws Exception {
-        assertNo(backUp(), "holds no log in member/wal");
+        assertNo(backUp(), "has no write-ahead log in member/wal");
         Files.createDirectories(data.resolve("member/wal"));
         Files.writeString(data.resolve("member/wal/0.wal"), "no log at all");
         assertNo(backUp("etcdctl-of-nobody"), "there is no etcdctl on this host");

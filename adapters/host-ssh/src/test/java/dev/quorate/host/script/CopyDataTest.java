@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the real script: it leaves a complete copy with its checksums, or no copy.
 final class CopyDataTest {
-    private static final String NO_SPACE_LEFT = "nothing of it was kept";
+    private static final String NO_SPACE_LEFT = "the partial result was discarded";
 
     @TempDir
     private Path temporary;
@@ -103,7 +103,7 @@ final class CopyDataTest {
     @Test
     void a_directory_in_which_a_process_has_a_file_open_is_not_copied() throws Exception {
         try (var open = new RandomAccessFile(data.resolve("member/wal/0.wal").toFile(), "rw")) {
-            assertNo(copy(), "process " + ProcessHandle.current().pid() + " holds files in " + data);
+            assertNo(copy(), "process " + ProcessHandle.current().pid() + " has open files in " + data);
             assertThat(open.length()).isEqualTo(3);
         }
         assertThat(names()).containsExactly("member");

@@ -38,7 +38,7 @@ final class CureScriptsTest {
     @Test
     void no_mount_hides_a_file_that_is_in_use(@TempDir Path folder) throws IOException, InterruptedException {
         try (var _ = Files.newOutputStream(folder.resolve("db"))) {
-            isRefused(ScriptResult.of(HostScript.MOUNT, folder.toRealPath().toString(), "fstab"), "holds files");
+            isRefused(ScriptResult.of(HostScript.MOUNT, folder.toRealPath().toString(), "fstab"), "has open files");
         }
     }
 }

@@ -130,7 +130,7 @@ final class IntruderTest {
         Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxrwxrwx"));
         var ran = ScriptResult.of(HostScript.COPY_DATA, open.resolve("etcd2").toString(), "x1");
         assertThat(ran.status()).isEqualTo(SmallDisk.isRoot() ? 3 : 0);
-        assertThat(ran.err()).contains(SmallDisk.isRoot() ? "others than root can write in open" : "");
+        assertThat(ran.err()).contains(SmallDisk.isRoot() ? "users other than root can write in open" : "");
     }
 
     private Action.RestoreData restored(String tool) {

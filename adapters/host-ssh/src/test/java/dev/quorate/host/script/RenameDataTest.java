@@ -82,7 +82,7 @@ final class RenameDataTest {
             var ended = rename("aside");
             assertThat(ended.status()).isEqualTo(3);
             assertThat(ended.err())
-                    .contains("process " + ProcessHandle.current().pid() + " holds files in " + data);
+                    .contains("process " + ProcessHandle.current().pid() + " has open files in " + data);
             assertThat(open.length()).isEqualTo(3);
         }
         assertThat(data.resolve("member/wal/0.wal")).exists();

@@ -120,7 +120,7 @@ final class SnapshotSendingTest {
     void a_file_of_that_name_is_not_replaced() throws Exception {
         Files.createDirectory(data);
         Files.writeString(data.resolve("restore.db"), "somebody's");
-        assertRefused(send(random(MIB)), "exists and is something else");
+        assertRefused(send(random(MIB)), "already exists with different content");
         assertThat(data.resolve("restore.db")).hasContent("somebody's");
     }
 
@@ -128,7 +128,7 @@ final class SnapshotSendingTest {
     void what_does_not_fit_its_checksum_does_not_arrive() throws Exception {
         var sha256 = random(3 * MIB);
         flip(snapshot, 2 * MIB);
-        assertRefused(send(sha256), "is not what was sent");
+        assertRefused(send(sha256), "was damaged in transfer");
         assertThat(names()).isEmpty();
     }
 
@@ -140,7 +140,7 @@ final class SnapshotSendingTest {
             stdin.write(bytes);
             shell.in().transferTo(stdin);
         }));
-        assertRefused(send(random(3 * MIB)), "is not what was sent");
+        assertRefused(send(random(3 * MIB)), "was damaged in transfer");
         assertThat(names()).isEmpty();
     }
 
@@ -154,13 +154,13 @@ final class SnapshotSendingTest {
             }
             shell.in().transferTo(stdin);
         }));
-        assertRefused(send(sha256), "is not what was sent");
+        assertRefused(send(sha256), "was damaged in transfer");
         assertThat(names()).isEmpty();
     }
 
     @Test
     void a_snapshot_that_is_gone_is_told_before_anything_is_sent() {
-        assertRefused(send("0".repeat(64)), "prod.db is not there any more; nothing was sent");
+        assertRefused(send("0".repeat(64)), "prod.db no longer exists; nothing was sent");
         assertThat(host.lines()).isEmpty();
     }
 

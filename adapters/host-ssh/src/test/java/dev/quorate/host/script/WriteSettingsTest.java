@@ -54,10 +54,10 @@ final class WriteSettingsTest {
 
     @Test
     void what_did_not_arrive_as_it_was_sent_leaves_nothing_and_replaces_nothing() throws Exception {
-        assertNo(sent(owner(), Fingerprint.sha256(CONTENT), CONTENT.substring(1)), "is not what was sent");
+        assertNo(sent(owner(), Fingerprint.sha256(CONTENT), CONTENT.substring(1)), "was damaged in transfer");
         assertThat(names()).isEmpty();
         assertThat(write(owner(), "name: b\n").status()).isZero();
-        assertNo(sent(owner(), Fingerprint.sha256(CONTENT), ""), "is not what was sent");
+        assertNo(sent(owner(), Fingerprint.sha256(CONTENT), ""), "was damaged in transfer");
         assertThat(file).hasContent("name: b\n");
         assertThat(names()).containsExactly("zz-quorate-1.yaml");
     }
@@ -72,12 +72,12 @@ final class WriteSettingsTest {
     void where_others_can_write_nothing_is_written() throws Exception {
         Files.createDirectory(directory);
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
-        assertNo(write(owner(), CONTENT), "can be written by others");
+        assertNo(write(owner(), CONTENT), "is writable by users other than root");
         assertThat(names()).isEmpty();
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         var link = Files.createSymbolicLink(temporary.toRealPath().resolve("link"), directory);
         file = link.resolve("zz-quorate-1.yaml");
-        assertNo(write(owner(), CONTENT), "can be written by others");
+        assertNo(write(owner(), CONTENT), "is writable by users other than root");
         assertThat(names()).isEmpty();
     }
 

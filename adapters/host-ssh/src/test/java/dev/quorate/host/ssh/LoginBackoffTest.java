@@ -52,9 +52,9 @@ final class LoginBackoffTest {
             shell.exit(0);
         });
         try (var hosts = new SshHosts(host.settings(), clock)) {
-            assertThat(unreached(hosts).why()).isEqualTo("it refuses our key for user core");
+            assertThat(unreached(hosts).why()).isEqualTo("it refuses my key for user core");
             clock.pass(Duration.ofMillis(4_900));
-            assertThat(unreached(hosts).why()).isEqualTo("it refuses our key for user core");
+            assertThat(unreached(hosts).why()).isEqualTo("it refuses my key for user core");
             assertThat(tries).hasValue(1);
             clock.pass(Duration.ofMillis(100));
             assertThat(look(hosts)).isInstanceOf(HostView.Reached.class);
@@ -86,7 +86,7 @@ final class LoginBackoffTest {
             Thread.ofVirtual().start(() -> turnAway(sshd, connections));
             var unreached = unreached(hosts);
             assertThat(unreached.obstacle()).isEqualTo(Obstacle.LOGIN);
-            assertThat(unreached.why()).contains("blocks our address for a while", "PerSourcePenalties");
+            assertThat(unreached.why()).contains("temporarily blocked my address", "PerSourcePenalties");
             assertThat(unreached.instead()).contains("10 minutes", "PerSourcePenaltyExemptList");
             unreached(hosts);
             assertThat(connections).hasValue(1);

@@ -113,7 +113,7 @@ final class PinnedHostKeysTest {
             assertThat(look()).isInstanceOfSatisfying(Unreached.class, unreached -> {
                 assertThat(unreached.obstacle()).isEqualTo(Obstacle.HOST_KEY);
                 assertThat(unreached.why())
-                        .isEqualTo("its host key is revoked in the known-hosts file: it shows ssh-rsa "
+                        .isEqualTo("its host key is revoked in the known-hosts file: it presents ssh-rsa "
                                 + PinnedHostKeys.fingerprint(RSA.getPublic()));
                 assertThat(unreached.instead()).startsWith("Do not trust that key again");
             });

@@ -132,7 +132,7 @@ public final class RealLogTest {
                 .isInstanceOf(EtcdDatabase.Found.class);
         Arrays.fill(whole, 4096, 4196, (byte) 0);
         assertThat(EtcdDatabase.readLatestState(new InMemory(ByteBuffer.wrap(whole))))
-                .isEqualTo(new EtcdDatabase.Damaged("neither of its first two pages fits its checksum"));
+                .isEqualTo(new EtcdDatabase.Damaged("neither of its two meta pages matches its checksum"));
     }
 
     private record InMemory(ByteBuffer file) implements ByteSource {
@@ -215,7 +215,7 @@ public final class RealLogTest {
             assertThat(member.status().raftIndex()).isPositive();
             var ended = read(1);
             assertThat(ended.status()).isEqualTo(3);
-            assertThat(ended.err()).containsPattern("process \\d+ holds files in " + data + "; stop it first");
+            assertThat(ended.err()).containsPattern("process \\d+ has open files in " + data + "; stop it first");
         }
     }
 
@@ -261,7 +261,7 @@ public final class RealLogTest {
     void where_no_log_is_the_script_says_so() throws Exception {
         var ended = read(1);
         assertThat(ended.status()).isEqualTo(3);
-        assertThat(ended.err()).isEqualTo(data + " holds no log in member/wal\n");
+        assertThat(ended.err()).isEqualTo(data + " has no write-ahead log in member/wal\n");
     }
 
     /// The member is left like a follower that has an entry but does not know yet that it is committed.

@@ -119,11 +119,11 @@ final class WalReaderTest {
     void a_no_of_the_host_is_told() {
         host.behave(shell -> {
             shell.say("begun\n");
-            shell.complain("process 4711 holds files in /var/lib/etcd2; stop it first\n");
+            shell.complain("process 4711 has open files in /var/lib/etcd2; stop it first\n");
             shell.exit(3);
         });
         assertThat(why())
-                .isEqualTo("127.0.0.1 refused: process 4711 holds files in /var/lib/etcd2; stop it" + " first.");
+                .isEqualTo("127.0.0.1 refused: process 4711 has open files in /var/lib/etcd2; stop it" + " first.");
     }
 
     @Test
@@ -166,7 +166,7 @@ final class WalReaderTest {
                 shell.complain("cat: Input/output error\n");
                 shell.exit(0);
             });
-            assertThat(why()).contains("did not arrive whole (cat: Input/output error)");
+            assertThat(why()).contains("was not transferred completely (cat: Input/output error)");
         }
     }
 
@@ -201,7 +201,7 @@ final class WalReaderTest {
             shell.say("begun\nfile 0000000000000000-0000000000000000.wal 64000000\n\n\u001f");
             shell.breakConnection();
         });
-        assertThat(why()).contains("the connection broke while we read the log");
+        assertThat(why()).contains("the connection broke while I was reading the write-ahead log");
     }
 
     @Test
@@ -227,7 +227,7 @@ final class WalReaderTest {
                 shell.out().flush();
                 shell.exit(0);
             });
-            assertThat(why()).contains("did not arrive whole");
+            assertThat(why()).contains("was not transferred completely");
         }
     }
 

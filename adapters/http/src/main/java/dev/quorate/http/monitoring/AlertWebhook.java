@@ -79,10 +79,14 @@ final class AlertWebhook {
         }
         var leader = processHealth.leader();
         if (leader.isEmpty()) {
-            return reply(Outcome.UNAVAILABLE, "I do not lead now. Send it again, or to the bot that is ready.");
+            return reply(
+                    Outcome.UNAVAILABLE,
+                    "I am not the leading bot at the moment. Send the alerts again, or send them to the bot that is"
+                            + " ready.");
         }
         if (!rate.tryTakeToken(clock.monotonic().now()) || !tryAcquireSlot()) {
-            return reply(Outcome.LIMITED, "Too many deliveries. Send it again.").withHeader("Retry-After", "1");
+            return reply(Outcome.LIMITED, "Too many requests. Send the alerts again later.")
+                    .withHeader("Retry-After", "1");
         }
         try {
             return readAlerts(call, leader.get(), cluster);
@@ -115,11 +119,11 @@ final class AlertWebhook {
             var receipt = leader.alerts().receive(cluster, foreign);
             matchedAlerts.add(receipt.known());
             unmatchedAlerts.add(receipt.strangers());
-            var unknown = "Alerts that fit none of my clusters: " + receipt.strangers() + ".";
+            var unknown = "Alerts that match none of my clusters: " + receipt.strangers() + ".";
             return reply(Outcome.ACCEPTED, "Alerts taken: " + receipt.known() + ". " + unknown);
         } catch (AuditRecord.StoreException e) {
             LOG.warn("alerts were not stored, and their sender is asked to repeat them: {}", e.getMessage());
-            return reply(Outcome.UNAVAILABLE, "My store failed. Send it again.");
+            return reply(Outcome.UNAVAILABLE, "I could not store the alerts. Send them again.");
         }
     }
 

@@ -77,7 +77,7 @@ final class ClusterMetrics {
                         .ifPresent(to::add));
         addObservedGauge(
                 "quorate_certificate_expiry_timestamp_seconds",
-                "When the first certificate of this kind ends.",
+                "When the first certificate of this kind expires.",
                 (seen, to) -> certificates
                         .earliestExpiries(seen)
                         .forEach((kind, end) ->
@@ -120,7 +120,7 @@ final class ClusterMetrics {
     }
 
     private void addFindingMetrics() {
-        addClusterGauge("quorate_findings", "Findings that hold now.", (cluster, to) -> {
+        addClusterGauge("quorate_findings", "Current findings.", (cluster, to) -> {
             var kinds = cluster.view().findings().stream()
                     .map(one -> List.of(one.code().id(), one.severity().word()));
             to.addCounts(kinds, "code", "severity");

@@ -52,7 +52,8 @@ public final class ProcessHealth {
     public Optional<String> livenessProblem() {
         return switch (role.get()) {
             case Starting(var since) -> checkHeartbeat(since, START_TIMEOUT, "My start has taken");
-            case StandingBy(var lastTry) -> checkHeartbeat(lastTry, LIVENESS_TIMEOUT, "My try to lead has hung for");
+            case StandingBy(var lastTry) ->
+                checkHeartbeat(lastTry, LIVENESS_TIMEOUT, "My attempt to become the leading bot has hung for");
             case Leading(var leader) -> checkHeartbeat(leader.heartbeat(), LIVENESS_TIMEOUT, "My engine has hung for");
         };
     }
@@ -69,7 +70,7 @@ public final class ProcessHealth {
             case Leading(var leader) ->
                 problemUnless(
                         leader.heartbeat().succeededWithin(READINESS_TIMEOUT),
-                        "I lead, but my engine hangs or fails. See my log.");
+                        "I am the leading bot, but my engine hangs or fails. See my log.");
         };
     }
 

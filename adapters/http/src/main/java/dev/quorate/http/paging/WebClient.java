@@ -1,5 +1,6 @@
 package dev.quorate.http.paging;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
 import java.io.IOException;
@@ -52,7 +53,7 @@ public final class WebClient implements AutoCloseable {
             }
             return response;
         } catch (TimeoutException e) {
-            throw new IOException(describeServer(url) + " gives no answer within " + deadline.toSeconds() + " s", e);
+            throw new IOException(describeServer(url) + " does not answer within " + Amounts.duration(deadline), e);
         } catch (ExecutionException e) {
             throw explainFailure(url, Objects.requireNonNullElse(e.getCause(), e));
         } finally {
@@ -79,7 +80,7 @@ public final class WebClient implements AutoCloseable {
     private static String explainStatus(HttpResponse<Void> response) {
         return switch (response.statusCode()) {
             case 301, 302, 303, 307, 308 -> ", a redirect, which I do not follow";
-            case 401, 403 -> ", so it wants another login";
+            case 401, 403 -> ", so it refuses my credentials";
             case 404, 405 -> ", so the URL's path is wrong";
             default -> "";
         };
@@ -92,7 +93,7 @@ public final class WebClient implements AutoCloseable {
         if (causes.stream().anyMatch(UnresolvedAddressException.class::isInstance)) {
             what = " has no address in DNS";
         } else if (cause instanceof ConnectException) {
-            what = " takes no connection";
+            what = " does not accept connections";
         } else {
             var type = cause.getClass().getSimpleName();
             what = " fails: " + Objects.requireNonNullElse(cause.getMessage(), type);

@@ -94,7 +94,7 @@ public final class RevisionFiles implements RevisionStore {
             unwritten.remove(file);
         } catch (IOException e) {
             if (unwritten.put(file, seen) == null) {
-                LOG.warn("how far the data of {} goes is not kept in {}", cluster, folder, e);
+                LOG.warn("cannot save the newest revision of {} in {}", cluster, folder, e);
             }
         }
     }

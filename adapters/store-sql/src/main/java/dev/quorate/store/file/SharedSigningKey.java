@@ -33,7 +33,8 @@ public record SharedSigningKey(String secret, Path seen) implements SignedMarker
 
     @Override
     public String howToTrust() {
-        return "Look at who can write it. To trust it as it is, remove " + seen + " at each bot and start again";
+        return "Check who can write to the store. To trust it as it is, remove " + seen
+                + " at each bot and start again";
     }
 
     @Override

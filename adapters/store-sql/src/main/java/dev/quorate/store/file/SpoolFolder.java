@@ -44,7 +44,7 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements HostOutp
             deleteExpired(Files.getLastModifiedTime(file).toInstant());
             return SpoolFile.open(file, disk, most);
         } catch (IOException e) {
-            LOG.error("what hosts say beyond the record's share is not kept in {}", folder, e);
+            LOG.error("cannot save the host output that exceeds the audit record's limit in {}", folder, e);
             return NONE.create(run);
         }
     }

@@ -14,7 +14,7 @@ public record StoreDisk(Path directory) implements Disk {
             var store = Files.getFileStore(directory);
             return new Space(directory.toString(), store.getUsableSpace(), store.getTotalSpace());
         } catch (IOException e) {
-            throw new StoreException("The free space in " + directory + " cannot be told; look with df", e);
+            throw new StoreException("The free space in " + directory + " cannot be determined; check it with df", e);
         }
     }
 }

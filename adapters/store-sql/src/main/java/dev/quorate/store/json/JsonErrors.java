@@ -21,7 +21,7 @@ final class JsonErrors {
             case JsonMappingException value
             when !(value.getCause() instanceof JsonParseException) ->
                 "the field " + formatPath(value, noun) + " does not hold what it should";
-            default -> "it is no whole JSON";
+            default -> "it is not complete JSON";
         };
     }
 

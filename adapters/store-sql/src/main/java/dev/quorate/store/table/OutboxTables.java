@@ -145,11 +145,11 @@ public final class OutboxTables {
             }
             return notice;
         } catch (StoreException e) {
-            LOG.warn("told as one that cannot be shown", e);
+            LOG.warn("a notice cannot be read, so a placeholder is sent", e);
             return new Notice.Broken(
                     "",
-                    "I cannot show what belongs here: " + e.getMessage()
-                            + ". Whatever a run did is on record: `quorate record show RUN`.");
+                    "I cannot show this message: " + e.getMessage()
+                            + ". The audit record shows everything that a run did: `quorate record show RUN`.");
         }
     }
 
@@ -222,7 +222,7 @@ public final class OutboxTables {
             return Instant.parse(at);
         } catch (DateTimeException e) {
             throw new StoreException(
-                    describeEntry(number) + " cannot be believed: the field at does not hold a time", e);
+                    describeEntry(number) + " cannot be trusted: the field at does not hold a time", e);
         }
     }
 }

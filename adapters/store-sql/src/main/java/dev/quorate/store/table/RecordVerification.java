@@ -27,7 +27,7 @@ public sealed interface RecordVerification {
         if (before.isPresent()
                 && event.position() == before.get().position() + 1
                 && !event.previous().equals(before.get().head())) {
-            return Optional.of("does not follow from the one before it: something was taken out, put in or changed.");
+            return Optional.of("does not follow from the one before it: an event was removed, inserted or changed.");
         }
         return event.isIntact() ? Optional.empty() : Optional.of("was changed after it was written.");
     }

@@ -27,11 +27,13 @@ public record RecordVerifier(SealTable seals, RowSigner signatures, Optional<Aud
         }
         var unsealed = seals.findUnsealed();
         if (unsealed.isPresent()) {
-            return new RecordVerification.Broken(unsealed.get() + " was put in beside the record: it has no seal.");
+            return new RecordVerification.Broken(
+                    unsealed.get() + " was added outside the audit record's hash chain: it has no seal.");
         }
         var misplaced = seals.findMisplacedRun();
         if (misplaced.isPresent()) {
-            return new RecordVerification.Broken("The list of runs is not that of the record: " + misplaced.get());
+            return new RecordVerification.Broken(
+                    "The list of runs does not match the audit record: " + misplaced.get());
         }
         return witness.isPresent() && witness.get().position() > end.position()
                 ? new RecordVerification.Broken("The record ends at position " + end.position()
@@ -56,8 +58,7 @@ public record RecordVerifier(SealTable seals, RowSigner signatures, Optional<Aud
         for (var link : page) {
             if (differsFromWitness(link.checkpoint())) {
                 return Optional.of(seals.readEventAt(link.position()).describe()
-                        + " is not what the checkpoint was taken of: the record was rewritten from here or from"
-                        + " before.");
+                        + " does not match the checkpoint: the audit record was rewritten at or before this event.");
             }
             if (!link.follows(before)) {
                 return Optional.of(describeMismatch(before.position() + 1, seals.readEventAt(link.position())));

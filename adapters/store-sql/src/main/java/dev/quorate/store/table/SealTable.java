@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Jdbi;
 /// The table `seal` and every statement on it, in the SQL that SQLite and PostgreSQL share.
 public record SealTable(Jdbi database, RowSigner signatures) {
     /// Appended to the description of an event.
-    static final String FORGED_SUFFIX = " was not written by a bot: its signature does not fit";
+    static final String FORGED_SUFFIX = " was not written by a bot: its signature is not valid";
 
     private static final int PAGE_SIZE = 1_000;
 
@@ -107,7 +107,9 @@ public record SealTable(Jdbi database, RowSigner signatures) {
                     return new ForgeryScan(last, forged.map(seal -> seal.describe() + FORGED_SUFFIX + "."));
                 }
             }
-            return new ForgeryScan(last, findUnsealed(handle).map(event -> event + " was put in beside the record."));
+            return new ForgeryScan(
+                    last,
+                    findUnsealed(handle).map(event -> event + " was added outside the audit record's hash chain."));
         });
     }
 

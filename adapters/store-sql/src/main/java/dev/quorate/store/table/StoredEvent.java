@@ -50,6 +50,6 @@ public record StoredEvent(RunId run, long sequence, String at, String kind, Stri
     }
 
     private StoreException corruptException(String why) {
-        return new StoreException(EventCodec.describeEvent(run, sequence) + " cannot be believed: " + why);
+        return new StoreException(EventCodec.describeEvent(run, sequence) + " cannot be trusted: " + why);
     }
 }

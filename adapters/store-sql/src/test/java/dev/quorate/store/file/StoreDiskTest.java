@@ -32,6 +32,7 @@ final class StoreDiskTest {
     void a_directory_that_is_gone_is_named() {
         assertThatThrownBy(() -> new StoreDisk(directory.resolve("gone")).space())
                 .isInstanceOf(StoreException.class)
-                .hasMessage("The free space in " + directory.resolve("gone") + " cannot be told; look with df");
+                .hasMessage(
+                        "The free space in " + directory.resolve("gone") + " cannot be determined; check it with df");
     }
 }

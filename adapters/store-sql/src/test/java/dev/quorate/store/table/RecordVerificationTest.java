@@ -123,7 +123,7 @@ final class RecordVerificationTest {
         assertThat(verified(rewritten, Optional.of(end())))
                 .isInstanceOfSatisfying(
                         RecordVerification.Broken.class,
-                        broken -> assertThat(broken.first()).contains("is not what the checkpoint was taken of"));
+                        broken -> assertThat(broken.first()).contains("does not match the checkpoint"));
     }
 
     @Test
@@ -159,8 +159,8 @@ final class RecordVerificationTest {
         opened(changed).useHandle(handle -> handle.execute("delete from seal"));
         SqliteAuditRecord.open(changed).close();
         assertThat(verified(changed, Optional.empty()))
-                .isEqualTo(new RecordVerification.Broken(
-                        "event 1 of run " + FIRST + " was put in beside the record: it has no seal."));
+                .isEqualTo(new RecordVerification.Broken("event 1 of run " + FIRST
+                        + " was added outside the audit record's hash chain: it has no seal."));
     }
 
     private AuditCheckpoint end() {

@@ -106,7 +106,8 @@ public final class AlertText {
             return Report.of(rows);
         }
         if (topic.equals(IncidentTopic.MEMBERS) && !mayMeanPeers(alerts)) {
-            rows.add(Report.Row.text("Restart nothing. Prometheus' page /targets shows the error of each scrape."));
+            rows.add(Report.Row.text(
+                    "Do not restart etcd. The page /targets of Prometheus shows the error of each scrape."));
             return Report.of(rows);
         }
         var next = topic.equals(IncidentTopic.SPACE) ? "space" : "diagnose";
@@ -156,10 +157,10 @@ public final class AlertText {
     private static String describeObserved(IncidentTopic topic, List<FiringAlert> alerts, ClusterState seen) {
         if (topic.equals(IncidentTopic.MEMBERS) && seen.health() instanceof ClusterHealth.Clear clear) {
             var count = clear.members().size();
-            return (count == 1 ? "The only member answers me" : "All " + count + " answer me and have a leader")
+            return (count == 1 ? "The only member answers me" : "All " + count + " members answer me and have a leader")
                     + (mayMeanPeers(alerts)
-                            ? ". Either its scrape fails, or some members cannot reach each other."
-                            : ", so its scrape fails, or has old targets.");
+                            ? ". Either Prometheus cannot scrape them, or some members cannot reach each other."
+                            : ", so either Prometheus cannot scrape etcd, or its targets are out of date.");
         }
         if (topic.equals(IncidentTopic.SPACE)) {
             return describeDatabase(seen);
@@ -168,10 +169,11 @@ public final class AlertText {
             var slowest =
                     seen.answered().stream().map(view -> view.evidence().took()).max(Duration::compareTo);
             return "All members answer me, the slowest in " + Amounts.duration(slowest.orElse(Duration.ZERO))
-                    + ". I see no cause now, but it looks back further and has tighter limits.";
+                    + ". I see no cause now, but Prometheus looks at a longer period and has stricter thresholds.";
         }
         return topic.equals(IncidentTopic.CERTIFICATES)
-                ? "I see no certificate on the client ports that expires soon. It may mean another one."
+                ? "I see no certificate on the client ports that expires soon. The alert may be about another"
+                        + " certificate."
                 : "I pass it on unchecked.";
     }
 
