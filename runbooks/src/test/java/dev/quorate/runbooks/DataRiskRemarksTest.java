@@ -44,7 +44,7 @@ class DataRiskRemarksTest {
     private static List<String> risksOnFullDatabases(String version, String line) throws InterruptedException {
         try (var bot = new TestBot(new SimulatedCluster.Size(3, 0, 0), version)) {
             bot.interceptor.showVitals();
-            bot.cluster.databases().fill(300 * MIB, 600 * MIB, 400 * MIB, 2048 * MIB);
+            bot.cluster.databases().fill(300 * MIB, 100 * MIB, 400 * MIB, 2048 * MIB);
             return risksOf(bot.card("alice", line).plan());
         }
     }

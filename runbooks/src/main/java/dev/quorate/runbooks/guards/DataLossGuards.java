@@ -135,7 +135,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
         return copies.unique().stream()
                 .filter(host -> !survivor.equals(Optional.of(host)))
                 .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there, and see " + copies.rescueCommand(host) + ".")
+                        + ". Keep etcd stopped there. To save that data, ask " + copies.rescueCommand(host) + ".")
                 .toList();
     }
 

@@ -117,8 +117,8 @@ class CurePlansTest {
         var born = Optional.of(new DataTimes(Scene.AT, Optional.of(Scene.AT.minusSeconds(60))));
         return Stream.of(
                 noStart("it runs", SceneFactory.OLD.of(3), "is already running on 10.0.1.2"),
-                noStart("it is wiped", SceneFactory.OLD.dead(3, 2), "holds no data"),
-                noStart("it began anew under its old id", stop(stopped(), 2, 1), "is empty"),
+                noStart("it is wiped", SceneFactory.OLD.dead(3, 2), "holds no etcd data"),
+                noStart("it began anew under its old id", stop(stopped(), 2, 1), "with an empty data directory"),
                 noStart("it is ahead", stop(stopped(), 2, 90), "`recover cluster from 10.0.1.2`"),
                 noStart(
                         "it has another history",
@@ -144,7 +144,7 @@ class CurePlansTest {
                                         2,
                                         host -> host.times = Optional.of(
                                                 new DataTimes(Scene.AT.minusSeconds(60), Optional.of(Scene.AT)))),
-                        "was copied there"),
+                        "is a copy that somebody put there"),
                 noStart("its disk is not mounted", unmounted(stopped(), true), "`mount disk on 10.0.1.2`"),
                 noStart("its data is root's", roots(stopped()), "`fix owner on 10.0.1.2`"),
                 noStart(
@@ -155,11 +155,11 @@ class CurePlansTest {
                         "no quorum, and two would outvote the furthest",
                         stop(withoutQuorum(), 3, 90),
                         "`recover cluster from 10.0.1.3`"),
-                noStart("no quorum, and it is empty", stop(withoutQuorum(), 2, 1), "is empty"),
+                noStart("no quorum, and it is empty", stop(withoutQuorum(), 2, 1), "with an empty data directory"),
                 noStart(
                         "no quorum, and the one that runs began later",
                         withoutQuorum().host(1, host -> host.times = born),
-                        "may have begun empty"),
+                        "may have started empty"),
                 noMount("nothing is unmounted", stopped(), "Neither /etc/fstab"),
                 noMount("the device is gone", unmounted(SceneFactory.OLD.dead(3, 2), false), "no such device"),
                 noMount(

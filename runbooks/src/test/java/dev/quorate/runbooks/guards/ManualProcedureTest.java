@@ -46,7 +46,7 @@ final class ManualProcedureTest {
                 .containsSubsequence(
                         "Another tool made this snapshot",
                         "may lack data that `held.db` has",
-                        "`restore cluster from further.db` may lose less",
+                        "`restore cluster from further.db` may lose fewer writes",
                         "You can do it by hand");
     }
 

@@ -41,10 +41,10 @@ final class VersionHazardsTest {
                         Refusal.class,
                         refusal -> assertThat(refusal.text())
                                 .isEqualTo("I planned nothing for prod-eu. etcd 3.6.2 may panic at its next start"
-                                        + " once a promoted member was removed (etcd-io/etcd#20340)."
-                                        + " The cluster is healthy, so there is time to avoid this bug."
-                                        + " First install the newest 3.6 release, one member at a time."
-                                        + " Then ask again."));
+                                        + " if a member that joined as a learner has been removed"
+                                        + " (etcd-io/etcd#20340). The cluster is healthy, so there is time to"
+                                        + " avoid this bug. First install the newest 3.6 release, one member at a"
+                                        + " time. Then ask again."));
         assertThat(removing(2, running(3, "3.6.4"))).isInstanceOf(Plan.class);
     }
 
@@ -54,9 +54,9 @@ final class VersionHazardsTest {
                 .isInstanceOfSatisfying(
                         Plan.class,
                         plan -> assertThat(plan.remarks())
-                                .contains("WARNING: etcd 3.6.2 may panic at its next start once a promoted member"
-                                        + " was removed: install 3.6.4 or newer on every member before you restart"
-                                        + " one (etcd-io/etcd#20340)."));
+                                .contains("WARNING: etcd 3.6.2 may panic at its next start if a member that joined"
+                                        + " as a learner has been removed (etcd-io/etcd#20340)."
+                                        + " Install 3.6.4 or newer on every member before you restart one."));
     }
 
     @Test

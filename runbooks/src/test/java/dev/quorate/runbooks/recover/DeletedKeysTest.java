@@ -76,7 +76,7 @@ class DeletedKeysTest {
         assertThat(bot.answer("alice", "diagnose")).contains("is healthy", "--rev=42", restore());
         assertThat(bot.answer("alice", "preview restore cluster from latest"))
                 .contains("saved after the keys were deleted", restore());
-        assertThat(bot.answer("alice", "preview " + restore())).doesNotContain("may lose less");
+        assertThat(bot.answer("alice", "preview " + restore())).doesNotContain("may lose fewer writes");
     }
 
     @Test
@@ -94,7 +94,7 @@ class DeletedKeysTest {
 
         var card = (Notice.CardShown) bot.reply("alice", "free space because it is time");
 
-        assertThat(PlanText.card(card.card().request().plan())).contains("Data loss  Most keys were deleted lately");
+        assertThat(PlanText.card(card.card().request().plan())).contains("Data loss  This plan destroys deleted keys");
         assertThat(card.text()).contains("deleted after revision 42");
     }
 

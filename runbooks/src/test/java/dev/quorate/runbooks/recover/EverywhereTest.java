@@ -102,7 +102,7 @@ class EverywhereTest {
     void members_that_came_back_empty_or_old_do_not_replace_the_one_with_the_data(Where where) {
         for (var revision : new long[] {1, 99}) {
             var scene = where.outvoted(revision);
-            var both = "the healthy two hold revision " + revision + ", 10.0.1.1 has revision 298";
+            var both = "the running cluster has revision " + revision + ", while 10.0.1.1 has revision 298";
             isKept(new ReplaceMember(), "replace member 10.0.1.1", scene, both);
             isKept(new RemoveMember(), "remove member 10.0.1.1", scene, both);
             assertThat(new HealthQuestion()
@@ -151,7 +151,7 @@ class EverywhereTest {
                 .learner(4)
                 .silent(4)
                 .host(4, host -> stopped(host, 298));
-        var both = "the healthy three hold revision 1, 10.0.1.4 has revision 298";
+        var both = "the running cluster has revision 1, while 10.0.1.4 has revision 298";
         isKept(new RemoveMember(), "remove member 10.0.1.4", scene, both);
         assertThat(new HealthQuestion()
                         .answer(Optional.empty(), scene.state(), Planner.NONE)

@@ -138,8 +138,8 @@ class FurthestCopyTest {
                         "Back up /var/lib/etcd2/member on 10.0.1.1")
                 .contains("Start etcd2.service on 10.0.1.1 as a one-member cluster");
         assertThat(plan.remarks())
-                .contains("WARNING: The running members have lost data that 10.0.1.1 still has: the healthy two"
-                        + " hold revision 1, 10.0.1.1 has revision 290. I stop the running members."
+                .contains("WARNING: The running members have lost data that 10.0.1.1 still has: the running"
+                        + " cluster has revision 1, while 10.0.1.1 has revision 290. I stop the running members."
                         + " Anything that clients wrote to them since that loss will not be in the recovered"
                         + " cluster. Their data is moved aside, not deleted.");
     }
@@ -164,7 +164,7 @@ class FurthestCopyTest {
     void two_empty_members_are_not_started_together_with_the_one_that_has_the_data() {
         var plan = asking("10.0.1.1", allStoppedTwoEmpty()).plan();
         assertThat(plan.title()).isEqualTo("recover cluster prod-eu from 10.0.1.1");
-        assertThat(plan.remarks()).noneMatch(remark -> remark.contains("That loses nothing"));
+        assertThat(plan.remarks()).noneMatch(remark -> remark.contains("Nothing is lost"));
     }
 
     /// A mask ends with the next boot.
@@ -190,8 +190,8 @@ class FurthestCopyTest {
     void nobody_recovers_from_the_one_that_has_less() {
         assertThat(asking("10.0.1.2", allStoppedTwoEmpty()).refusal().text())
                 .contains(
-                        "10.0.1.1 has newer data than 10.0.1.2: revision 290, log index 299, compared with revision 1,"
-                                + " log index 8.",
+                        "10.0.1.1 has newer data than 10.0.1.2: revision 290 (Raft index 299), compared"
+                                + " with revision 1 (Raft index 8).",
                         "Ask `recover cluster from 10.0.1.1`.");
     }
 

@@ -66,8 +66,8 @@ class KeptCopiesTest {
     @Test
     void a_recovery_names_a_snapshot_that_has_more_than_the_survivor() {
         assertThat(recovery(survivorAt(100).snapshot(snapshot(900))))
-                .contains("WARNING: This plan keeps the data up to revision 100 at most, but the snapshot of 02:01 UTC"
-                        + " has revision 900. `restore cluster from before.db` may lose less.");
+                .contains("WARNING: This plan keeps no writes after revision 100, but the snapshot of 02:01 UTC"
+                        + " has revision 900. `restore cluster from before.db` may lose fewer writes.");
         assertThat(recovery(survivorAt(900).snapshot(snapshot(900)))).noneMatch(remark -> remark.contains("before.db"));
     }
 
@@ -80,7 +80,7 @@ class KeptCopiesTest {
             bot.cluster.wipeMemberData(3);
             bot.cluster.kill(1);
             assertThat(bot.answer("alice", "recover cluster from 10.0.1.1"))
-                    .containsPattern("up to revision \\d+ at most, but I saw revision \\d+ at 02:11 UTC");
+                    .containsPattern("no writes after revision \\d+, but I saw revision \\d+ at 02:11 UTC");
         }
     }
 
@@ -99,8 +99,8 @@ class KeptCopiesTest {
             bot.runs("replace member 10.0.1.2");
             assertThat(bot.outcome().text())
                     .containsPattern(
-                            "The old data of 10.0.1.2 stays in /var/lib/etcd2/member.quorate-\\w+; it goes up to"
-                                    + " revision \\d+");
+                            "The old data of 10.0.1.2 is kept as a backup in /var/lib/etcd2/member.quorate-\\w+. That"
+                                    + " backup ends at revision \\d+");
         }
     }
 

@@ -55,7 +55,7 @@ class LoginAfterRestoreTest {
     @Test
     void the_card_warns_of_another_password() throws InterruptedException {
         assertThat(card(new SnapshotLogin.Fails(SnapshotLogin.Cause.OTHER_PASSWORD, "quorate")))
-                .contains("locks me out", "another password for my user quorate");
+                .contains("locks me out", "a different password for my user quorate");
     }
 
     @Test

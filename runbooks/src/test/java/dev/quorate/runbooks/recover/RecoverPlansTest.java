@@ -44,7 +44,7 @@ class RecoverPlansTest {
                 .startsWith("Data loss  Writes that never reached 10.0.1.1 will be lost. That includes acknowledged"
                         + " writes.");
         assertThat(PlanText.card(plan))
-                .contains("Steps 8 (start 10.0.1.1 as the only member), 13 and 29 cannot be undone.");
+                .contains("Step 8 (start 10.0.1.1 as the only member) cannot be undone. After step 13 or 29, `abort`");
         assertThat(PlanPhase.of(plan))
                 .extracting(PlanPhase::title)
                 .containsExactly(
@@ -60,8 +60,9 @@ class RecoverPlansTest {
     void a_version_that_panics_on_learners_is_named_before_anything_is_stopped() {
         var scene = new SceneFactory(Flavor.ETCD2, "http", "3.4.13").loneSurvivor(3);
         assertThat(recovering("10.0.1.1", scene).remarks())
-                .anyMatch(remark -> remark.startsWith("WARNING: etcd 3.4.13 panics when it is started alone")
-                        && remark.contains("install 3.4.14 or later on 10.0.1.1 first"));
+                .anyMatch(
+                        remark -> remark.startsWith("WARNING: etcd 3.4.13 panics at a start with `--force-new-cluster`")
+                                && remark.contains("install 3.4.14 or later on 10.0.1.1 first"));
     }
 
     @Test

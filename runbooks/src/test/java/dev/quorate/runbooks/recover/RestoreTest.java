@@ -81,8 +81,9 @@ class RestoreTest {
         var plan = new RunbookCall(new RestoreCluster(), LATEST, old).plan();
         assertThat(PlanText.of(plan)).doesNotContain("--bump-revision");
         assertThat(plan.remarks())
-                .contains("/usr/bin/etcdutl 3.5.9 on 10.0.1.2 cannot let revisions jump ahead: put 3.4.27, 3.5.10 or"
-                        + " newer there and ask again, or restart every client that keeps a watch cache");
+                .contains("/usr/bin/etcdutl 3.5.9 on 10.0.1.2 cannot raise the revision during a restore: upgrade"
+                        + " etcd to 3.4.27, 3.5.10 or newer and ask again, or restart every client that keeps a"
+                        + " watch cache.");
         var renewed = lost(SceneFactory.OLD);
         for (var number = 1; number <= 3; number++) {
             renewed = renewed.host(number, host -> says(host, "3.4.27"));
@@ -183,8 +184,8 @@ class RestoreTest {
                         "All writes since the snapshot",
                         "was at revision 5000",
                         "has revision 40",
-                        "I stop the members that serve now",
-                        "Nothing can be written from step");
+                        "This plan stops the members that are serving clients now",
+                        "Clients cannot write from step");
         assertThat(plan.remarks())
                 .anyMatch(remark -> remark.startsWith("I raise the revision of the restored cluster to 1000005000"));
     }

@@ -106,7 +106,7 @@ class RunningRestoreTest {
 
         var end = restores(RESTORE).text();
 
-        assertThat(end).startsWith("done: ").contains("3 of 3 members", "goes up to revision " + acknowledged);
+        assertThat(end).startsWith("done: ").contains("3 of 3 members", "ends at revision " + acknowledged);
         assertThat(id()).isNotEqualTo(old);
         assertThat(serving(1).orElseThrow().revision()).isGreaterThan(acknowledged + 999_999_000);
         assertThat(bot.cluster.listSnapshots()).extracting(Snapshot::revision).containsExactly(44L, 41L);
@@ -200,7 +200,7 @@ class RunningRestoreTest {
         var _ = bot.cluster.call(
                 new EtcdCall.Remove(third.status().memberId()), Scene.client(1), Duration.ofSeconds(1));
 
-        assertThat(bot.answer("alice", "diagnose")).contains("2 of 2 members").doesNotContain("A plan of mine");
+        assertThat(bot.answer("alice", "diagnose")).contains("2 of 2 members").doesNotContain("an earlier plan");
     }
 
     @Test
@@ -242,7 +242,7 @@ class RunningRestoreTest {
         assertThat(bot.cluster.listSnapshots()).hasSize(2);
         assertThat(bot.answer("alice", "preview " + RESTORE))
                 .contains("from " + bot.cluster.listSnapshots().getLast().fileName(), "right before a restore")
-                .doesNotContain("may lose less");
+                .doesNotContain("may lose fewer writes");
     }
 
     @Test

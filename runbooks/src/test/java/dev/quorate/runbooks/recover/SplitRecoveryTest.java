@@ -51,7 +51,7 @@ final class SplitRecoveryTest {
         assertThat(machines.served()).hasSize(1);
         assertThat(machines.served().getFirst()).contains(before.get(host + " member"));
         before.values().forEach(old -> assertThat(machines.disks().values()).contains(old));
-        assertThat(bot.answer("bob", "health")).contains("is healthy", "3 voters hold the same data");
+        assertThat(bot.answer("bob", "health")).contains("is healthy", "3 members hold the same data");
     }
 
     @Test
@@ -146,7 +146,8 @@ final class SplitRecoveryTest {
         var told = bot.told();
         bot.says("bob", "abort");
 
-        assertThat(bot.outcomeAfter(told).text()).startsWith("aborted: The backup is restored.");
+        assertThat(bot.outcomeAfter(told).text())
+                .startsWith("aborted: The member's data was restored from its backup.");
         assertThat(machines.served()).containsExactlyInAnyOrderElementsOf(before);
     }
 

@@ -38,8 +38,8 @@ class EngineTest {
             bot.says("bob", "approve " + first);
             bot.awaits(RunState.STOPPED);
             assertThat(bot.refusal("bob", "approve " + second))
-                    .contains("(plan " + first + ", stopped) holds the cluster. I allow one run at a time.");
-            assertThat(bot.refusal("alice", ASK)).contains("holds the cluster");
+                    .contains("Plan " + first + " has not ended yet (stopped), and only one plan can run");
+            assertThat(bot.refusal("alice", ASK)).contains("has not ended yet");
             assertThat(bot.kinds()).isEqualTo("Fence");
         }
     }
@@ -53,7 +53,7 @@ class EngineTest {
             assertThat(bot.answer("bob", "status")).contains(plan, "waiting");
             bot.clock.advance(Duration.ofMinutes(15));
             bot.tick();
-            assertThat(bot.awaits(RunState.EXPIRED).text()).startsWith("expired: Nobody decided until ");
+            assertThat(bot.awaits(RunState.EXPIRED).text()).startsWith("expired: Nobody voted before ");
             assertThat(bot.refusal("bob", "approve " + plan)).contains("is over: expired");
             nothingWasDone(bot);
         }
@@ -110,7 +110,8 @@ class EngineTest {
             assertThat(bot.refusal("bob", "withdraw " + plan))
                     .contains("Only alice asked for it.", "deny " + plan + " because");
             bot.says("alice", "withdraw " + plan);
-            assertThat(bot.awaits(RunState.DENIED).text()).isEqualTo("withdrawn: alice withdrew the plan.");
+            assertThat(bot.awaits(RunState.DENIED).text())
+                    .isEqualTo("withdrawn: alice canceled the request. Nothing was changed.");
             assertThat(bot.answer("bob", "status")).isEqualTo("Nothing is open in this room.");
             nothingWasDone(bot);
         }
@@ -123,7 +124,7 @@ class EngineTest {
             assertThat(bot.refusal("bob", "deny " + plan)).contains("A denial needs a reason.");
             bot.says("bob", "deny " + plan + " because the disk is being swapped");
             assertThat(bot.awaits(RunState.DENIED).text())
-                    .isEqualTo("denied: bob denied it: the disk is being swapped.");
+                    .isEqualTo("denied: bob voted against the plan: the disk is being swapped.");
             assertThat(bot.refusal("bob", "approve " + plan)).contains("is over: denied");
             nothingWasDone(bot);
         }
@@ -161,7 +162,7 @@ class EngineTest {
     @Test
     void whoami_tells_the_person_and_what_they_may() throws InterruptedException {
         try (var bot = new TestBot(3)) {
-            assertThat(bot.answer("bob", "whoami")).isEqualTo("unix:bob is bob, of etcd-oncall");
+            assertThat(bot.answer("bob", "whoami")).isEqualTo("unix:bob is bob, a member of etcd-oncall");
             assertThat(bot.answer("dave", "whoami"))
                     .isEqualTo("unix:dave is dave, in no group. You can ask for plans, but not approve them.");
             assertThat(bot.answer("eve", "whoami")).contains("I do not know who unix:eve is");

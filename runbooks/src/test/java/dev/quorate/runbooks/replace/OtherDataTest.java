@@ -19,9 +19,9 @@ class OtherDataTest {
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
                     .contains(
-                            "step 15 failed: 10.0.1.3 holds different data from the majority: ",
-                            "End this run with `abort`. Give it the data of the majority. Its own is set aside. Ask"
-                                    + " `replace member 10.0.1.3`.",
+                            ") failed: 10.0.1.3 holds different data from the majority: ",
+                            "End this run with `abort`. Replace 10.0.1.3, so that it gets the data of the majority."
+                                    + " Its own data is kept as a backup. Ask `replace member 10.0.1.3`.",
                             "`abort` ends the run and leaves everything as it is.");
         }
     }
@@ -37,7 +37,7 @@ class OtherDataTest {
             var acts = bot.cluster.acts();
             bot.says("bob", "abort");
             assertThat(bot.awaits(RunState.FAILED, RunState.DONE).text())
-                    .contains("aborted: All changes of this plan are done and stay");
+                    .contains("aborted: All changes of this plan stay in effect");
             assertThat(bot.cluster.acts()).isEqualTo(acts);
             assertThat(bot.cluster.members()).hasSize(3);
         }
@@ -63,7 +63,7 @@ class OtherDataTest {
             bot.says("bob", "approve " + bot.plan("replace member " + odd(bot) + " because its data differs"));
             assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON).text()).startsWith("done:");
             assertThat(bot.kinds()).startsWith("RemoveMember Fence SetAside AddLearner");
-            assertThat(bot.answer("alice", "health")).contains("3 voters hold the same data at revision");
+            assertThat(bot.answer("alice", "health")).contains("3 members hold the same data at revision");
         }
     }
 
@@ -78,7 +78,7 @@ class OtherDataTest {
             assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON).text()).startsWith("done:");
             assertThat(bot.kinds()).startsWith("MoveLeader RemoveMember None Fence SetAside AddLearner");
             assertThat(bot.answer("alice", "health"))
-                    .contains("is healthy: ", "3 voters hold the same data")
+                    .contains("is healthy: ", "3 members hold the same data")
                     .doesNotContain("CORRUPT");
         }
     }
@@ -145,7 +145,7 @@ class OtherDataTest {
             bot.cluster.corrupt(3);
             assertThat(bot.refusal("alice", "move member 10.0.1.1 to 10.0.1.4"))
                     .contains(
-                            "Healthy members hold different data: the voters hold different data and no majority"
+                            "Healthy members hold different data: the members hold different data and no majority"
                                     + " agrees",
                             "Do not remove or replace any member yet");
             assertThat(bot.refusal("alice", "remove member 10.0.1.1")).contains("Healthy members hold different data");
@@ -167,7 +167,7 @@ class OtherDataTest {
         try (var bot = new TestBot(2)) {
             bot.interceptor.before("Save", () -> bot.cluster.corrupt(2));
             bot.runs("remove member 10.0.1.2");
-            assertThat(bot.outcome().text()).contains("the voters hold different data");
+            assertThat(bot.outcome().text()).contains("the members hold different data");
             assertThat(bot.kinds()).doesNotContain("RemoveMember");
         }
     }

@@ -219,7 +219,7 @@ class StopAndDriftTest {
             assertThat(bot.awaits(RunState.NEEDS_PERSON).text())
                     .contains("The cluster changed after the plan was made", "Another `abort` ends the run");
             bot.says("bob", "abort");
-            assertThat(bot.awaits(RunState.FAILED, RunState.VOID).text()).contains("Not undone: step 2");
+            assertThat(bot.awaits(RunState.FAILED, RunState.VOID).text()).contains("I did not undo step 2");
             assertThat(acts(bot)).isEqualTo("Fence");
             assertThat(bot.answer("bob", "status")).contains("Nothing is open");
         }
@@ -267,7 +267,8 @@ class StopAndDriftTest {
             bot.awaits(RunState.STOPPED);
             assertThat(bot.refusal("bob", "retry"))
                     .contains("The run is stopped, so `retry` does not apply.", "Say `resume` or `abort`.");
-            assertThat(bot.refusal("dave", "abort")).contains("dave neither asked for this run nor may approve it.");
+            assertThat(bot.refusal("dave", "abort"))
+                    .contains("dave did not ask for this run, and is not one of its approvers.");
         }
     }
 }

@@ -19,7 +19,7 @@ class TwoCameBackTest {
                             "revision was 41 at ",
                             " and is 1 now",
                             "10.0.1.1 has data that the cluster lacks.",
-                            "the healthy two hold revision 1, 10.0.1.1 has revision 41",
+                            "the running cluster has revision 1, while 10.0.1.1 has revision 41",
                             "Keep etcd stopped on 10.0.1.1",
                             "\n  recover cluster from 10.0.1.1\n");
         }
@@ -30,7 +30,7 @@ class TwoCameBackTest {
         try (var bot = new TestBot(3)) {
             bot.cluster.comeBackAt(20, List.of(2, 3));
             assertThat(bot.refusal("alice", "replace member 10.0.1.1 because it does not come back"))
-                    .contains("the healthy two hold revision 20, 10.0.1.1 has revision 41");
+                    .contains("the running cluster has revision 20, while 10.0.1.1 has revision 41");
         }
     }
 
@@ -45,7 +45,7 @@ class TwoCameBackTest {
             bot.interceptor.before("Fence", () -> bot.cluster.comeBackAt(20, List.of(2, 3)));
             bot.says("bob", "approve " + plan);
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
-                    .contains("the healthy two hold revision 20, 10.0.1.1 has revision 4");
+                    .contains("the running cluster has revision 20, while 10.0.1.1 has revision 4");
             assertThat(bot.cluster.members()).hasSize(3);
         }
     }
@@ -68,8 +68,8 @@ class TwoCameBackTest {
             bot.says("bob", "abort");
             assertThat(bot.awaits(RunState.FAILED).text())
                     .contains(
-                            "10.0.1.1 has data that the cluster lacks: the healthy two hold revision 20, 10.0.1.1 has"
-                                    + " revision 41",
+                            "10.0.1.1 has data that the cluster lacks: the running cluster has revision 20, while"
+                                    + " 10.0.1.1 has revision 41",
                             "Keep etcd stopped there, and ask `recover cluster from 10.0.1.1`.");
             assertThat(bot.kinds()).isEqualTo("Fence UnmaskAndReload");
         }

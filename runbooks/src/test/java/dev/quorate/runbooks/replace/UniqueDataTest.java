@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 /// must never lose the third member's data.
 class UniqueDataTest {
     private static final String WHY =
-            "10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1, 10.0.1.1 has"
+            "10.0.1.1 has data that the cluster lacks: the running cluster has revision 1, while 10.0.1.1 has"
                     + " revision 298 (last written 01:32 UTC).";
     private static final String INSTEAD =
-            "Do not start etcd there, and run `systemctl stop etcd2.service` there so that systemd stops restarting"
-                    + " it. A recovery brings its data back. Ask me:\n"
-                    + "`recover cluster from 10.0.1.1`\n"
-                    + "To discard that data instead, move /var/lib/etcd2/member away yourself and ask again.";
+            "Do not start etcd there, and run `systemctl stop etcd2.service` there so that systemd stops"
+                    + " restarting it. A recovery rebuilds the cluster from that data."
+                    + " Ask me:\n`recover cluster from 10.0.1.1`\nTo discard that data instead, move"
+                    + " /var/lib/etcd2/member away yourself and ask again.";
 
     private static Scene twoCameBackEmpty() {
         return Scene.of(3)
@@ -63,8 +63,9 @@ class UniqueDataTest {
         assertThat(new RunbookCall(new AddMember(), "add member node4 at 10.0.1.4", scene)
                         .refusal()
                         .why())
-                .isEqualTo("10.0.1.4 has data that the cluster lacks: the healthy three hold revision 1, 10.0.1.4 has"
-                        + " revision 298 (last written 01:32 UTC).");
+                .isEqualTo(
+                        "10.0.1.4 has data that the cluster lacks: the running cluster has revision 1, while 10.0.1.4"
+                                + " has revision 298 (last written 01:32 UTC).");
     }
 
     @Test
@@ -78,9 +79,9 @@ class UniqueDataTest {
         assertThat(new RunbookCall(new RemoveMember(), "remove member 10.0.1.4", scene.learner(4))
                         .plan()
                         .remarks())
-                .contains("WARNING: 10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1,"
-                        + " 10.0.1.1 has revision 298 (last written 01:32 UTC)."
-                        + " Keep etcd stopped there, and see `recover cluster from 10.0.1.1`.");
+                .contains("WARNING: 10.0.1.1 has data that the cluster lacks: the running cluster has revision 1,"
+                        + " while 10.0.1.1 has revision 298 (last written 01:32 UTC). Keep etcd stopped there."
+                        + " To save that data, ask `recover cluster from 10.0.1.1`.");
     }
 
     @Test
@@ -94,8 +95,9 @@ class UniqueDataTest {
         assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
                         .plan()
                         .remarks())
-                .contains("The log on 10.0.1.2 is intact and the cluster has all of it. If etcd was only stopped,"
-                        + " `systemctl restart etcd2.service` on that host may be enough, and loses no data.");
+                .contains("The write-ahead log on 10.0.1.2 is intact, and the cluster has all of its writes."
+                        + " If etcd was only stopped, `systemctl restart etcd2.service` on that host may be"
+                        + " enough, and loses no data.");
     }
 
     @Test
@@ -161,9 +163,9 @@ class UniqueDataTest {
                 new RunbookCall(new RemoveMember(), "remove member 10.0.1.1", scene))) {
             assertThat(asking.refusal().text())
                     .contains(
-                            "I cannot tell whether the cluster has all of this member's data: the healthy two hold"
-                                + " revision 700, 10.0.1.1 has revision 298 (last written 01:32 UTC). The cluster has"
-                                + " compacted that revision",
+                            "I cannot tell whether the cluster has all of this member's data: the running cluster has"
+                                    + " revision 700, while 10.0.1.1 has revision 298 (last written 01:32 UTC). The"
+                                    + " cluster has compacted that revision",
                             "`mv -nT /var/lib/etcd2/member /var/lib/etcd2/member.old`, which deletes nothing");
         }
     }

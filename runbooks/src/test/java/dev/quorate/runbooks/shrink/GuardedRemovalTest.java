@@ -33,8 +33,9 @@ class GuardedRemovalTest {
                 .isInstanceOfSatisfying(
                         Refusal.class,
                         refusal -> assertThat(refusal.why())
-                                .isEqualTo("That would remove a healthy voter while another one is down: 4 of 5 voters"
-                                        + " are healthy."));
+                                .isEqualTo(
+                                        "That would remove a healthy member while another one is down: 4 of 5 members"
+                                                + " are up."));
     }
 
     @Test

@@ -40,12 +40,12 @@ class ShrinkRefusalsTest {
                         "a healthy one while another is down",
                         "10.0.1.3",
                         SceneFactory.OLD.of(5).silent(2),
-                        "That would remove a healthy voter"),
+                        "That would remove a healthy member"),
                 no(
                         "a leader while another is down",
                         "10.0.1.1",
                         SceneFactory.OLD.of(5).silent(2),
-                        "That would remove a healthy voter"),
+                        "That would remove a healthy member"),
                 no(
                         "one that nobody asked",
                         "10.0.1.5",
