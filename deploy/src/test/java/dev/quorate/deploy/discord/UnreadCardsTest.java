@@ -49,7 +49,7 @@ final class UnreadCardsTest {
         discord.stage().deleteMessage(plan.channel(), plan.card());
         approves(plan);
         Await.until("a refusal", () -> has(plan, RunEvent.VoteRefused.class));
-        assertThat(trial.scene().events(plan).getLast().toString()).contains("it is gone");
+        assertThat(trial.scene().events(plan).getLast().toString()).contains("the message was deleted");
         assertThat(trial.scene().acts()).isEmpty();
 
         Await.until(

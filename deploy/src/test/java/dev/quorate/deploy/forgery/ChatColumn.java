@@ -110,7 +110,7 @@ final class ChatColumn {
                 gap();
             } else {
                 y += 3;
-                wrapped(line, 15, theme.ink);
+                wrapped(line, 14, theme.ink);
             }
         });
     }
@@ -152,7 +152,7 @@ final class ChatColumn {
 
     /// `style` is `primary`, `danger` or empty.
     void button(String label, String style, boolean beginsRow) {
-        var wide = (int) (width(label, 14) * BOLD_FACTOR) + 14;
+        var wide = (int) (width(label, 14) * BOLD_FACTOR) + 18;
         if (beginsRow || buttonsEnd + wide > LEFT + room) {
             buttonsEnd = LEFT;
             y += 42;
@@ -212,7 +212,16 @@ final class ChatColumn {
                 + (styles.contains(CODE)
                         ? " fill='" + theme.code + "'"
                         : styles.contains(MENTION) ? " fill='" + theme.mention + "'" : "");
-        return style.isEmpty() || text.isEmpty() ? escaped(text) : "<tspan" + style + ">" + escaped(text) + "</tspan>";
+        var drawn = withPlainSymbols(escaped(text));
+        return style.isEmpty() || text.isEmpty() ? drawn : "<tspan" + style + ">" + drawn + "</tspan>";
+    }
+
+    /// A card's symbols must show where no font has emoji.
+    private static String withPlainSymbols(String text) {
+        return text.replace("🟢", "<tspan fill='#2eb67d' font-size='19'>●</tspan>")
+                .replace("🔴", "<tspan fill='#e01e5a' font-size='19'>●</tspan>")
+                .replace("🟡", "<tspan fill='#ecb22e' font-size='19'>●</tspan>")
+                .replace("✅", "<tspan fill='#2eb67d'>✓</tspan>");
     }
 
     private void row(String row, int size, String color) {

@@ -73,7 +73,7 @@ public final class ThreadPicture {
                 if (name.endsWith(".png")) {
                     column().picture(files.apply(file.path("id").asText()));
                 } else {
-                    column().text("📄 " + ChatColumn.MENTION + name);
+                    column().text("File: " + ChatColumn.MENTION + name);
                 }
                 lines++;
             }
