@@ -101,7 +101,7 @@ class SimplerRemediesTest {
                 unmounted(
                         "a disk that is gone",
                         new Symptoms.AbsentMount("UUID=1234-ab", "/var/lib/etcd2", "", false),
-                        "lost for good"),
+                        "permanently lost"),
                 replacing(
                         "a majority beside its disks",
                         dead().host(1, SimplerRemediesTest::unmounted).host(3, SimplerRemediesTest::unmounted),
@@ -187,7 +187,7 @@ class SimplerRemediesTest {
                         "a port that is taken",
                         "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\"listen tcp 10.0.1.2:2380: bind:"
                                 + " address already in use\"}",
-                        "another process listens at port 2380"),
+                        "another process listens on port 2380"),
                 says(
                         "an address that the host has lost",
                         "listen tcp 10.0.1.2:2380: bind: cannot assign requested address",
