@@ -56,7 +56,8 @@ final class ReplaceMemberLabTest {
             Lab.killSecond();
             anyOfItsNamesLeadsToTheSamePlan(bot);
             var asked = bot.says("alice", "replace member node2 because it was killed", "--no-wait");
-            assertThat(asked.only("plan").path("remarks").toString()).contains("The log on 10.0.1.2 is intact");
+            assertThat(asked.only("plan").path("remarks").toString())
+                    .contains("The write-ahead log on 10.0.1.2 is intact");
             var ended =
                     bot.says("bob", "approve " + asked.only("plan").path("plan").asText());
             assertThat(ended.code()).as("%s", ended).isZero();

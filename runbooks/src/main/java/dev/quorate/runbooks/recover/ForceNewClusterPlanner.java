@@ -138,9 +138,8 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             steps.add(
                     voters > joining.size()
                             ? compared
-                            : compared.sealing("from this step on, `abort` keeps "
-                                    + joiningHost.place().address()
-                                    + " in the cluster, so that no copy of the data is given up"));
+                            : compared.sealing(joiningHost.place().address()
+                                    + " has rejoined by then, and removing it would leave fewer copies of the data"));
         }
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + chosenHost(),

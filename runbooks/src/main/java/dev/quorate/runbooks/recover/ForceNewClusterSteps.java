@@ -114,8 +114,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
                                 place(), forced, cluster.peerUrl(place()), soleMemberCheck(), Risk.DISASTER)
                         : HostSteps.removeOverride(place(), forced, soleMemberCheck(), Risk.CHANGING));
         steps.add(steps.removeLast()
-                .sealing("from this step on, `abort` keeps the recovered cluster, because the backup of " + address()
-                        + " lacks the writes made since then"));
+                .sealing("clients may have written to " + address() + " by then, and its backup lacks those writes"));
         if (needsSnapshot(cluster, chosen) && !pod) {
             steps.addAll(HostSteps.restartWithCurrentSettings(place(), soleMemberCheck()));
         }

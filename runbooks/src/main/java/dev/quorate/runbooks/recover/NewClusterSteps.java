@@ -207,8 +207,7 @@ record NewClusterSteps(
         places.subList(0, majority).forEach(place -> steps.addAll(enableAndStart(place, genesis)));
         steps.add(
                 VerifySteps.waitUntil(ask, "Verify that a majority of the members answers", answersCheck(majority), 120)
-                        .sealing("from this step on, clients write to the restored cluster, so `abort` does not bring"
-                                + " back the old data"));
+                        .sealing("clients may have written to the restored cluster by then"));
         places.subList(majority, places.size())
                 .forEach(place -> enableAndStart(place, genesis).forEach(step -> steps.add(step.forGood())));
         return steps;

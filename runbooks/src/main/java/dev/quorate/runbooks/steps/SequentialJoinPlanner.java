@@ -36,8 +36,7 @@ public record SequentialJoinPlanner(PlanContext first, List<Address> hosts) {
             steps.addAll(joining.cleanUpSteps());
             if (!joining.equals(joinings.getLast())) {
                 steps.add(steps.removeLast()
-                        .sealing("from this step on, `abort` keeps the new member "
-                                + joining.place().address() + " in the cluster"));
+                        .sealing(joining.place().address() + " has finished joining by then, and stays a member"));
             }
         }
         return steps;

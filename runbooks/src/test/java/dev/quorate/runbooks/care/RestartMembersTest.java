@@ -268,7 +268,7 @@ class RestartMembersTest {
 
         install("3.5.16", 1);
         assertThat(plan("restart member 10.0.1.1").remarks())
-                .anyMatch(words -> words.contains("goes back from 3.6.17"));
+                .anyMatch(words -> words.contains("downgrades from 3.6.17"));
         install("3.6.17", 2);
         assertThat(plan("restart member 10.0.1.2").risk()).isEqualTo(Risk.DESTRUCTIVE);
     }

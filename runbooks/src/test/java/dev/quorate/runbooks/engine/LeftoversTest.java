@@ -66,7 +66,9 @@ class LeftoversTest {
             assertThat(run(bot, ADD))
                     .startsWith("done: clean up after an unfinished plan on 10.0.1.2")
                     .contains("say `ask again ");
-            assertThat(run(bot, ADD)).startsWith("done: add member").contains("The old data of 10.0.1.2 stays in");
+            assertThat(run(bot, ADD))
+                    .startsWith("done: add member")
+                    .contains("The old data of 10.0.1.2 is kept as a backup in");
         }
     }
 

@@ -29,7 +29,7 @@ class AddMembersTest {
             var told = bot.told();
             bot.says("bob", "abort");
 
-            assertThat(bot.outcomeAfter(told).text()).contains("the new member on 10.0.1.4 stays");
+            assertThat(bot.outcomeAfter(told).text()).contains("10.0.1.4 has finished joining by then, and stays");
             assertThat(bot.answer("alice", "health")).contains("4 of 4 members");
         }
     }

@@ -45,7 +45,7 @@ final class ManualProcedureTest {
         assertThat(said(new RestoreCluster(), "restore cluster from a.db", lost))
                 .containsSubsequence(
                         "Another tool made this snapshot",
-                        "may lack data that `held.db` has",
+                        "may lack data that is in the older snapshot `held.db`",
                         "`restore cluster from further.db` may lose fewer writes",
                         "You can do it by hand");
     }

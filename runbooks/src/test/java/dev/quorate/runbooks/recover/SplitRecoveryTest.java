@@ -131,7 +131,7 @@ final class SplitRecoveryTest {
         var told = bot.told();
         bot.says("bob", "abort");
 
-        assertThat(bot.outcomeAfter(told).text()).isEqualTo("aborted: All changes were undone.");
+        assertThat(bot.outcomeAfter(told).text()).matches("aborted: All changes were undone\\. [^.]+\\.");
         assertThat(machines.served()).hasSize(clusters).containsExactlyInAnyOrderElementsOf(before);
     }
 

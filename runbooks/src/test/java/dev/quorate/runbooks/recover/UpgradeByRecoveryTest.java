@@ -47,7 +47,7 @@ final class UpgradeByRecoveryTest {
     void the_card_for_a_stopped_cluster_announces_the_upgrade() throws InterruptedException {
         try (var bot = withSnapshot()) {
             List.of(1, 2, 3).forEach(bot.cluster::kill);
-            assertThat(bot.answer("bob", "preview " + RESTORE)).doesNotContain("upgrade");
+            assertThat(bot.answer("bob", "preview " + RESTORE)).doesNotContain("an upgrade");
             installNewer(bot);
 
             assertThat(bot.answer("bob", "preview " + RESTORE)).contains("This plan ends an upgrade");

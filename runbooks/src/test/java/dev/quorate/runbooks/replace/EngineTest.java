@@ -108,7 +108,7 @@ class EngineTest {
         try (var bot = broken(3)) {
             var plan = bot.plan(ASK);
             assertThat(bot.refusal("bob", "withdraw " + plan))
-                    .contains("Only alice asked for it.", "deny " + plan + " because");
+                    .contains("Only alice, who asked for the plan, can withdraw it.", "deny " + plan + " because");
             bot.says("alice", "withdraw " + plan);
             assertThat(bot.awaits(RunState.DENIED).text())
                     .isEqualTo("withdrawn: alice canceled the request. Nothing was changed.");

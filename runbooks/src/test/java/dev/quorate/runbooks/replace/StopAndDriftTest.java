@@ -25,10 +25,10 @@ class StopAndDriftTest {
             bot.interceptor.before("Remove", () -> bot.stops("bob"));
             bot.says("bob", "approve " + bot.plan(ASK));
             assertThat(bot.awaits(AT_REST).text())
-                    .startsWith("stopped: Steps 1 to 3 of")
+                    .startsWith("stopped: I have completed 3 of")
                     .contains(
-                            "Step 3 cannot be undone: a removed member can only rejoin as a new one.",
-                            "Say `resume` or `abort`.");
+                            "Step 3 cannot be undone: a removed member can only rejoin as a new member.",
+                            "Say `resume` to continue, or `abort` to end the run.");
             assertThat(acts(bot)).isEqualTo("Fence RemoveMember");
             bot.says("bob", "resume");
             bot.awaits(RunState.DONE);
@@ -41,7 +41,7 @@ class StopAndDriftTest {
     private static void isGivenUp(TestBot bot) throws InterruptedException {
         bot.interceptor.before("Fence", () -> bot.stops("alice"));
         bot.says("bob", "approve " + bot.plan(ASK));
-        assertThat(bot.awaits(AT_REST).text()).startsWith("stopped: Steps 1 to 2 of");
+        assertThat(bot.awaits(AT_REST).text()).startsWith("stopped: I have completed 2 of");
         var told = bot.told();
         bot.says("bob", "abort");
         assertThat(bot.awaitsAfter(told, AT_REST).text()).contains("All changes were undone.");
@@ -145,7 +145,7 @@ class StopAndDriftTest {
             var plan = bot.plan(ASK);
             bot.cluster.kill(3);
             bot.says("bob", "approve " + plan);
-            assertThat(bot.awaits(AT_REST).text()).startsWith("void:").contains("was healthy and is now down");
+            assertThat(bot.awaits(AT_REST).text()).startsWith("void:").contains("was running and is now down");
             assertThat(bot.cluster.acts()).isEmpty();
         }
     }
