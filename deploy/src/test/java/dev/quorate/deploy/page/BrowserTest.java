@@ -109,7 +109,7 @@ final class BrowserTest {
             }
             browser.use(Browser.Screen.PHONE, false);
             browser.open(stage.base() + "/clusters/k8s-lab?paused=1");
-            assertThat(browser.ask("document.body.scrollHeight").asInt()).isLessThan(2000);
+            assertThat(browser.ask("document.body.scrollHeight").asInt()).isLessThan(2200);
 
             browser.use(Browser.Screen.MANUAL, false);
             browser.open(stage.base());

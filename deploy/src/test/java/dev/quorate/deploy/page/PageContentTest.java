@@ -194,7 +194,7 @@ final class PageContentTest {
         var advice = "<code>replace member 10.0.1.2 on prod";
         var other = stage.ask("prod", "save snapshot", "of a test");
         assertThat(alice.get("/").body())
-                .containsSubsequence("<code>approve ", "not the step that I recommend", advice);
+                .containsSubsequence("Review the plan", "not the step that I recommend", advice);
         stage.decide("bob", other, "deny %s because no");
         stage.await(other, RunState.DENIED);
 
@@ -202,13 +202,15 @@ final class PageContentTest {
         for (var path : List.of("/", "/clusters/prod", "/runs/" + run)) {
             assertThat(alice.get(path).body())
                     .as(path)
-                    .contains(
-                            "<code>approve " + stage.progress(run).digest().brief(),
-                            "<p>bob (group etcd-oncall) can approve it until 03:19")
+                    .contains("/runs/" + run, "bob (group etcd-oncall) can approve it until 03:19")
                     .doesNotContain(advice);
         }
         assertThat(alice.get("/runs/" + run).body())
-                .contains("member remove", "systemctl stop", "shown only in the chat")
+                .contains(
+                        "<code>approve " + stage.progress(run).digest().brief(),
+                        "member remove",
+                        "systemctl stop",
+                        "shown only in the chat")
                 .doesNotContain("ETCD_INITIAL_CLUSTER", "[Service]");
 
         stage.held("prod").holdAfterFirstChange();
@@ -216,7 +218,54 @@ final class PageContentTest {
         stage.await(run, RunState.RUNNING);
         assertThat(alice.get("/clusters/prod").body())
                 .contains("Follow the run")
-                .doesNotContain(advice, "<code>approve ");
+                .doesNotContain(advice, "Review the plan");
+
+        stage.decide("bob", run, "stop %s");
+        stage.await(() -> stage.progress(run).stopAsked());
+        stage.held("prod").release();
+        stage.await(run, RunState.STOPPED);
+        assertThat(alice.get("/clusters/prod").body())
+                .contains("is not finished", "Open the run")
+                .doesNotContain(advice);
+    }
+
+    @Test
+    void a_warning_about_the_next_step_is_not_folded_away() {
+        stage.cluster("prod").wipeMemberData(2);
+        var view = stage.look("prod");
+        var finding = view.advice().first().orElseThrow().meaning("Copy the disk first.");
+        stage.show(new ClusterStatus(
+                view.inventory(),
+                true,
+                view.seen(),
+                view.headline(),
+                new Advice(List.of(finding), Optional.of(finding)),
+                Past.NONE,
+                Optional.empty()));
+
+        assertThat(alice.get("/").body())
+                .containsSubsequence("Next step", "Copy the disk first.", "<code>replace member");
+    }
+
+    @Test
+    void a_disasters_approval_names_the_cluster() {
+        stage.cluster("prod").wipeMemberData(2);
+        stage.cluster("prod").wipeMemberData(3);
+        var run = stage.ask("prod", "recover cluster from 10.0.1.1", "two disks failed");
+
+        assertThat(alice.get("/runs/" + run).body())
+                .contains("<code>approve " + stage.progress(run).digest().brief() + " on prod</code>", "<dt>Risk</dt>");
+    }
+
+    @Test
+    void the_verdict_is_shown_while_the_store_is_down() {
+        stage.cluster("prod").kill(2);
+        var view = stage.look("prod");
+        stage.cutOffStore();
+
+        assertThat(alice.get("/").body()).contains(view.headline());
+        assertThat(alice.get("/clusters/prod").body()).contains(view.headline(), "I cannot read my audit record");
+        assertThat(alice.get("/record").statusCode()).isEqualTo(503);
     }
 
     @Test

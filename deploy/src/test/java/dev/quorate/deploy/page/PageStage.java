@@ -20,6 +20,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
+import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.redaction.Redactor;
@@ -48,6 +49,7 @@ import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.stage.TestBot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -85,6 +87,7 @@ final class PageStage implements WatchStatus, AutoCloseable {
     private final HttpListener listener;
     private volatile Routes routes = Routes.NONE;
     private volatile SignInLinks signInLinks = (_, _) -> "";
+    private AuditRecord auditRecord = store.auditRecord();
     volatile Duration lag = Duration.ZERO;
 
     /// Each cluster has three members, and is bound to the room given here.
@@ -134,10 +137,19 @@ final class PageStage implements WatchStatus, AutoCloseable {
         redaction.addSecrets(List.of(SECRET));
         var site = new WebSite(
                 new WebSite.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
-                new WebSite.Sources(this, store.auditRecord(), new PageRunTexts(store), redaction, clock),
+                new WebSite.Sources(this, auditRecord, new PageRunTexts(store), redaction, clock),
                 sessions);
         signInLinks = site.signInLinks();
         routes = site.routes();
+    }
+
+    /// From now on the page cannot read the runs.
+    void cutOffStore() {
+        auditRecord = (AuditRecord)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {AuditRecord.class}, (_, _, _) -> {
+                    throw new AuditRecord.StoreException("the database is down");
+                });
+        configure(people("alice", "bob"), Optional.empty());
     }
 
     void standBy() {

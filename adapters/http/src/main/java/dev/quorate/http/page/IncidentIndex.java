@@ -73,6 +73,6 @@ record IncidentIndex(IncidentRecord incidents, SecretMask secretMask, Clock cloc
                 new Badge(incident.isOpen() ? Badge.BAD : Badge.GOOD, state),
                 secretMask.apply(incident.title()),
                 secretMask.apply(incident.cause().orElse("")),
-                incident.lastAcknowledgement().map(ack -> ack.event().person()).orElse("nobody"));
+                incident.lastAcknowledgement().map(ack -> ack.event().person()).orElse(""));
     }
 }

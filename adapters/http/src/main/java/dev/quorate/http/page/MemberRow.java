@@ -32,7 +32,7 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
                         : new Badge(Badge.BAD, "down"),
                 member.endpoint(),
                 member.name(),
-                member.learner() ? "learner" : member.id().equals(clear.leader()) ? "leader" : "follower",
+                member.learner() ? "learner" : describeVoter(clear, member),
                 answer.map(view -> view.status().version().toString()).orElse(""),
                 answer.map(view -> describeDbSize(seen, view)).orElse(""),
                 why);
@@ -58,6 +58,13 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
             case EndpointView.Silent silent ->
                 new MemberRow(new Badge(Badge.IDLE, "unknown"), where, "", "", "", "", silent.why());
         };
+    }
+
+    private static String describeVoter(ClusterHealth.Clear clear, Member member) {
+        if (member.id().equals(clear.leader())) {
+            return "leader";
+        }
+        return clear.healthy(member) ? "follower" : "";
     }
 
     private static String describeDbSize(ClusterState seen, EndpointView.Answered view) {

@@ -39,20 +39,21 @@ record NextStep(RichText words, String command, String link, String href) {
         var name = view.inventory().name();
         var advised = view.advice().first();
         if (open.isEmpty()) {
-            return advised.map(finding -> forFinding(finding, name)).orElse(List.of());
+            return advised.map(finding -> explainAdvice(finding, name)).orElse(List.of());
         }
         var run = open.getFirst();
         var card = Card.of(run, view.inventory().endpoints().getFirst());
         var plan = Line.of("The plan ").andBold(CardHeadline.titleWithoutCluster(card));
         var steps = new ArrayList<NextStep>();
         if (run.state() == RunState.WAITING) {
-            var words = plan.and(" is waiting for approval. " + run.request().asker() + " asked for it.");
-            steps.add(linkToRun(words, "Review the plan and its commands", run));
-            steps.add(toApprove(run, people));
+            // As on a card, the command that approves stands only beside the whole plan.
+            var words = plan.and(
+                    " by " + run.request().asker() + " is waiting for approval. " + describeApprovers(run, people));
+            steps.add(linkToRun(words, "Review the plan", run));
             advised.filter(finding -> open.stream().noneMatch(one -> isAdvised(one, finding)))
                     .ifPresent(finding -> {
                         steps.add(say("That plan is not the step that I recommend. My recommendation is:", ""));
-                        steps.addAll(forFinding(finding, name));
+                        steps.addAll(explainAdvice(finding, name));
                     });
         } else if (run.state() == RunState.RUNNING || run.state() == RunState.PAUSED) {
             var words = plan.and(" is in progress. " + CardHeadline.describeState(card) + ".");
@@ -60,13 +61,22 @@ record NextStep(RichText words, String command, String link, String href) {
         } else {
             var words = plan.and(" is not finished. " + CardHeadline.describeState(card) + ".");
             steps.add(linkToRun(words, "Open the run", run));
-            advised.filter(Findings::isAboutOpenRun).ifPresent(finding -> steps.addAll(forFinding(finding, name)));
+            advised.filter(Findings::isAboutOpenRun).ifPresent(finding -> steps.addAll(explainAdvice(finding, name)));
         }
         return steps;
     }
 
-    /// Says who can still approve a waiting plan, until when, and how.
     static NextStep toApprove(RunProgress run, People people) {
+        var words = describeApprovers(run, people)
+                + (ApprovalDecision.lacksReason(run.request(), run.votes())
+                        ? " In the command, replace the dots with your reason."
+                        : "");
+        return new NextStep(
+                RichText.of(Line.of(words)), ApprovalDecision.approveCommand(run.request(), run.votes()), "", "");
+    }
+
+    /// Says who can still approve a waiting plan, and until when.
+    private static String describeApprovers(RunProgress run, People people) {
         var request = run.request();
         var voters = Vote.approvals(run.votes()).stream().map(Vote::person).toList();
         var names = people.all().stream()
@@ -78,16 +88,20 @@ record NextStep(RichText words, String command, String link, String href) {
         var groups = Amounts.plural(request.rule().from().size(), "group ", "groups ")
                 + request.rule().groupNames();
         if (names.isEmpty()) {
-            return say("Nobody can approve this plan, because no other person is in the " + groups + ".", "");
+            return "Nobody can approve this plan, because no other person is in the " + groups + ".";
         }
         var shown = new ArrayList<>(names.subList(0, Math.min(MAX_APPROVERS, names.size())));
         if (names.size() > MAX_APPROVERS) {
             shown.add(Amounts.count(names.size() - MAX_APPROVERS, "other"));
         }
-        var words = Amounts.list(shown) + " (" + groups + ") can approve it until " + Utc.clock(request.expires())
-                + "."
-                + (ApprovalDecision.lacksReason(request, run.votes()) ? " Replace the dots with your reason." : "");
-        return new NextStep(RichText.of(Line.of(words)), ApprovalDecision.approveCommand(request, run.votes()), "", "");
+        return Amounts.list(shown) + " (" + groups + ") can approve it until " + Utc.clock(request.expires()) + ".";
+    }
+
+    /// A finding's meaning holds its warnings, so it is never folded away from its cures.
+    private static List<NextStep> explainAdvice(Finding finding, ClusterName cluster) {
+        var meaning =
+                Stream.of(finding.meaning()).filter(text -> !text.isEmpty()).map(text -> say(text, ""));
+        return Stream.concat(meaning, forFinding(finding, cluster).stream()).toList();
     }
 
     static List<NextStep> forFinding(Finding finding, ClusterName cluster) {

@@ -26,20 +26,27 @@ record TimelineView(List<Track> tracks, List<Tick> ticks, String description) {
         /// The last bars that are too narrow for a label on a phone, from left to right. Captions name them.
         List<Bar> captions() {
             var unlabeled = bars.stream()
-                    .filter(bar -> bar.narrow().isEmpty())
+                    .filter(bar -> bar.narrow().isEmpty() && bar.to() > bar.from())
                     .sorted(Comparator.comparingDouble(Bar::from))
                     .toList();
             return unlabeled.subList(Math.max(0, unlabeled.size() - MAX_CAPTIONS), unlabeled.size());
         }
+
+        /// The third of the track under which the captions stand, as a class of the style sheet.
+        String captionSide() {
+            var middle = captions().stream().mapToDouble(Bar::from).average().orElse(0);
+            return middle < 0.3 ? "left" : middle < 0.7 ? "center" : "right";
+        }
     }
 
     /// `narrow`, `wide`: the longest of its labels that fits there; empty if none does.
-    record Bar(double from, String x, String width, String tone, String title, String narrow, String wide) {
+    record Bar(double from, double to, String x, String width, String tone, String title, String narrow, String wide) {
 
         /// `from` and `to` are shares of the whole, from 0 to 1.
         static Bar of(double from, double to, String tone, List<String> labels) {
             return new Bar(
                     from,
+                    to,
                     toPercent(from),
                     toPercent(to - from),
                     tone,
