@@ -109,14 +109,14 @@ final class BrowserTest {
             }
             browser.use(Browser.Screen.PHONE, false);
             browser.open(stage.base() + "/clusters/k8s-lab?paused=1");
-            assertThat(browser.ask("document.body.scrollHeight").asInt()).isLessThan(2200);
+            assertThat(browser.ask("document.body.scrollHeight").asInt()).isLessThan(2400);
 
             browser.use(Browser.Screen.MANUAL, false);
             browser.open(stage.base());
             keep("wall", 1.5);
 
             var healthy = stage.look("registry");
-            IntStream.range(18, 1000).forEach(number -> stage.twin(healthy, "edge-" + number));
+            IntStream.range(9, 1000).forEach(number -> stage.twin(healthy, "edge-" + number));
             stage.configure(PageStage.people("alice"), Optional.empty());
             check(stage, "thousand", "/?paused=1");
         }

@@ -25,21 +25,7 @@ import java.util.Set;
 /// A bad night in a small fleet, for the browser and for the manual's pictures. The members' figures are made up.
 record Night(PageStage stage, RunId done, RunId running, RunId waiting, RunId quiet, IncidentId incident) {
 
-    private static final List<String> CALM = List.of(
-            "prod-us",
-            "prod-apac",
-            "staging-eu",
-            "staging-us",
-            "k8s-build",
-            "k8s-data",
-            "k8s-edge-ams",
-            "k8s-edge-fra",
-            "patroni-billing",
-            "patroni-orders",
-            "vault",
-            "dns",
-            "ci",
-            "sandbox");
+    private static final List<String> CALM = List.of("prod-us", "staging-eu", "k8s-build", "patroni-billing", "vault");
 
     static Night begun() {
         var stage = new PageStage(Map.of("prod-eu", OPS, "patroni-search", OPS, "k8s-lab", OPS, "registry", OPS));

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -244,7 +245,20 @@ final class PageContentTest {
                 Optional.empty()));
 
         assertThat(alice.get("/").body())
-                .containsSubsequence("Next step", "Copy the disk first.", "<code>replace member");
+                .containsSubsequence("Copy the disk first.", "Next step", "<code>replace member");
+    }
+
+    @Test
+    void a_waiting_run_shows_its_warnings_under_risk() {
+        stage.cluster("prod").databases().fill(300L << 20, 0, 400L << 20, 2L << 30);
+        var run = stage.ask("prod", "defragment cluster", "of its size");
+        var warnings = stage.progress(run).plan().typedRemarks().all().stream().filter(Remark::isWarning);
+
+        var facts = alice.get("/runs/" + run).body().split("</dl>", 2)[0];
+        assertThat(warnings.map(warning -> warning.words().split("[`'\"=]", 2)[0]))
+                .isNotEmpty()
+                .allMatch(facts::contains);
+        assertThat(facts).containsOnlyOnce("<dt>Risk</dt>").doesNotContain("<dt>Warning");
     }
 
     @Test
@@ -254,7 +268,7 @@ final class PageContentTest {
         var run = stage.ask("prod", "recover cluster from 10.0.1.1", "two disks failed");
 
         assertThat(alice.get("/runs/" + run).body())
-                .contains("<code>approve " + stage.progress(run).digest().brief() + " on prod</code>", "<dt>Risk</dt>");
+                .contains("<code>approve " + stage.progress(run).digest().brief() + " on prod</code>");
     }
 
     @Test
@@ -285,7 +299,7 @@ final class PageContentTest {
         stage.held("prod").holdAfterFirstChange();
         stage.decide("bob", run, "approve %s");
         stage.await(() -> stage.progress(run).verified() > 0);
-        assertThat(alice.get("/runs/" + run).body()).contains("Running step", "class=\"lanes\"", "permitted by bob");
+        assertThat(alice.get("/runs/" + run).body()).contains("Running step", "class=\"lanes\"", "approved by bob");
         assertThat(alice.get("/record?state=running").body()).contains(run.value());
 
         stage.held("prod").release();
@@ -343,9 +357,9 @@ final class PageContentTest {
         stage.await(run, RunState.DONE);
 
         assertThat(alice.get("/record").body())
-                .contains("Keep quiet about prod until 2026-11-22 05:04", "noted", "the rack is moved");
+                .contains("Mute calls about prod until 2026-11-22 05:04", "noted", "the rack is moved");
         assertThat(alice.get("/runs/" + run).body())
-                .contains("Keep quiet about prod", "alice at 2026-11-22", "the rack is moved")
+                .contains("Mute calls about prod", "alice at 2026-11-22", "the rack is moved")
                 .doesNotContain("step", "Steps", "http-equiv");
     }
 

@@ -39,7 +39,7 @@ record NextStep(RichText words, String command, String link, String href) {
         var name = view.inventory().name();
         var advised = view.advice().first();
         if (open.isEmpty()) {
-            return advised.map(finding -> explainAdvice(finding, name)).orElse(List.of());
+            return advised.map(finding -> forFinding(finding, name)).orElse(List.of());
         }
         var run = open.getFirst();
         var card = Card.of(run, view.inventory().endpoints().getFirst());
@@ -53,7 +53,7 @@ record NextStep(RichText words, String command, String link, String href) {
             advised.filter(finding -> open.stream().noneMatch(one -> isAdvised(one, finding)))
                     .ifPresent(finding -> {
                         steps.add(say("That plan is not the step that I recommend. My recommendation is:", ""));
-                        steps.addAll(explainAdvice(finding, name));
+                        steps.addAll(forFinding(finding, name));
                     });
         } else if (run.state() == RunState.RUNNING || run.state() == RunState.PAUSED) {
             var words = plan.and(" is in progress. " + CardHeadline.describeState(card) + ".");
@@ -61,7 +61,10 @@ record NextStep(RichText words, String command, String link, String href) {
         } else {
             var words = plan.and(" is not finished. " + CardHeadline.describeState(card) + ".");
             steps.add(linkToRun(words, "Open the run", run));
-            advised.filter(Findings::isAboutOpenRun).ifPresent(finding -> steps.addAll(explainAdvice(finding, name)));
+            advised.filter(Findings::isAboutOpenRun).ifPresent(finding -> {
+                steps.add(say(finding.meaning(), ""));
+                steps.addAll(forFinding(finding, name));
+            });
         }
         return steps;
     }
@@ -95,13 +98,6 @@ record NextStep(RichText words, String command, String link, String href) {
             shown.add(Amounts.count(names.size() - MAX_APPROVERS, "other"));
         }
         return Amounts.list(shown) + " (" + groups + ") can approve it until " + Utc.clock(request.expires()) + ".";
-    }
-
-    /// A finding's meaning holds its warnings, so it is never folded away from its cures.
-    private static List<NextStep> explainAdvice(Finding finding, ClusterName cluster) {
-        var meaning =
-                Stream.of(finding.meaning()).filter(text -> !text.isEmpty()).map(text -> say(text, ""));
-        return Stream.concat(meaning, forFinding(finding, cluster).stream()).toList();
     }
 
     static List<NextStep> forFinding(Finding finding, ClusterName cluster) {

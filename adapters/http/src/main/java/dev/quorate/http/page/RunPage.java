@@ -45,6 +45,7 @@ record RunPage(
         RunSteps.Log log,
         List<IncidentIndex.IncidentRow> incidents) {
 
+    /// Without a label, it continues the fact before it.
     record Fact(String label, RichText words) {}
 
     static RunPage of(
@@ -83,11 +84,13 @@ record RunPage(
 
     private static List<Fact> buildFacts(CardView view, RunProgress run) {
         var facts = new ArrayList<Fact>();
+        var previous = "";
         var isWaiting = run.state() == RunState.WAITING;
         for (var row : isWaiting ? listRowsToApprove(view, run.plan()) : view.facts()) {
             var line = row.parts().getFirst();
-            facts.add(
-                    new Fact(row.label(), RichText.of(row.label().equals("Why") ? addCause(line, run.plan()) : line)));
+            var words = RichText.of(row.label().equals("Why") ? addCause(line, run.plan()) : line);
+            facts.add(new Fact(row.label().equals(previous) ? "" : row.label(), words));
+            previous = row.label();
         }
         if (run.state() == RunState.DONE) {
             facts.add(new Fact("Left to do", RichText.of(new RunSummary(run).describeRemainingWork())));

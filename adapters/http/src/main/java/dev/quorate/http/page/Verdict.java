@@ -9,11 +9,12 @@ import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What a page leads with: how one cluster is, why, and what to do.
 ///
-/// - `cause`: one, or none
+/// - `cause`, `meaning`: one, or none. The meaning has the warnings about the next step, so it is never folded
 /// - `seen`: when the cluster was last checked; empty before the first observation
 /// - `stale`: whether that is too long ago to act on
 record Verdict(
@@ -23,6 +24,7 @@ record Verdict(
         List<MemberRow> members,
         String headline,
         List<RichText> cause,
+        List<RichText> meaning,
         List<NextStep> steps,
         String seen,
         boolean stale) {
@@ -37,6 +39,8 @@ record Verdict(
                 view.seen().map(MemberRow::of).orElse(List.of()),
                 view.headline(),
                 describeCause(view),
+                findCause(view).map(Finding::meaning).filter(text -> !text.isEmpty()).map(RichText::of).stream()
+                        .toList(),
                 NextStep.forCluster(view, open, people),
                 view.seen()
                         .map(seen -> Utc.clock(seen.at()) + ", " + RichText.formatTimeBetween(seen.at(), now) + " ago")
@@ -46,13 +50,14 @@ record Verdict(
                         .isPresent());
     }
 
-    /// The finding that the next step cures, or else the first that matters. An open run is shown on its own.
     static List<RichText> describeCause(ClusterStatus view) {
+        return findCause(view).map(Finding::summary).map(RichText::of).stream().toList();
+    }
+
+    /// The finding that the next step cures, or else the first that matters. An open run is shown on its own.
+    private static Optional<Finding> findCause(ClusterStatus view) {
         return Stream.concat(view.advice().first().stream(), view.findings().stream())
                 .filter(finding -> finding.matters() && !Findings.isAboutOpenRun(finding))
-                .limit(1)
-                .map(Finding::summary)
-                .map(RichText::of)
-                .toList();
+                .findFirst();
     }
 }
