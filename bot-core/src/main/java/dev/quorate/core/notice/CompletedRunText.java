@@ -34,7 +34,7 @@ public final class CompletedRunText {
                 .toList();
         var quorum = verified.isEmpty() || verified.getLast().seen().isSplit()
                 ? ""
-                : " Now " + HealthText.describeQuorum(verified.getLast().quorum()) + ".";
+                : " Now " + verified.getLast().quorum().words() + ".";
         var again = " This was only the preparation. To get the plan that you asked for, say `ask again "
                 + progress.digest().brief() + "`.";
         return Sentences.joinLines(

@@ -194,7 +194,7 @@ public final class HaltedRunText {
                 ? ALL_UNDONE_TEXT
                 : (AbortedRecoveryText.of(progress)
                                 + describeNotUndone(progress)
-                                + describePointOfNoReturn(progress)
+                                + explainRollbackEnd(progress)
                                 + noteOthersUndone(progress))
                         .strip();
     }
@@ -266,20 +266,30 @@ public final class HaltedRunText {
         return progress.begun() > progress.mark().step() ? " The other steps were undone." : "";
     }
 
-    /// Prefers a step that is irreversible itself to one that only ends a rollback, as a comparison may.
+    /// Leaves out a step that only ends a rollback, as a comparison may. The text about `abort` covers that.
     private static String describePointOfNoReturn(RunProgress progress) {
         var plan = progress.plan();
-        var passed = progress.passedPointsOfNoReturn();
-        var named = passed.stream()
+        return progress.passedPointsOfNoReturn().stream()
                 .filter(plan::isIrreversible)
                 .findFirst()
-                .or(() -> passed.stream().findFirst());
-        if (named.isEmpty() || !(plan.step(named.get()).undo() instanceof Undo.Impossible(var why))) {
-            return "";
-        }
-        return plan.isIrreversible(named.get())
-                ? " Step " + named.get() + " cannot be undone: " + why + "."
-                : " `abort` does not undo the steps before step " + named.get() + ": " + why + ".";
+                .map(number -> " Step " + number + " cannot be undone: " + whyNoUndo(plan.step(number)) + ".")
+                .orElse("");
+    }
+
+    /// Says why an abort has left steps in effect.
+    private static String explainRollbackEnd(RunProgress progress) {
+        var irreversible = describePointOfNoReturn(progress);
+        var passed = progress.passedPointsOfNoReturn();
+        return irreversible.isEmpty() && !passed.isEmpty()
+                ? " No rollback goes back past step " + passed.getFirst() + ": "
+                        + whyNoUndo(progress.plan().step(passed.getFirst())) + "."
+                : irreversible;
+    }
+
+    private static String whyNoUndo(Step step) {
+        return step.undo() instanceof Undo.Impossible(var why)
+                ? why
+                : step.undo().words();
     }
 
     /// Returns what a restarted bot reports about a run that it finds open.

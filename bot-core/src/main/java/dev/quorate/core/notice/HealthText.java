@@ -1,6 +1,5 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
@@ -47,14 +46,9 @@ public final class HealthText {
     }
 
     /// Warns explicitly if one more failure would stop the cluster.
-    static String describeQuorum(Quorum quorum) {
-        var spare = quorum.failureTolerance();
-        if (spare < 0) {
-            return quorum.tally() + ", which is no quorum";
-        }
-        return quorum.tally()
-                + (spare == 0
-                        ? ", and one more failure stops the cluster"
-                        : ", and the cluster can lose " + Amounts.count(spare, "member"));
+    private static String describeQuorum(Quorum quorum) {
+        return quorum.failureTolerance() == 0
+                ? quorum.tally() + ", and one more failure stops the cluster"
+                : quorum.words();
     }
 }

@@ -29,6 +29,15 @@ public final class RefusedStartText {
         return text.substring(0, text.length() - 1);
     }
 
+    /// Whether the text of the halt tells people to end the run.
+    public static boolean advisesAbort(StartVerdict verdict) {
+        return verdict instanceof StartVerdict.Unsafe(var reason, _, _)
+                && switch (reason) {
+                    case DATA -> true;
+                    case SETTINGS -> false;
+                };
+    }
+
     /// The result of an undo that has left etcd stopped, as a clause.
     public static String describeSkippedStart(Address host) {
         return "etcd stays stopped on " + host + ", because I cannot start it safely";

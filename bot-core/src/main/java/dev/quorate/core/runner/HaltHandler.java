@@ -56,12 +56,17 @@ record HaltHandler(
     static final RunEvent SELF_ABORT = new RunEvent.AbortAsked("Quorate");
 
     /// The step at the mark has failed. `isPermanent` is the verdict of its check that waiting will not help.
-    boolean onStepFailed(RunProgress progress, ClusterState seen, boolean isPermanent) throws InterruptedException {
+    /// `isAbortAdvised` keeps a failure that says to abort from ending with `retry`.
+    boolean onStepFailed(RunProgress progress, ClusterState seen, boolean isPermanent, boolean isAbortAdvised)
+            throws InterruptedException {
         if (failsLikeSkippedUndo(progress, seen) || repeatsSkippedRefusal(progress)) {
             recorder.append(run, new RunEvent.Skipped(progress.mark()));
             return true;
         }
-        var step = diagnose(progress, seen, !isPermanent);
+        var advice = diagnose(progress, seen, !isPermanent);
+        var step = advice.isEmpty() && isAbortAdvised
+                ? "\nEnd this run first. Ask me:\n`abort " + progress.digest().brief() + "`"
+                : advice;
         var quote = LogQuote.quoteFromRun(recorder.entries(run), progress.mark())
                 .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");

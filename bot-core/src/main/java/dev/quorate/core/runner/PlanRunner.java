@@ -183,8 +183,8 @@ final class PlanRunner {
         return closeRun(
                 isFullySelfAborted(progress) ? RunState.VOID : RunState.FAILED,
                 Sentences.joinLines(
-                        HaltedRunText.describeAfterAbort(progress, stopped.keySet()) + describeSelfAbort() + " "
-                                + HealthText.describeNow(seen) + dependents,
+                        HaltedRunText.describeAfterAbort(progress, stopped.keySet()) + " "
+                                + HealthText.describeNow(seen) + describeSelfAbort() + dependents,
                         SetAsideDataText.of(permit.plan(), recorder.entries(run))
                                 + HaltedRunText.describeWorkAfterAbort(progress)
                                 + HaltedRunText.describeHostOnlyData(seen, stopped)

@@ -8,7 +8,9 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.RefusedStartText;
+import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.access.ClusterPorts;
@@ -71,6 +73,9 @@ public final class StepRunner implements AutoCloseable {
     private final NotNowPauses retryBackoff;
     /// Whether the check that has just failed will not hold by waiting.
     private boolean isFailurePermanent;
+    /// Whether a start was just refused to protect data. The cure for that is another plan.
+    private boolean isAbortAdvised;
+
     /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
     private Optional<PollTimer> preconditionTimer = Optional.empty();
 
@@ -307,7 +312,8 @@ public final class StepRunner implements AutoCloseable {
                         reportProgress(mark, why);
                     }
                     if ((attempt.blocksMember() || !absenceWait.shouldWait(progress, seen)) && !wait.hasTimeLeft()) {
-                        return haltHandler.askPerson("I cannot tell whether " + mark + " happened: " + why + ".");
+                        var doubt = "I cannot tell whether " + mark + " happened: " + why + ".";
+                        return haltHandler.askPerson(Sentences.joinLines(doubt, HaltedRunText.of(progress, seen)));
                     }
                 }
             }
@@ -388,6 +394,7 @@ public final class StepRunner implements AutoCloseable {
         journal.finishStep(mark);
         var seen = observer.observeAgain();
         var isMissing = blocked.verdict() instanceof StartVerdict.Unknown;
+        isAbortAdvised = !mark.isUndo() && RefusedStartText.advisesAbort(blocked.verdict());
         if (isMissing && isStopRequested()) {
             return recordAndContinue(new RunEvent.NotDone(mark, why));
         }
@@ -460,7 +467,7 @@ public final class StepRunner implements AutoCloseable {
 
     /// Asks a person what to do about the step that has failed.
     boolean escalateFailure(RunProgress progress) throws InterruptedException {
-        return haltHandler.onStepFailed(progress, observer.observeAll(), isFailurePermanent);
+        return haltHandler.onStepFailed(progress, observer.observeAll(), isFailurePermanent, isAbortAdvised);
     }
 
     private boolean recordAndContinue(RunEvent event) {

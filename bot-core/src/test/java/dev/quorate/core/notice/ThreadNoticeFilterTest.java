@@ -33,7 +33,7 @@ class ThreadNoticeFilterTest {
                         .lines())
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("done: "),
-                        line -> assertThat(line).startsWith("Result: 2 of 3 members are up"),
+                        line -> assertThat(line).startsWith("Result: 2 of 3 members up"),
                         line -> assertThat(line).startsWith("Asked by alice").endsWith("Approved by bob."));
     }
 

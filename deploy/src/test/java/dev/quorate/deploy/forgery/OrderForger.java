@@ -90,7 +90,7 @@ final class OrderForger {
             var way = plan.channel().equals(rooms.shared()) ? 0 : random.below(input.ways());
             told(verb.notHere(says(carol, verb, plan, way)));
         } else if (random.one(2)) {
-            owe(Verb.DENY, plan, carol, "Plan " + plan.brief() + " is " + state.label() + " already.");
+            owe(Verb.DENY, plan, carol, "Plan " + plan.brief() + " has already been approved and started.");
             says(carol, Verb.DENY, plan, random.below(input.ways()));
         } else {
             var verb = random.any(List.of(Verb.STOP, Verb.RESUME, Verb.RETRY, Verb.ABORT).stream()

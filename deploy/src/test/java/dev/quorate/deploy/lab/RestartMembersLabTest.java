@@ -133,7 +133,7 @@ final class RestartMembersLabTest {
 
                 // The kill hits the proof of the start, or the wait after it.
                 assertThat(run.end(HALT).text())
-                        .containsPattern("needs a person: step [45] \\(.*\\) failed:  10.0.1." + first);
+                        .containsPattern("needs a person: step [45] \\(.*\\) failed: 10.0.1." + first);
             }
             assertThat(start(second)).isEqualTo(before.get(1));
 

@@ -43,7 +43,9 @@ final class WitnessTest {
             var told = bot.chat.told().stream()
                     .filter(one -> LINE.matcher(one.notice().text()).matches())
                     .toList();
-            assertThat(told).extracting(ScriptedChat.Told::place).containsExactly(new Place("console:audit", ""));
+            assertThat(told)
+                    .extracting(ScriptedChat.Told::place)
+                    .containsExactly(new Place("console:ops", ""), new Place("console:audit", ""));
             var line = told.getFirst().notice().text();
             var outboxEntries = journal.store().outbox().pending("slack", 0, 100);
             assertThat(outboxEntries)

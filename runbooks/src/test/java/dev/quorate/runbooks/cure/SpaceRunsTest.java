@@ -75,7 +75,7 @@ class SpaceRunsTest {
         fillFor("defragment cluster");
         bot.runs("defragment cluster");
 
-        assertThat(done()).contains("10.0.1.2 went from 700 MiB to 300 MiB and paused ", "(estimated:  2.1 s)");
+        assertThat(done()).contains("10.0.1.2 went from 700 MiB to 300 MiB and paused ", "(estimated: 2.1 s)");
         assertThat(bot.kinds()).endsWith("Defragment Defragment MoveLeader Defragment");
         assertThat(defragmented()).containsExactly("2", "3", "1");
         assertThat(bot.leading()).isEqualTo(2);
@@ -185,7 +185,7 @@ class SpaceRunsTest {
         somebodyDefragments(3);
         bot.approve(plan);
 
-        assertThat(done()).contains("10.0.1.3 went from 700 MiB to 300 MiB before its turn.");
+        assertThat(done()).contains("10.0.1.3 went from 700 MiB to 300 MiB, and needed no defragmentation");
         assertThat(defragmented()).containsExactly("3", "2", "1");
     }
 

@@ -227,7 +227,9 @@ class SecondFaultTest {
         leaveOnlyTheFirst();
         bot.interceptor.before("WriteDropIn", () -> machines.putOldDiskBack(1));
 
-        assertThat(runs("recover cluster from 10.0.1.1", RunState.NEEDS_PERSON)).contains("has gone back to");
+        assertThat(runs("recover cluster from 10.0.1.1", RunState.NEEDS_PERSON))
+                .containsPattern("Ask me:\n`abort \\w+`$")
+                .contains("is older than it was");
         orders("abort", RunState.FAILED);
         runs("recover cluster from 10.0.1.1", RunState.DONE);
 

@@ -187,7 +187,7 @@ final class SecondPersonTest {
             room.allowAs = true;
             startsAgain(room);
             saysAs(room, "alice", "resume");
-            room.await(told -> told.notice().text().contains("only alice, bob"));
+            room.await(told -> told.notice().text().contains("only alice and bob agree"));
             room.allowAs = false;
             startsAgain(room);
             room.reply("bob", "resume");

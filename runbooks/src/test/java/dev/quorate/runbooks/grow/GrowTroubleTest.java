@@ -97,7 +97,7 @@ class GrowTroubleTest {
                 text = bot.outcomeAfter(told).text();
             }
             assertThat(text)
-                    .startsWith("aborted: I did not undo step  ")
+                    .startsWith("aborted: I did not undo step ")
                     .contains("2 (Stop and mask etcd2.service on 10.0.1.4)");
             assertThat(bot.answer("bob", "members")).doesNotContain("learner");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);
@@ -145,7 +145,7 @@ class GrowTroubleTest {
             var dies = bot.following();
             bot.interceptor.before("Start", () -> bot.cluster.kill(dies));
             bot.runs(ADD);
-            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("was healthy and is now down");
+            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("was running and is now down");
             assertThat(bot.kinds()).endsWith("Start");
             bot.cluster.revive(dies);
             var told = bot.told();

@@ -52,7 +52,7 @@ class MoveTroubleTest {
             var dies = 6 - old - bot.leading();
             bot.interceptor.before("RemoveDropIn", () -> bot.cluster.kill(dies));
             bot.runs(ask(old));
-            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("was healthy and is now down");
+            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("was running and is now down");
             assertThat(bot.kinds()).doesNotContain("RemoveMember");
             assertThat(bot.cluster.leastTolerance()).isZero();
             bot.cluster.revive(dies);

@@ -153,7 +153,8 @@ class RecoverTroubleTest {
             bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.thaw(3));
             bot.runs(ASK + " lost 10.0.1.3");
             assertThat(bot.outcome().text())
-                    .startsWith("needs a person: step 6 failed: http://10.0.1.3:2379 answers as ")
+                    .containsPattern(
+                            "^needs a person: step 6 \\(.*\\) failed: etcd still answers at http://10.0.1.3:2379")
                     .contains("say `retry`.");
             assertThat(bot.kinds()).isEqualTo("Fence Fence CopyData WriteDropIn UnmaskAndReload");
         }
@@ -180,7 +181,7 @@ class RecoverTroubleTest {
         try (var bot = loneSurvivor()) {
             bot.interceptor.before("StartAlone", () -> bot.cluster.breakEtcd(1));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("after 120 s", "say `retry`.");
+            assertThat(bot.outcome().text()).contains("within 2 minutes", "say `retry`.");
             isTakenBack(bot);
         }
     }
