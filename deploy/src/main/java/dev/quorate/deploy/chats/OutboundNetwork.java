@@ -63,7 +63,8 @@ record OutboundNetwork(Optional<Path> caFile) {
         var server = String.valueOf(url.getAuthority()).replaceFirst(".*@", "");
         try {
             network.testConnection(url, CONNECT_TIMEOUT);
-            return proxy.map(it -> new SetupCheckResult(Grade.GOOD, "the way to " + server + " is through " + it, ""));
+            return proxy.map(
+                    it -> new SetupCheckResult(Grade.GOOD, "connections to " + server + " go through " + it, ""));
         } catch (ConnectionBlocked e) {
             return Optional.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.advice()));
         } catch (IOException e) {
@@ -71,7 +72,7 @@ record OutboundNetwork(Optional<Path> caFile) {
             var what = "no answer from " + (isApi ? url.toString() : server) + way + " (" + e.getMessage() + ")";
             var instead = proxy.isPresent()
                     ? "check that address, and whether the proxy lets TLS pass"
-                    : "check that address and the network. If it takes a proxy, set HTTPS_PROXY for"
+                    : "check that address and the network. If a proxy is required, set HTTPS_PROXY for"
                             + " the service and for this command";
             return Optional.of(new SetupCheckResult(Grade.BAD, what, instead));
         }

@@ -17,13 +17,14 @@ final class ChatServiceCheck {
         var lines = new ArrayList<CheckLine>();
         if (!configuration.people().hasAccountsOn(chat)) {
             lines.add(CheckLine.warn(
-                    chat + ": nobody under people has a " + chat + " account",
+                    chat + ": nobody under `people` has a " + chat + " account",
                     "write " + chat + ": ID for each person who should use it"));
         }
         var rooms = listRooms(configuration, chat + ":");
         if (rooms.isEmpty()) {
             lines.add(CheckLine.warn(
-                    chat + ": no cluster has a room there", "write " + chat + ":CHANNEL-ID under a cluster's rooms"));
+                    chat + ": no cluster has a room in this chat",
+                    "write " + chat + ":CHANNEL-ID under a cluster's rooms"));
         }
         try {
             service.checkSetup(rooms, clock).forEach(result -> lines.add(toLine(chat + ": " + result.what(), result)));

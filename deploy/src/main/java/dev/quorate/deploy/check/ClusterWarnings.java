@@ -77,7 +77,7 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
             var name = unit.name() + " on the spare host " + at;
             if (unit.masked()) {
                 return Optional.of(warn(
-                        name + " is masked", "find out who masked it; as root, `" + Mask.lift(unit) + "` lifts it"));
+                        name + " is masked", "find out who masked it; as root, `" + Mask.lift(unit) + "` unmasks it"));
             }
             if (unit.crashLoops()) {
                 return Optional.of(

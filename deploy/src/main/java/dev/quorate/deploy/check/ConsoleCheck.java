@@ -26,13 +26,13 @@ final class ConsoleCheck {
         lines.add(checkSocket(console.socket()));
         if (!configuration.people().hasAccountsOn("unix")) {
             lines.add(CheckLine.warn(
-                    "console: nobody under people has a unix account",
+                    "console: nobody under `people` has a unix account",
                     "add unix: LOGIN to each person who should use the console"));
         }
         if (console.allowAs()) {
             lines.add(CheckLine.warn(
                     "console: allow-as lets root speak as anybody, so root can approve its own plans",
-                    "remove allow-as, unless this bot is only for drills"));
+                    "remove allow-as, unless this bot is only for practice"));
         }
         return lines;
     }
@@ -47,13 +47,13 @@ final class ConsoleCheck {
         }
         if (!folder.equals(socket.getParent())) {
             return CheckLine.warn(
-                    name + ": " + socket.getParent() + " does not exist. `serve` will create it, open only to "
-                            + System.getProperty("user.name") + "'s group",
-                    "create it for a group that contains all configured people: `install -d -m 0750 -g GROUP "
+                    name + ": " + socket.getParent() + " does not exist. `serve` will create it, and only "
+                            + System.getProperty("user.name") + "'s group will be able to use the console",
+                    "to let others use it, create it for a group that they are in: `install -d -m 0750 -g GROUP "
                             + socket.getParent() + "`");
         }
         return CheckLine.ok(name + ": "
-                + (isListening(socket) ? "a bot listens" : "no bot listens yet")
+                + (isListening(socket) ? "a bot is listening" : "no bot is listening yet")
                 + "; open to the group " + readGroup(folder));
     }
 

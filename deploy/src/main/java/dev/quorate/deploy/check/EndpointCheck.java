@@ -36,7 +36,7 @@ record EndpointCheck(ClusterName cluster, Optional<ClusterId> pinned, Lineage li
     private CheckLine checkEndpoint(EndpointView view) {
         var name = "endpoint " + view.endpoint() + " of " + cluster + ": ";
         return switch (view) {
-            case Silent silent -> CheckLine.fail(name + silent.why(), "`quorate diagnose` says why");
+            case Silent silent -> CheckLine.fail(name + silent.why(), "run `quorate diagnose` to find the cause");
             case Answered(_, var evidence, var status, var reading) -> {
                 var what = name + "member " + status.memberId() + ", etcd " + status.version();
                 yield switch (reading) {
@@ -47,7 +47,7 @@ record EndpointCheck(ClusterName cluster, Optional<ClusterId> pinned, Lineage li
                     case NotCurrent(var why, _) ->
                         status.learner()
                                 ? CheckLine.ok(what + ", a learner")
-                                : CheckLine.fail(what + ": " + why, "`quorate diagnose` says why");
+                                : CheckLine.fail(what + ": " + why, "run `quorate diagnose` to find the cause");
                 };
             }
         };
@@ -70,14 +70,15 @@ record EndpointCheck(ClusterName cluster, Optional<ClusterId> pinned, Lineage li
         var later = lineage.current().filter(id -> lineage.own().contains(seen) && lineage.supersedes(id, seen));
         if (later.isPresent()) {
             return CheckLine.warn(
-                    "cluster " + cluster + ": it answers as " + seen + ", the id that it had before it was restored as "
-                            + later.get(),
+                    "cluster " + cluster + ": it reports its old cluster ID " + seen
+                            + ", although a restore changed the ID to " + later.get(),
                     "it may have lost its data; ask `health` in a room of " + cluster);
         }
         return pinned.filter(id -> !id.equals(seen) && !lineage.own().contains(seen))
                 .map(id -> CheckLine.fail(
-                        "cluster " + cluster + ": it answers as " + seen + ", and the configuration pins " + id,
-                        "correct the endpoints, or cluster-id if the cluster was rebuilt"))
+                        "cluster " + cluster + ": its cluster ID is " + seen
+                                + ", but `cluster-id` in the configuration is " + id,
+                        "correct the endpoints; if the cluster was rebuilt, change `cluster-id`"))
                 .orElseGet(
                         () -> CheckLine.ok("cluster " + cluster + ": id " + seen + " at every endpoint that answers"));
     }

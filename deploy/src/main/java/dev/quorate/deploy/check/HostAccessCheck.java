@@ -30,15 +30,15 @@ record HostAccessCheck(ClusterName cluster) {
                 .orElse("");
         return switch (facts.owner()) {
             case Unit(var unit) ->
-                CheckLine.ok(name + ": login, sudo, " + unit.name() + " is " + unit.activeState() + " ("
+                CheckLine.ok(name + ": login and sudo work, " + unit.name() + " is " + unit.activeState() + " ("
                         + unit.subState() + ")" + data + ", " + millis + " ms");
             case Foreign(var owner) ->
                 CheckLine.warn(
-                        name + ": login, sudo; " + owner + " manages this etcd and would undo a repair",
+                        name + ": login and sudo work, but " + owner + " manages this etcd and would undo a repair",
                         "replace members of this cluster with the tools of " + owner);
             case Nobody(var why) ->
                 CheckLine.warn(
-                        name + ": login, sudo; no etcd was found: " + why,
+                        name + ": login and sudo work, but no etcd was found: " + why,
                         "install etcd's systemd unit before this host becomes a member");
         };
     }

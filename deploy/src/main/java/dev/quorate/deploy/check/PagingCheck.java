@@ -34,7 +34,8 @@ final class PagingCheck implements AutoCloseable {
     private static CheckLine checkAlertmanager(AlertmanagerClient alertmanager) throws InterruptedException {
         try {
             alertmanager.send(List.of());
-            return CheckLine.ok("alertmanager: " + alertmanager.server() + " takes alerts; I sent an empty list");
+            return CheckLine.ok(
+                    "alertmanager: " + alertmanager.server() + " accepts alerts (tested with an empty list)");
         } catch (IOException e) {
             return CheckLine.fail(
                     "alertmanager: " + e.getMessage(), "check that it runs, and the keys under `alertmanager`");
@@ -43,7 +44,8 @@ final class PagingCheck implements AutoCloseable {
 
     private static CheckLine checkHeartbeat(HeartbeatUrl heartbeat) {
         try {
-            return CheckLine.ok("heartbeat: " + heartbeat.testConnection() + " takes connections; I sent no heartbeat");
+            return CheckLine.ok(
+                    "heartbeat: " + heartbeat.testConnection() + " accepts connections (no heartbeat was sent)");
         } catch (ConnectionBlocked e) {
             return CheckLine.fail("heartbeat: " + e.getMessage(), e.advice());
         } catch (IOException e) {

@@ -48,7 +48,7 @@ final class PolicyCheck {
         }
         return allowed == rule.approvals()
                 ? CheckLine.warn(
-                        what + "; if one of them asks, too few are left to approve",
+                        what + "; if one of them requests the plan, too few are left to approve it",
                         "add " + (rule.approvals() + 1 - allowed) + " more to " + listGroups(rule))
                 : CheckLine.ok(what);
     }

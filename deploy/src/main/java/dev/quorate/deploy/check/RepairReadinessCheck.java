@@ -18,19 +18,21 @@ record RepairReadinessCheck(ClusterState seen) {
         return switch (result) {
             case RepairPreflight.ManagedElsewhere(var manager) ->
                 List.of(CheckLine.warn(
-                        withPrefix("no repair was tried, because " + manager.word() + " manages the members"),
+                        withPrefix("the repairs were not checked, because " + manager.word() + " manages the members"),
                         "practice the repairs in the manual of " + manager.word()));
             case RepairPreflight.NoLogin _ ->
                 List.of(CheckLine.warn(
-                        withPrefix("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
-                                + " you"),
-                        "add `ssh` if Quorate should run them"));
+                        withPrefix(
+                                "the repairs were not checked, because the cluster has no `ssh`; for a repair I print"
+                                        + " commands that you run"),
+                        "to let me run them, use `quorate init --add-ssh`"));
             case RepairPreflight.BotTooSlow _ ->
                 List.of(CheckLine.warn(
-                        withPrefix("no repair was tried, because my own machine is too slow"), SlowBotDetector.CURE));
+                        withPrefix("the repairs were not checked, because my own machine is too slow"),
+                        SlowBotDetector.CURE));
             case RepairPreflight.NoQuorum _ ->
                 List.of(CheckLine.warn(
-                        withPrefix("no repair was tried, because the members cannot be listed"),
+                        withPrefix("the repairs were not checked, because the members cannot be listed"),
                         "run `quorate health " + seen.name() + "`"));
             case RepairPreflight.Refused(var refusal) ->
                 List.of(CheckLine.fail(withPrefix("every plan would be refused. " + refusal.why()), refusal.instead()));
@@ -49,14 +51,14 @@ record RepairReadinessCheck(ClusterState seen) {
                 lines.add(describeRepair(repair, cases));
             } else if (repair == Repair.REPLACE) {
                 lines.add(CheckLine.warn(
-                        withPrefix("`replace member` needs three voters; with " + voters
+                        withPrefix("`replace member` needs at least three members; with " + voters
                                 + ", one failure stops the cluster"),
                         "add members; until then only `recover cluster` and `restore cluster` can repair it"));
             }
         }
         if (checked.health().healthyVoters().size() < voters) {
             lines.add(CheckLine.warn(
-                    withPrefix("the preflight checks are not complete while a voter is down"),
+                    withPrefix("the preflight checks are not complete while a member is down"),
                     "run `quorate health " + seen.name() + "`"));
         }
         return lines;
@@ -83,7 +85,7 @@ record RepairReadinessCheck(ClusterState seen) {
             return CheckLine.ok(withPrefix(describeOutcome(repair, "work", cases)));
         }
         var what = describeOutcome(repair, "probably work", cases) + ". " + untried.getFirst();
-        return CheckLine.warn(withPrefix(what), "try that by hand");
+        return CheckLine.warn(withPrefix(what), "check that by hand");
     }
 
     private String describeOutcome(Repair repair, String work, List<ScenarioResult> cases) {

@@ -54,14 +54,16 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
             return Optional.empty();
         }
         if (version.get().generation() == Generation.V2) {
-            return Optional.of(CheckLine.fail(withPrefix("etcd 2 has none"), "remove `snapshots` from this cluster"));
+            return Optional.of(CheckLine.fail(
+                    withPrefix("etcd 2 does not support snapshots"), "remove `snapshots` from this cluster"));
         }
         return Optional.of(wiring.etcdPrograms()
                 .findToolset(version.get())
                 .map(toolset -> CheckLine.ok(
                         withPrefix("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
                 .orElseGet(() -> CheckLine.warn(
-                        withPrefix(EtcdPrograms.describeMissing(version.get()) + ", so they are only read"),
+                        withPrefix(EtcdPrograms.describeMissing(version.get())
+                                + ", so I only verify the snapshot files, and do not restore them"),
                         "unpack that release of etcd into a folder, and name it in `drill-with`")));
     }
 
@@ -76,7 +78,7 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                     + (storage.canDecrypt() ? "" : "; a restore from there needs `key-file`"));
             return storage.testAccess()
                     .map(why -> CheckLine.warn(
-                            works + ". Deleting fails: " + why, "allow it, or remove old copies yourself"))
+                            works + ". Deleting fails: " + why, "allow deleting there, or remove old copies yourself"))
                     .orElseGet(() -> CheckLine.ok(works));
         } catch (IOException e) {
             return CheckLine.fail(

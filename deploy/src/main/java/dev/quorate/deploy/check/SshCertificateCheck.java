@@ -16,7 +16,8 @@ final class SshCertificateCheck {
                 .distinct()
                 .flatMap(key -> SshUserCertificate.findProblemBeside(key.path(), now).stream())
                 .map(flaw -> CheckLine.warn(
-                        "ssh: " + flaw, "get a new certificate, or delete this one; until then I offer the plain key"))
+                        "ssh: " + flaw,
+                        "get a new certificate, or delete this one; until then I log in with the key alone"))
                 .toList();
     }
 }

@@ -42,7 +42,7 @@ final class StoreCheck {
         }
         if (store.key().isEmpty()) {
             lines.add(CheckLine.warn(
-                    "store: anybody who can write to the database can ask and approve as any person",
+                    "store: anybody who can write to the database can request and approve plans as any person",
                     "set store-key-file, with the same key for all bots; create a key with `openssl rand -hex 32`"));
         }
         lines.add(checkSpace(nearestExistingPath(store.folder())));
@@ -51,7 +51,7 @@ final class StoreCheck {
 
     private static CheckLine describeRuns(String name, SqlAuditRecord audit) {
         var open = audit.openRuns().size();
-        return CheckLine.ok(name + ": opens, " + audit.runs().size() + " runs on record, " + open + " open");
+        return CheckLine.ok(name + ": can be opened, " + audit.runs().size() + " runs on record, " + open + " open");
     }
 
     private static List<CheckLine> checkSqlite(Path file, Path folder) {
@@ -99,7 +99,10 @@ final class StoreCheck {
                     what, "free some space; no run starts unless " + space.describeNeeded() + " are free");
         }
         return space.freeBytes() < LOW_SPACE_BYTES
-                ? CheckLine.warn(what, "free some space; the clusters' snapshots are saved there")
+                ? CheckLine.warn(
+                        what,
+                        "snapshots are saved there, and one can be as large as etcd's quota (2 GiB by default); free"
+                                + " some space if yours would not fit")
                 : CheckLine.ok(what);
     }
 

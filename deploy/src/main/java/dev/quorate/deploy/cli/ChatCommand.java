@@ -32,7 +32,7 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
             Option.flag("--journal", "Print every step of a run and every line of its hosts' journals.");
     private static final Option<Boolean> NO_WAIT = Option.flag("--no-wait", "Exit as soon as the plan is posted.");
     private static final Option<Integer> TIMEOUT =
-            Option.of("--timeout", "SECONDS", Integer.class, "Stop waiting after this time. A run goes on.");
+            Option.of("--timeout", "SECONDS", Integer.class, "Stop waiting after this time. A running plan continues.");
 
     static final Usage USAGE = Usage.of("chat", "Talks to the running bot over its Unix socket.", ChatCommand::new)
             .withOptions(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, Option.JSON, JOURNAL, NO_WAIT, TIMEOUT)

@@ -29,7 +29,7 @@ import java.util.Optional;
 public record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock clock, CommandOutput streams)
         implements Command {
     private static final Option<Boolean> SYNTAX =
-            Option.flag("--syntax", "Only read the configuration. Connect to nothing.");
+            Option.flag("--syntax", "Check only the configuration file, without connecting to anything.");
     private static final Operand FILES = Operand.any(
             "FILES",
             "Files that set up etcd on a host: units, environment files, static pods, Ignition and more. Without"
@@ -37,7 +37,8 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
 
     static final Usage USAGE = Usage.of("check", """
         Tests the configuration, and whether repairs would work. Changes nothing.
-        It tries every endpoint, host and chat, and plans a replace, a recover and a restore. Exits 1 if one fails.
+        It connects to every endpoint, host and chat, and runs the preflight checks of the repairs.
+            Exits 1 if a check fails.
 
         `check upgrade VERSION [CLUSTER]` tests whether etcd can be upgraded. Exits 1 if it cannot yet.\
         """, CheckCommand::of)

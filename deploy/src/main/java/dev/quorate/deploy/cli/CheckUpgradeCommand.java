@@ -51,7 +51,7 @@ public record CheckUpgradeCommand(
         for (var connected : connectedClusters) {
             // Warms up: class loading and handshakes slow the first observation, and must not be mistaken for a
             // silent member.
-            try (var _ = streams.showProgress("looking")) {
+            try (var _ = streams.showProgress("checking")) {
                 connected.testEndpoints(clock, CheckCommand.OBSERVATION_TIMEOUT);
             }
             var cluster = connected.toPorts(new SystemResolver());
@@ -78,11 +78,11 @@ public record CheckUpgradeCommand(
             case UpgradeVerdict.Ready(var found, var next, var unseen) -> {
                 lines.add(new CheckLine(
                         CheckLine.Level.OK, about + "ready for etcd " + to + ": " + found, String.join(" ", next)));
-                unseen.forEach(one -> lines.add(CheckLine.warn(about + "settings not seen", one)));
+                unseen.forEach(one -> lines.add(CheckLine.warn(about + "some settings could not be read", one)));
             }
             case UpgradeVerdict.NotYet(var steps, var unseen) -> {
                 steps.forEach(step -> lines.add(CheckLine.fail(about + "not ready for etcd " + to, step)));
-                unseen.forEach(one -> lines.add(CheckLine.warn(about + "settings not seen", one)));
+                unseen.forEach(one -> lines.add(CheckLine.warn(about + "some settings could not be read", one)));
             }
         }
         return lines;

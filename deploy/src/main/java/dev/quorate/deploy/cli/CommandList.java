@@ -35,7 +35,7 @@ public final class CommandList {
             RenderCommand.USAGE,
             Usage.group(
                     "record",
-                    "Reads, backs up and restores the record of all runs.",
+                    "Reads, backs up and restores the audit record.",
                     RecordListCommand.USAGE,
                     RecordShowCommand.USAGE,
                     RecordExportCommand.USAGE,

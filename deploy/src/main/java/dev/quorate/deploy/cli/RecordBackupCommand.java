@@ -38,7 +38,7 @@ record RecordBackupCommand(Arguments given, Clock clock, CommandOutput streams) 
                     "Wrote " + backup.file()
                             + key.map(_ -> " and its key " + backup.keyFile()).orElse("") + ".",
                     "It matches its hashes, up to " + end.position() + ":" + end.head(),
-                    "Keep it private: it has the units' settings, with their passwords."));
+                    "Keep it private: it contains the settings of etcd's systemd units, including any passwords."));
         });
     }
 

@@ -19,7 +19,7 @@ record RecordRestoreCommand(Arguments given, CommandOutput streams) implements C
     private static final Operand FILE = Operand.required("FILE", "A file that `quorate record backup` wrote.");
 
     static final Usage USAGE = Usage.of("restore", """
-        Puts a backup in the place of the bot's store. Does not touch etcd.
+        Replaces the bot's store with a backup. Does not touch etcd.
         Stop the bot first. A SQLite store is moved aside. A PostgreSQL database must be empty.\
         """, RecordRestoreCommand::new)
             .withOptions(Option.CONFIG)
@@ -37,8 +37,9 @@ record RecordRestoreCommand(Arguments given, CommandOutput streams) implements C
         try {
             var lines = new ArrayList<>(List.of("Restored " + backup.file() + ". It matches its hashes."));
             OpenStore.restore(store, new StoreRestorer(backup))
-                    .ifPresent(aside -> lines.add("The store from before is in " + aside + "."));
-            lines.add("The bot will end the plans and runs that are open in it, and change nothing.");
+                    .ifPresent(aside -> lines.add("The previous store was moved to " + aside + "."));
+            lines.add("At its next start, the bot closes the plans and runs that are open in the backup. It does not"
+                    + " change etcd.");
             lines.add("Start the bot:  systemctl start quorate");
             return streams.print(lines);
         } catch (StoreException e) {

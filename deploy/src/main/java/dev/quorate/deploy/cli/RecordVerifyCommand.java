@@ -29,7 +29,7 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
             Operand.optional("FILE", "A backup, or an export in JSON. Default: the configured store.");
 
     static final Usage USAGE = Usage.of("verify", """
-        Checks the record against its hashes.
+        Checks the audit record against its hashes.
         If an event does not match, it names the first such event and exits 1.\
         """, RecordVerifyCommand::new)
             .withOptions(Option.CONFIG, CHECKPOINT)
@@ -60,11 +60,12 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     }
 
     private static String backupCaveats(Path file, SqlAuditRecord copy) {
-        var doubts =
-                (StoreBackup.readKey(file).isPresent() ? "" : " It has no key beside it, so no signature was checked.")
-                        + (copy.backedUpAt().isPresent()
-                                ? ""
-                                : " `record backup` did not write it, so it may lack the newest runs.");
+        var doubts = (StoreBackup.readKey(file).isPresent()
+                        ? ""
+                        : " There is no key file next to it, so its signatures were not checked.")
+                + (copy.backedUpAt().isPresent()
+                        ? ""
+                        : " `record backup` did not write it, so it may lack the newest runs.");
         return doubts.isEmpty() ? "" : "." + doubts;
     }
 
@@ -72,7 +73,7 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     private String rollbackWarning(SqlAuditRecord audit) {
         var bookmark = StoreRollbackCheck.bookmarkFor(ConfigurationFile.readStore(given.configFile()));
         return StoreRollbackCheck.detectRollback(audit, bookmark, Optional.empty())
-                .map(evidence -> ". But the record has gone back in time. " + evidence)
+                .map(evidence -> ". But the audit record has been rolled back to an older state. " + evidence)
                 .orElse("");
     }
 

@@ -34,11 +34,11 @@ import org.slf4j.LoggerFactory;
 record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implements Command {
     private static final Option<Path> SOCKET = Option.file(
             "--socket",
-            "Play it yourself, with `quorate chat` on this socket. The room is ops. The people are alice, bob and"
-                    + " carol.");
+            "Run the rehearsal interactively, with `quorate chat` on this socket. The room is ops. The people are"
+                    + " alice, bob and carol.");
 
     static final Usage USAGE = Usage.of(
-                    "rehearse", "Plays a repair on a simulated cluster. Touches nothing real.", RehearseCommand::of)
+                    "rehearse", "Shows a repair on a simulated cluster. Changes nothing real.", RehearseCommand::of)
             .withOptions(SOCKET)
             .withExamples("rehearse");
 
@@ -91,7 +91,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
         var code = sendAs("bob", "approve " + plan);
         streams.print(List.of(""));
         if (code == ExitCode.GOOD && !printIncident(Notice.Incident.Stage.OVER)) {
-            return streams.fail("the watch did not say in time that it is over.");
+            return streams.fail("the rehearsal timed out before the bot reported the cluster as healthy again.");
         }
         var stays = CommandOutput.isTerminal() && bot.signInLink().isPresent();
         streams.print(List.of(
@@ -100,7 +100,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
                 "  quorate record export " + plan + " --config " + config + " --format html > rehearsal.html"));
         if (!stays) {
             streams.print(List.of(
-                    "The page ends with this command. To keep it, and play the parts yourself:",
+                    "The web page stops when this command exits. To keep it running, and type the commands yourself:",
                     "  quorate rehearse --socket " + socket));
         }
         streams.print(List.of("next: " + (Files.exists(Usage.DEFAULT_CONFIG) ? "sudo " : "")
@@ -114,7 +114,8 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
 
     /// Only on a terminal, so that no script waits.
     private void awaitEnter() throws InterruptedException {
-        streams.print(List.of("Press Enter to end. I end by myself in " + PAGE_LIFETIME.toMinutes() + " minutes."));
+        streams.print(List.of(
+                "Press Enter to exit. Otherwise this command exits in " + PAGE_LIFETIME.toMinutes() + " minutes."));
         var reader = Thread.ofPlatform().daemon().name("enter").start(() -> {
             var _ = IO.readln();
         });
@@ -132,7 +133,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
             streams.print(List.of("etcd on 10.0.1.2 dies, and its disk is wiped. Nobody has asked anything yet.", ""));
             bot.start();
             if (!printIncident(Notice.Incident.Stage.BEGUN)) {
-                return streams.fail("the watch did not notice the dead member in time.");
+                return streams.fail("the rehearsal timed out before the bot noticed the failed member.");
             }
             printLink(bot);
             return scenario.play(bot);

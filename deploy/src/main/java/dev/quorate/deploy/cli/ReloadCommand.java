@@ -27,7 +27,7 @@ record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements
                     "reload",
                     """
                     Makes the running bot apply its configuration again.
-                    Exits 1 and says why if the bot goes on with the configuration from before.\
+                    Exits 1 and says why if the bot keeps the previous configuration.\
                     """,
                     (given, clock, commandOutput) -> new ReloadCommand(given.configFile(), clock, commandOutput))
             .withOptions(Option.CONFIG)
@@ -75,7 +75,7 @@ record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements
         }
         return streams.fail(
                 answer.isEmpty()
-                        ? "not reloaded: the bot has ended or does not answer. See its log."
-                        : "not reloaded. The people and rules from before still apply.\n" + answer);
+                        ? "not reloaded: the bot has exited or does not answer. See its log."
+                        : "not reloaded. The previous configuration still applies.\n" + answer);
     }
 }

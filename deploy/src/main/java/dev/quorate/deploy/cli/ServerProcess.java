@@ -126,7 +126,7 @@ final class ServerProcess {
         if (before.isEmpty()) {
             return false;
         }
-        LOG.error("not reloaded, the configuration from before goes on: {}", cause.getMessage());
+        LOG.error("not reloaded, the previous configuration still applies: {}", cause.getMessage());
         leadership.stopForReload();
         nextConfiguration = nextConfiguration.or(() -> before);
         return true;
@@ -145,8 +145,8 @@ final class ServerProcess {
                 return reportFailedReload(List.of("The bot did not come up within "
                         + ReloadSocket.RELOAD_TIMEOUT.toSeconds() + " s. It keeps trying; see its log."));
             } catch (InterruptedException | ExecutionException | RuntimeException e) {
-                LOG.error("the reload broke off", e);
-                return reportFailedReload(List.of("The reload broke off; see the bot's log."));
+                LOG.error("the reload failed", e);
+                return reportFailedReload(List.of("The reload failed; see the bot's log."));
             }
         }
     }
@@ -207,7 +207,7 @@ final class ServerProcess {
 
     private void stopWithinDeadline() {
         LOG.info(
-                "stopping: the step that runs is finished or parked, within {} s",
+                "stopping: the current step is finished or paused within {} s",
                 LeadershipLoop.STOP_TIMEOUT.toSeconds());
         var done = new CountDownLatch(1);
         Thread.ofPlatform().daemon().name("park").start(() -> {
@@ -216,7 +216,7 @@ final class ServerProcess {
         });
         try {
             if (!done.await(STOP_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("stopped without waiting any longer; the next start takes up what was left");
+                LOG.warn("stopped without waiting any longer; unfinished runs are handled at the next start");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

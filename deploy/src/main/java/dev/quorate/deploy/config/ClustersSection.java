@@ -78,7 +78,7 @@ final class ClustersSection {
         // Java reports a little less than it was given.
         var given = (Runtime.getRuntime().maxMemory() >> 20) * 1.04;
         if (steps > 0 && needed > given) {
-            throw field.error("one bot takes " + MAX_CLUSTERS + " clusters and " + MAX_HOSTS
+            throw field.error("one bot supports " + MAX_CLUSTERS + " clusters and " + MAX_HOSTS
                     + " hosts unless it gets more heap; set QUORATE_JAVA_OPTIONS=-Xmx" + needed + "m");
         }
         return clusters;

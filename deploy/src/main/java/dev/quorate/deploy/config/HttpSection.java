@@ -53,7 +53,7 @@ final class HttpSection {
         var url = URI.create(field.asUrl("https", "http"));
         if (url.getRawPath().length() > 1 || url.getRawQuery() != null || url.getRawFragment() != null) {
             throw field.error(
-                    "the page needs a host name of its own, without a path; write https://quorate.example.com");
+                    "the web page needs its own host name, without a path; write https://quorate.example.com");
         }
         // Discord refuses a whole card for a link to a bare name.
         if (!url.getHost().contains(".") && !url.getHost().equals("localhost")) {

@@ -63,8 +63,8 @@ final class PagingSection {
     private static URI readBaseUrl(YamlField field, boolean hasLogin) {
         var url = HeartbeatUrl.parse(field.asText(URL_EXAMPLE))
                 .filter(read -> read.getRawQuery() == null && read.getRawFragment() == null)
-                .orElseThrow(
-                        () -> field.error("not a URL without a login, `?` or `#`; write one such as " + URL_EXAMPLE));
+                .orElseThrow(() -> field.error(
+                        "not a valid URL, or it contains a login, `?` or `#`; write one such as " + URL_EXAMPLE));
         return hasLogin ? URI.create(field.asUrl("https", "http")) : url;
     }
 
@@ -105,14 +105,16 @@ final class PagingSection {
 
     private static URI readHeartbeatUrl(YamlField field) {
         return HeartbeatUrl.parse(field.asText(HEARTBEAT_EXAMPLE))
-                .orElseThrow(() -> field.error("not a URL without a login; write one such as " + HEARTBEAT_EXAMPLE));
+                .orElseThrow(() ->
+                        field.error("not a valid URL, or it contains a login; write one such as " + HEARTBEAT_EXAMPLE));
     }
 
     private static SecretFile readUrlFile(YamlField field) {
         var file = SecretFile.of(field, "/etc/quorate/heartbeat-url");
         if (Files.isRegularFile(file.path()) && !containsValidUrl(file)) {
-            field.recordError(file.path() + " does not hold a URL without a login; put one into it, such as "
-                    + HEARTBEAT_EXAMPLE);
+            field.recordError(
+                    file.path() + " does not contain a valid URL, or the URL contains a login; write one such as "
+                            + HEARTBEAT_EXAMPLE);
         }
         return file;
     }

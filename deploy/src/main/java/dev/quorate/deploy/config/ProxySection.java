@@ -42,7 +42,8 @@ final class ProxySection {
     private static InetAddress readAddress(YamlField field) {
         var address = HttpSection.parseAddress(field, field.asText(FROM_EXAMPLE));
         if (address.isAnyLocalAddress()) {
-            throw field.error("no request comes from this address; write the proxy's own, such as " + FROM_EXAMPLE);
+            throw field.error("this cannot be the source address of a request; write the proxy's IP address, such as "
+                    + FROM_EXAMPLE);
         }
         return address;
     }

@@ -105,7 +105,7 @@ final class SnapshotsSection {
             try {
                 var _ = file.readAs(text -> AgeKeys.of(text, List.of()));
             } catch (IOException _) {
-                throw field.error(file.path() + " holds no key of age without a passphrase; make one with age-keygen");
+                throw field.error(file.path() + " does not contain an unencrypted age key; create one with age-keygen");
             }
         }
         return file;
@@ -117,7 +117,7 @@ final class SnapshotsSection {
             var _ = AgeKeys.of("", keys);
             return keys;
         } catch (IllegalArgumentException _) {
-            throw field.error("not public keys of age; write what age-keygen -y prints");
+            throw field.error("not age public keys; write what age-keygen -y prints");
         }
     }
 
@@ -174,7 +174,8 @@ final class SnapshotsSection {
         }
         if (chosen.isPresent()) {
             throw chosen.get()
-                    .error("a key is named too; write either credentials, or access-key-id and secret-key-file");
+                    .error("an access key is configured too; write either credentials, or access-key-id and"
+                            + " secret-key-file");
         }
         return new SnapshotSettings.AccessKey(
                 readHeaderValue(section.require("access-key-id", "AKIA..."), "AKIA..."),

@@ -116,7 +116,8 @@ final class SshSection {
             }
         }
         if (jumps.size() > MAX_JUMPS) {
-            throw field.error("more than " + MAX_JUMPS + " jump hosts; name only those on one way, in its order");
+            throw field.error("more than " + MAX_JUMPS
+                    + " jump hosts; list only the hosts that one connection passes, in that order");
         }
         return jumps;
     }
@@ -150,7 +151,7 @@ final class SshSection {
             case "host" -> Optional.of(SshTunnel.ExitPoint.HOST);
             case "loopback" -> Optional.of(SshTunnel.ExitPoint.LOOPBACK);
             case "none" -> Optional.empty();
-            default -> throw field.error("not the end of a tunnel; write " + wanted);
+            default -> throw field.error("unknown kind of tunnel; write " + wanted);
         };
     }
 

@@ -23,10 +23,11 @@ record AuditRecordTakeover(SqlAuditRecord audit, RecordBookmark bookmark, Reload
     void recover(Engine engine, Clock clock) {
         var lost = StoreRollbackCheck.detectRollback(audit, bookmark, reloads.lastEvent());
         if (lost.isPresent()) {
-            LOG.warn("the record has gone back in time: {}", lost.get());
-            engine.announce("My record has gone back in time. " + lost.get()
-                    + " Later runs and denials are missing from it. I end the plans and runs that are open in"
-                    + " it, and change nothing.\nSay `status`, then `diagnose`.");
+            LOG.warn("the audit record has been rolled back: {}", lost.get());
+            engine.announce("My audit record has been rolled back to an older state. " + lost.get()
+                    + " Later runs and denials are missing from it. I am closing the plans and runs that are"
+                    + " open in it, without changing etcd.\n"
+                    + "Say `status`, then `diagnose`.");
             engine.recover(RecordContinuity.WENT_BACK);
             audit.acceptOlderCopy(clock.now());
         } else {
@@ -36,7 +37,7 @@ record AuditRecordTakeover(SqlAuditRecord audit, RecordBookmark bookmark, Reload
         audit.attachBookmark(bookmark);
         var noticed = audit.olderCopyAcceptedAt();
         engine.addStatusWarning(() -> noticed.filter(at -> clock.now().isBefore(at.plus(WARNING_LIFETIME)))
-                .map(at -> "My record has gone back in time; I noticed that at " + Utc.day(at)
+                .map(at -> "My audit record has been rolled back to an older state. I noticed that at " + Utc.day(at)
                         + ". It may lack runs and denials from before then."));
     }
 

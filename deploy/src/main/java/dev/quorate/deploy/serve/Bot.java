@@ -177,8 +177,8 @@ final class Bot {
                 && shared.key().isEmpty()) {
             LOG.warn("there is no store-key-file: whoever can write the database can speak and vote as anybody");
             engine.announce(
-                    "Whoever can write my database can speak and vote as anybody: there is no store-key-file. Give all"
-                            + " my bots the same one.");
+                    "Anybody who can write to my database can send commands and approve plans as any person, because"
+                            + " there is no store-key-file. Configure the same store-key-file for all bots.");
         }
         for (var cluster : configuration.clusters()) {
             cluster.snapshots()
@@ -261,7 +261,7 @@ final class Bot {
                     try {
                         work.run();
                     } catch (RuntimeException e) {
-                        LOG.error("{} was left out once", name, e);
+                        LOG.error("the periodic task '{}' failed, and will run again", name, e);
                     }
                 }
             } catch (InterruptedException e) {

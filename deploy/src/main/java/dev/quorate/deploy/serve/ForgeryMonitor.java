@@ -30,26 +30,26 @@ final class ForgeryMonitor {
         audit.reportForgedMessages()
                 .forEach(found -> reportForgery(
                         found,
-                        "It counts as nobody's. See who can write the database; if it is one of our bots, give all of"
-                                + " them the same store-key-file."));
+                        "I ignored it. Check who can write to the database. If another Quorate bot wrote it,"
+                                + " give all bots the same store-key-file."));
     }
 
     void checkForgedEvents() {
         audit.findForgedEvent()
                 .ifPresent(found -> reportForgery(
                         found,
-                        "It counts for nothing, and nothing runs until it is taken out: `quorate record verify` names"
-                                + " it. See who can write the database."));
+                        "I do not trust that event, and run no plan until it is removed. `quorate record"
+                                + " verify` names it. Check who can write to the database."));
     }
 
     private synchronized void reportForgery(String found, String advice) {
-        LOG.error("somebody wrote into the database past the bots: {}", found);
+        LOG.error("the database has an entry without a valid signature: {}", found);
         var now = clock.elapsed();
         if (lastReported
                 .filter(last -> now.minus(last).compareTo(REPORT_INTERVAL) < 0)
                 .isEmpty()) {
             lastReported = Optional.of(now);
-            postToRooms.accept("Somebody wrote into my database past the bots. " + found + " " + advice);
+            postToRooms.accept("My database has an entry without a valid signature. " + found + " " + advice);
         }
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 /// Refuses changes to etcd once this bot has lost leadership. The database cannot keep a stalled bot away from etcd,
 /// so the bot checks its own clock right before each change.
 record LeaderOnlyEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort, ForwardingEtcdReader {
-    static final CallOutcome NOT_LEADING_BOT =
-            new CallOutcome.Refused("this bot does not lead any more, so it did nothing; the one that leads looks");
+    static final CallOutcome NOT_LEADING_BOT = new CallOutcome.Refused(
+            "this bot is no longer the active bot, so it did nothing; the active bot will check the cluster");
 
     @Override
     public CallOutcome call(EtcdCall call, Url via, Duration deadline) {

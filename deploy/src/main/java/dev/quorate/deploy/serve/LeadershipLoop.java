@@ -148,9 +148,9 @@ public final class LeadershipLoop {
                 var term = awaitLeadership(election);
                 try {
                     startLeading(term.open(), () -> election.releaseLease(term));
-                    LOG.warn("this bot leads no more: {}", term.awaitEnd());
+                    LOG.warn("this bot is no longer the active bot: {}", term.awaitEnd());
                 } catch (StoreException e) {
-                    LOG.warn("the turn did not begin, for the store did not do what was asked; another is tried", e);
+                    LOG.warn("this bot could not take over because of a store error, and will try again", e);
                     endStandby();
                     // Releases the lease before the pause. If it did so afterward, this bot would be the first to
                     // retake it.
@@ -206,6 +206,6 @@ public final class LeadershipLoop {
         if (parked) {
             turn.whenQuiet().run();
         }
-        LOG.info("{}", parked ? "stopped" : "stopped; a run was cut off and is looked after at the next start");
+        LOG.info("{}", parked ? "stopped" : "stopped; a run was interrupted, and is handled at the next start");
     }
 }

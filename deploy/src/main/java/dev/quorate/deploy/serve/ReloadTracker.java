@@ -101,7 +101,7 @@ public final class ReloadTracker {
     /// Returns what `status` says until a reload succeeds.
     synchronized Optional<String> statusWarning() {
         return failure.map(last -> "My configuration was not reloaded at " + Utc.day(last.at())
-                + ". The people and rules from before still apply.\n"
+                + ". The previous configuration still applies.\n"
                 + TextEscaper.truncate(
                         TextEscaper.escapeLine(hideConfigValues(last.causes().getFirst())), MAX_CAUSE_LENGTH)
                 + "\nWhen that is fixed, run `systemctl reload quorate` on my host.");

@@ -77,7 +77,7 @@ final class SnapshotThread implements AutoCloseable {
         try {
             LocalRestoreTester.deleteLeftovers(wiring.restoreTestFolder());
         } catch (IOException e) {
-            LOG.warn("what an earlier restore test left in {} cannot be removed", wiring.restoreTestFolder(), e);
+            LOG.warn("the files of an earlier restore test in {} cannot be removed", wiring.restoreTestFolder(), e);
         }
     }
 
@@ -87,7 +87,7 @@ final class SnapshotThread implements AutoCloseable {
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("a snapshot is still being worked on while I close");
+                LOG.warn("shutting down while a snapshot is still in progress");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

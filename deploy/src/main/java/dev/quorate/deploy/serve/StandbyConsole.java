@@ -82,16 +82,16 @@ final class StandbyConsole implements AutoCloseable {
         }
         try {
             if (relay.showNewEntries()) {
-                announce("This console has missed some messages. What is missing here is on record: ask `status`.");
+                announce("This console has missed some messages. Say `status` to see the current state.");
             }
             if (isStoreDown) {
-                announce("This bot reads the store again.");
+                announce("This bot can read the store again.");
             }
             isStoreDown = false;
         } catch (StoreException e) {
             reportOutage(e);
         } catch (RuntimeException e) {
-            LOG.error("what the leader tells was left out once", e);
+            LOG.error("the active bot's messages could not be shown this time", e);
         }
         reportLeadingBotChange();
     }
@@ -99,9 +99,9 @@ final class StandbyConsole implements AutoCloseable {
     /// Reports an outage once, not three times a second. An error caused by `close` interrupting a query is ignored.
     private void reportOutage(StoreException why) {
         if (!isStoreDown && !poller.isInterrupted()) {
-            LOG.warn("what the leader tells cannot be read", why);
+            LOG.warn("the active bot's messages cannot be read", why);
             announce("This bot cannot read the store: " + why.getMessage()
-                    + ". What the bot that leads tells is shown here when it can.");
+                    + ". The active bot's messages will appear here when the store is reachable again.");
         }
         isStoreDown = true;
     }
@@ -109,8 +109,9 @@ final class StandbyConsole implements AutoCloseable {
     private void reportLeadingBotChange() {
         var now = leadingBot.get();
         if (hasLeadingBot && now.isEmpty()) {
-            announce("No bot leads at the moment. One takes over within half a minute, unless the store is away, and"
-                    + " says here what became of the runs. Of what is typed until then only `stop` is kept.");
+            announce("No bot leads at the moment. If the store is reachable, one takes over within 30 seconds and"
+                    + " reports the state of the runs here. Until then, every command except `stop` is"
+                    + " discarded.");
         } else if (!hasLeadingBot && now.isPresent()) {
             announce(now.get() + ", leads from now on.");
         }

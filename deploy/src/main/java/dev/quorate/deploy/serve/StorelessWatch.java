@@ -44,8 +44,8 @@ import org.slf4j.LoggerFactory;
 final class StorelessWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StorelessWatch.class);
     private static final String NO_COMMANDS_NOTE =
-            "My own database is away too. Until it is back I take no commands, but `quorate diagnose` works on my"
-                    + " machine. I will not update this message afterwards.";
+            "My own database is unreachable too. Until it is back I cannot accept commands, but `quorate diagnose`"
+                    + " works on my machine. I will not update this message afterwards.";
 
     /// Longer than any lease. After this time another bot has led, and has its own incidents.
     private static final Duration HANDOVER_WINDOW = Duration.ofMinutes(6);
@@ -89,7 +89,7 @@ final class StorelessWatch implements AutoCloseable {
         isRunning = true;
         try {
             startWatching(consoles);
-            LOG.warn("the store is away, so I watch the clusters without it");
+            LOG.warn("the store is unreachable, so I watch the clusters without it");
         } catch (ConnectionBlocked | RuntimeException e) {
             LOG.error("I cannot watch the clusters without the store", e);
         }

@@ -52,7 +52,7 @@ final class SyslogSender implements AutoCloseable {
         try {
             executor.execute(() -> sendNow(line));
         } catch (RejectedExecutionException e) {
-            LOG.warn("syslog at {} does not get this line: {}", server, line, e);
+            LOG.warn("syslog at {} did not receive this line: {}", server, line, e);
         }
     }
 

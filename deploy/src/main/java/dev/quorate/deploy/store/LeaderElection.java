@@ -64,7 +64,7 @@ public final class LeaderElection implements AutoCloseable {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new StoreException("the folder " + folder + " cannot be made; write another store-folder", e);
+            throw new StoreException("the folder " + folder + " cannot be created; write another store-folder", e);
         }
     }
 
@@ -130,7 +130,7 @@ public final class LeaderElection implements AutoCloseable {
             term.auditRecord().releaseLease();
             unreleasedTerm = Optional.empty();
         } catch (StoreException e) {
-            LOG.warn("the lease was not given back yet: {}", e.getMessage());
+            LOG.warn("the leader lease could not be released yet: {}", e.getMessage());
             unreleasedTerm = Optional.of(term);
         }
     }
@@ -168,7 +168,7 @@ public final class LeaderElection implements AutoCloseable {
                 try {
                     lease.renew();
                 } catch (RuntimeException e) {
-                    LOG.warn("a beat of the lease did not go through", e);
+                    LOG.warn("the leader lease could not be renewed", e);
                 }
                 awaitNextRenewal(lease);
             }

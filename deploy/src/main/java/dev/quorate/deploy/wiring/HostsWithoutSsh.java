@@ -31,7 +31,7 @@ public record HostsWithoutSsh(Clock clock) implements HostPort {
                 new Evidence(clock.now(), "configuration", Duration.ZERO),
                 HostView.Obstacle.NOT_CONFIGURED,
                 REFUSAL_REASON,
-                "Give me a login on its hosts, add `ssh` and reload me (`systemctl reload quorate`).");
+                "To give me a login on its hosts, run `quorate init --add-ssh` on my machine.");
     }
 
     @Override

@@ -148,7 +148,9 @@ final class ClusterDiagnosisCheckTest {
                 .matches("warn.*k3s manages.*");
 
         cluster = simulated(1, new Version(3, 4, 23));
-        assertThat(lines()).noneMatch(line -> line.startsWith("fail")).anyMatch(line -> line.contains("three voters"));
+        assertThat(lines())
+                .noneMatch(line -> line.startsWith("fail"))
+                .anyMatch(line -> line.contains("at least three members"));
 
         cluster = simulated(3, new Version(2, 3, 8));
         assertThat(lines()).hasSize(2).allMatch(line -> line.startsWith("ok"));

@@ -120,7 +120,7 @@ final class ProxiedChatsTest {
                 .containsPattern("slack" + untrusted)
                 .containsPattern("discord" + untrusted)
                 .contains(
-                        "is through the proxy " + proxy.address() + " (HTTPS_PROXY)",
+                        "go through the proxy " + proxy.address() + " (HTTPS_PROXY)",
                         "mattermost: the bot is in channel")
                 .doesNotContain("PKIX", Tinyproxy.PASSWORD);
     }

@@ -37,17 +37,17 @@ final class PagingSectionTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         alertmanager: {labels: {a: b}}                                     | the key url is missing
-        alertmanager: {url: 'am:9093'}                                     | not a URL
+        alertmanager: {url: 'am:9093'}                                     | not a valid URL
         alertmanager: {url: []}                                            | alertmanager.url
-        alertmanager: {url: 'http://me:pw@am:9093'}                        | without a login
+        alertmanager: {url: 'http://me:pw@am:9093'}                        | contains a login
         alertmanager: {url: 'http://am:9093', token-file: ping}            | http is for loopback only
         alertmanager: {url: 'https://am', username: me}                    | belong together
         alertmanager: {url: 'https://am', username: me, token-file: ping}  | two logins
         alertmanager: {url: 'https://am', labels: {origin: me}}            | sets this label itself
         alertmanager: {url: 'https://am', labels: {on-call: me}}           | not the name of a label
-        heartbeat: {url: 'ftp://example.com/a'}                            | not a URL
+        heartbeat: {url: 'ftp://example.com/a'}                            | not a valid URL
         heartbeat: {url: 'https://example.com/a', url-file: ping}          | two URLs
-        heartbeat: {url-file: etcd-password}                               | does not hold a URL
+        heartbeat: {url-file: etcd-password}                               | does not contain a valid URL
         heartbeat: {url: 'https://example.com/a', every: 1s}               | too short
         """)
     void a_mistake_is_refused_with_its_cause(String line, String cause) {

@@ -71,8 +71,8 @@ final class SnapshotsSectionTest {
                 "{every: 6h, drill-with: [absent]} | there is no folder",
                 "{every: 6h, copy-to: {folder: /mnt}} | always encrypted",
                 "{every: 6h, copy-to: {key-file: bot.key}} | write either folder",
-                "{every: 6h, copy-to: {folder: /mnt, key-file: bot.key}} | holds no key of age",
-                "{every: 6h, copy-to: {folder: /mnt, recipients: [AGE-SECRET-KEY-1]}} | not public keys of age",
+                "{every: 6h, copy-to: {folder: /mnt, key-file: bot.key}} | not contain an unencrypted age key",
+                "{every: 6h, copy-to: {folder: /mnt, recipients: [AGE-SECRET-KEY-1]}} | not age public keys",
                 "{every: 6h, copy-to: {key-file: bot.key, s3: {url: \"https://s3.example\"}}} | not the address of a"
                         + " bucket"
             })

@@ -48,7 +48,8 @@ final class CompetingBot implements AutoCloseable {
     boolean leads() {
         assertThat(serving.isRunning()).as("%s: %s", name, log()).isTrue();
         return log().stream()
-                .filter(line -> line.contains(" ready, ") || line.contains("leads no more") || isOfAStandby(line))
+                .filter(line ->
+                        line.contains(" ready, ") || line.contains("is no longer the active bot") || isOfAStandby(line))
                 .reduce((_, last) -> last)
                 .filter(line -> line.contains(" ready, "))
                 .isPresent();

@@ -62,7 +62,7 @@ final class ForgedVoteTest {
     /// What other consoles read.
     private static long told(PostgresqlAuditRecord record) {
         return record.outbox().pending("console", 0, 1000).stream()
-                .filter(entry -> entry.outgoing().notice().text().contains("past the bots"))
+                .filter(entry -> entry.outgoing().notice().text().contains("has an entry without a valid signature"))
                 .count();
     }
 }

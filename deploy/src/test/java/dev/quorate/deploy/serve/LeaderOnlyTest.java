@@ -61,7 +61,8 @@ final class LeaderOnlyTest {
                         hosts.executeAndObserve(fence(), focus(), DEADLINE).outcome()))
                 .allSatisfy(outcome -> assertThat(outcome)
                         .isEqualTo(new CallOutcome.Refused(
-                                "this bot does not lead any more, so it did nothing; the one that leads looks")));
+                                "this bot is no longer the active bot, so it did nothing; the active"
+                                        + " bot will check the cluster")));
         assertThat(hosts.executeAndObserve(fence(), focus(), DEADLINE).view()).isEmpty();
         assertThat(cluster.acts()).isEmpty();
     }

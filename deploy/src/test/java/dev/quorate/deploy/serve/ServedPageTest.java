@@ -74,7 +74,7 @@ final class ServedPageTest {
     @CsvSource(delimiter = '|', textBlock = """
         {listen: 1, proxy: {header: X, from: [127.0.0.1], rooms: {"console:ops": [etcd-oncall]}}} | needs the key url
         {listen: 1, url: "https://a.example", proxy: {header: X, rooms: {"console:ops": [etcd-oncall]}}} | from
-        {listen: 1, url: "https://a.example", proxy: {header: X, from: [0.0.0.0], rooms: {"console:ops": [etcd-oncall]}}} | no request comes from
+        {listen: 1, url: "https://a.example", proxy: {header: X, from: [0.0.0.0], rooms: {"console:ops": [etcd-oncall]}}} | cannot be the source address
         {listen: 1, url: "https://a.example", proxy: {header: X, from: [127.0.0.1], rooms: {"console:ops": [none]}}} | nobody under people
         {listen: 1, url: "https://a.example", proxy: {header: X, from: [127.0.0.1], rooms: {"console:ops": [etcd-oncall]}, logins: {a: zoe}}} | no such person
         {listen: 1, url: "https://a.example", proxy: {header: X, from: [127.0.0.1], rooms: {"console:ops": [etcd-oncall]}, logins: {a@b.example: bob}}} | no complaint
