@@ -296,8 +296,7 @@ public final class HaltedRunText {
     public static String describeOpenRun(RunProgress progress) {
         return switch (progress.state()) {
             case WAITING ->
-                "The plan is still waiting for approval. It "
-                        + progress.request().describeNeededVotes(progress.votes()) + ".";
+                "The plan is still waiting. It " + progress.request().describeNeededVotes(progress.votes()) + ".";
             case NEEDS_PERSON, STOPPED ->
                 Sentences.joinLines(
                         "The run is still halted: " + progress.last(),

@@ -33,7 +33,8 @@ final class UnreadPlansTest {
         stage.awaitWhole(plan);
         stage.slack().delete(plan.channel(), plan.card());
         types(SlackPeople.CAROL, plan, "");
-        assertThat(refusal(plan)).contains("Not all of plan " + plan.brief() + " can be read here", "it is gone");
+        assertThat(refusal(plan))
+                .contains("Not all of plan " + plan.brief() + " can be read here", "the message was deleted");
         assertThat(stage.scene().acts()).isEmpty();
 
         Await.until("a new card", () -> !card(plan).equals(plan.card()));
