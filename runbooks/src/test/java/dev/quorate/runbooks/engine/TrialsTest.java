@@ -169,7 +169,7 @@ final class TrialsTest {
                 Probe.UnusedData.class::isInstance,
                 new Probe.Result.Unmet("process 7 (bash) holds files in /var/lib/etcd2"));
 
-        assertThat(bot.refusal("alice", REPLACE)).contains("process 7 (bash)", "End that process on 10.0.1.2");
+        assertThat(bot.refusal("alice", REPLACE)).contains("process 7 (bash)", "Stop that process on 10.0.1.2");
         assertThat(hosts.asked()).filteredOn(Probe.UnusedData.class::isInstance).hasSize(2);
         assertThat(hosts.asked())
                 .filteredOn(Probe.MovableData.class::isInstance)
