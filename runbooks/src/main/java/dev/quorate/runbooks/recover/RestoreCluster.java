@@ -58,7 +58,7 @@ public final class RestoreCluster extends BuiltInRunbook {
                 "Find a backup: `backup.quorate-...` in the data directory of the host that made it."
                         + " Stop etcd on one host, and move its `member` directory aside."
                         + " Put the backup's `member` directory there, with the same owner."
-                        + " Then ask `recover cluster from HOST`, with the address of that host.");
+                        + " Then ask `recover cluster from`, followed by the address of that host.");
     }
 
     private static Planned planFromSnapshot(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {

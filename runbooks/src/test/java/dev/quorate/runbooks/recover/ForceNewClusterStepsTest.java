@@ -36,7 +36,7 @@ class ForceNewClusterStepsTest {
         try (var bot = loneSurvivor()) {
             bot.interceptor.before(stoppedAt, () -> bot.stops("bob"));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("alone with all its data");
+            assertThat(bot.outcome().text()).contains("as the only member, with all its data");
             bot.cluster.write();
             var revision = bot.answer("bob", "health").replaceAll("(?s).*?(revision \\d+).*", "$1");
             bot.dieAndReturn();

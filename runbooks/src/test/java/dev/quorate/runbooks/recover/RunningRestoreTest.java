@@ -241,7 +241,7 @@ class RunningRestoreTest {
 
         assertThat(bot.cluster.listSnapshots()).hasSize(2);
         assertThat(bot.answer("alice", "preview " + RESTORE))
-                .contains("from " + bot.cluster.listSnapshots().getLast().fileName(), "right before a restore")
+                .contains("from " + bot.cluster.listSnapshots().getLast().fileName(), "just before a restore")
                 .doesNotContain("may lose fewer writes");
     }
 
