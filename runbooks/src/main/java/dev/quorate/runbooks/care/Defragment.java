@@ -74,7 +74,7 @@ public final class Defragment extends BuiltInRunbook {
         var health = now.health();
         if (health.isFull()) {
             return Optional.of(refusals.refuse(
-                    "A database has reached its quota (alarm NOSPACE)." + " A defragmentation alone does not fix that.",
+                    "A database has reached its quota (alarm NOSPACE). A defragmentation alone does not fix that.",
                     Remedy.ofCommand(
                             "The database also needs a compaction, and the alarm must be disarmed.",
                             BotCommand.FREE_SPACE)));

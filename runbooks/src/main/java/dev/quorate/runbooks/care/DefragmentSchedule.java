@@ -142,7 +142,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .filter(free -> free < needed)
                 .map(free -> refusals.refuse(
                         "The data disk of " + one.of().where() + " has " + Amounts.bytes(free)
-                                + " free. etcd writes a new file" + " before it deletes the old one, and needs "
+                                + " free. etcd writes a new file before it deletes the old one, and needs "
                                 + (areSure ? "" : "more than ") + Amounts.bytes(needed) + " for that.",
                         Remedy.beforeAskingAgain(
                                 "Make room on that disk, but delete nothing in etcd's `member` directory.")));

@@ -195,7 +195,7 @@ final class FreeSpacePlanner {
                         + (loss.before().keys() - loss.history().now().keys())
                         + " keys that were deleted after revision "
                         + loss.before().revision()
-                        + " can still be read from etcd's history. After this plan, that is no longer" + " possible. "
+                        + " can still be read from etcd's history. After this plan, that is no longer possible. "
                         + loss.snapshot()
                                 .map(snapshot ->
                                         "The last snapshot before that has revision " + snapshot.revision() + ".")

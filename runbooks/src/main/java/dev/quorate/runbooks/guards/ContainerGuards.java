@@ -40,7 +40,7 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
                 .or(() -> refuseIf(
                         unit.setting("ETCD_CONFIG_FILE").isPresent(),
                         "gives etcd a configuration file inside its container",
-                        "a flag `--KEY=VALUE` for each `KEY: VALUE` in that file, in place of" + " `--config-file`"))
+                        "a flag `--KEY=VALUE` for each `KEY: VALUE` in that file, in place of `--config-file`"))
                 .or(() -> refuseIf(
                         unit.setting("ETCD_DATA_DIR").isEmpty(),
                         "does not set a data directory, and relies on the image's default",

@@ -133,7 +133,7 @@ public final class HostGuards {
                 .findFirst()
                 .map(one -> refusals.refuse(
                         "force-new-cluster is still set on " + one.address()
-                                + ". At its next restart, it would remove all other members from the" + " cluster.",
+                                + ". At its next restart, it would remove all other members from the cluster.",
                         Remedy.beforeAskingAgain(
                                 "On that host, take the setting out (look for 98-force-new-cluster.conf), and run"
                                         + " `systemctl daemon-reload`.")));

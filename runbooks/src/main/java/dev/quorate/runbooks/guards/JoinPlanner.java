@@ -108,7 +108,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                         place.unit().name() + " on " + address + " " + problem + ".",
                         Remedy.beforeAskingAgain("Correct its settings; `quorate render "
                                 + now.ask().cluster() + " NAME " + address
-                                + "` on my host prints the correct settings." + " Run `systemctl daemon-reload` on "
+                                + "` on my host prints the correct settings. Run `systemctl daemon-reload` on "
                                 + address
                                 + ".")));
     }

@@ -89,7 +89,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
         return refusals.refuseIf(
                 dead.size() != hosts.size(),
                 "Each member needs exactly one host after `with`.",
-                "Name as many hosts as members, separated by commas." + " A member's own host may be one of them.");
+                "Name as many hosts as members, separated by commas. A member's own host may be one of them.");
     }
 
     private static Optional<Refusal> refuseUnlessDead(PlanContext now, RefusalFactory refusals, Member member) {

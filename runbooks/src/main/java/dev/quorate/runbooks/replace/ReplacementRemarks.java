@@ -73,14 +73,14 @@ final class ReplacementRemarks {
         if (place.unit().crashLoops()) {
             return log.map(
                     _ -> "etcd on " + place.address() + " is in a crash loop. If somebody restored an old copy of its"
-                            + " data directory, do not" + " start etcd from that copy by hand, because that can lose"
-                            + " acknowledged writes." + " This plan does not use the old data.");
+                            + " data directory, do not start etcd from that copy by hand, because that can lose"
+                            + " acknowledged writes. This plan does not use the old data.");
         }
         var isConfirmed =
                 data.database().filter(DataLossGuards::hasUnconfirmedWrites).isEmpty();
         return log.map(_ -> DataLossGuards.isOlderCopy(data)
                 ? "The data on " + place.address() + " is an older copy that somebody has put back."
-                        + " Do not start etcd from that copy by hand, because that can" + " lose acknowledged writes."
+                        + " Do not start etcd from that copy by hand, because that can lose acknowledged writes."
                 : "The write-ahead log on " + place.address() + " is intact"
                         + (isConfirmed ? ", and the cluster has all of its writes" : "")
                         + ". If etcd was only stopped, `systemctl restart "

@@ -65,7 +65,7 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
                 .collect(Collectors.joining(", "));
         return new UnitOverrides.Refused(refusals.refuse(
                 unit.name() + " on " + at + " has " + what + " in " + where
-                        + " I have to change these flags for one start, but I cannot edit them in that" + " place.",
+                        + " I have to change these flags for one start, but I cannot edit them in that place.",
                 Remedy.beforeAskingAgain("Take " + String.join(", ", left) + " out of there, and write " + lines
                         + " with the same value into a drop-in (`systemctl edit " + unit.name() + "`).")));
     }
