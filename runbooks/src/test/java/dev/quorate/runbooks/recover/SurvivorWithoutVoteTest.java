@@ -92,7 +92,7 @@ class SurvivorWithoutVoteTest {
         assertThat(PlanText.card(plan(scene(end(315, 314), 313))))
                 .contains(
                         "The last writes in the write-ahead log of 10.0.1.2 may be lost too.",
-                        "It lacks up to 3 committed writes and 1 possibly acknowledged write after log index 310")
+                        "It lacks up to 3 committed writes and 1 possibly acknowledged write, which will be lost too")
                 .doesNotContain("are kept");
     }
 
@@ -189,7 +189,9 @@ class SurvivorWithoutVoteTest {
             bot.interceptor.before("CommitLog", () -> bot.stops("bob"));
             assertThat(runs(bot, ASK)).startsWith("stopped");
 
-            assertThat(aborts(bot)).isEqualTo("aborted: All changes were undone.");
+            assertThat(aborts(bot))
+                    .isEqualTo("aborted: All changes were undone. The cluster has no quorum now, so reads and writes"
+                            + " fail.");
 
             assertThat(bot.cluster.memberOn(2)).isEqualTo(member);
             assertThat(revisionOnDisk(bot)).isEqualTo(revision);
