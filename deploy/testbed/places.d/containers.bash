@@ -73,6 +73,7 @@ pod_of_the_manifest() {
 give_configuration() {
   local file
   copy_secrets "$work/secrets"
+  openssl rand -hex 32 >"$work/secrets/metrics-token"
   for file in "$work"/secrets/*; do jq -Rs --arg name "${file##*/}" '{($name): @base64}' "$file"; done \
     | jq -s '{apiVersion: "v1", kind: "Secret", metadata: {name: "quorate"}, data: add}' | apply "$ours/secrets/quorate"
   { configuration /tmp/chat.sock && sed -n 's/^    \(http: \)/\1/p' "$root/deploy/kubernetes.yaml"; } \
@@ -107,6 +108,9 @@ try_kubernetes() {
   comes_true pod_is_ready || stop 1 "the pod did not get ready: $(kube "$ours/events" | jq -r '.items[].message'; cat "$bot_root"/var/log/pods/quorate_*/*/*.log)"
   container=$(kube "$ours/pods/quorate-0" | jq -r '.status.containerStatuses[0].containerID | ltrimstr("containerd://")')
   expect_a_working_bot sudo ctr -n k8s.io tasks exec --exec-id '$RANDOM' "$container" quorate
+  curl --silent --show-error --fail --noproxy "*" --max-time 20 --header "Authorization: Bearer $(<"$work/secrets/metrics-token")" \
+    --output "$work/metrics" http://10.0.1.2:9390/metrics || stop 1 "a scrape with the token of the manifest failed."
+  expect "$(<"$work/metrics")" "quorate_ready 1"
   kill -9 "$apiserver"
   apiserver=
 }

@@ -107,7 +107,8 @@ final class AccessCausesTest {
     void a_ca_file_that_was_replaced_stops_a_renewal_and_one_that_has_gained_a_second_ca_does_not() {
         assertThat(BlockingFindings.findRenewalBlocker(
                         Ward.secured().file(2, Role.CLIENT_CA, "new-ca").seen()))
-                .hasValueSatisfying(found -> assertThat(found.meaning()).contains("could split the members"));
+                .hasValueSatisfying(
+                        found -> assertThat(found.meaning()).contains("could make the members distrust each other"));
         assertThat(BlockingFindings.findRenewalBlocker(
                         Ward.secured().file(2, Role.CLIENT_CA, "both-cas").seen()))
                 .isEmpty();

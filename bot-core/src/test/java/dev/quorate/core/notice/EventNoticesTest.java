@@ -68,23 +68,12 @@ class EventNoticesTest {
             var before = RunProgress.of(entries.subList(0, count - 1));
             var now = RunProgress.of(entries.subList(0, count));
             var told = told(entries, count);
-            var abridged = ThreadNoticeFilter.abridgeForTerminal(event, before, now, AuditCheckpoint.EMPTY, told);
+            var abridged = ThreadNoticeFilter.abridgeForTerminal(event, before, now, told);
             assertThat(abridged)
                     .map(notice -> notice instanceof Notice.Abridged(var whole, _) ? whole : notice)
                     .isEqualTo(told);
             assertThat(shown(abridged)).isEqualTo(shown(ThreadNoticeFilter.select(event, before, now, "slack", told)));
         }
-    }
-
-    @Test
-    void the_end_of_a_run_keeps_its_checkpoint_in_a_terminal() {
-        var entries = SampleRuns.entries("permitted did:1 closed:failed");
-        var now = RunProgress.of(entries);
-        var sealed = AuditCheckpoint.parse("7:" + "a".repeat(32) + ":" + "b".repeat(32))
-                .orElseThrow();
-        assertThat(shown(ThreadNoticeFilter.abridgeForTerminal(
-                        entries.getLast().event(), now, now, sealed, told(entries, entries.size()))))
-                .anyMatch(text -> text.contains(sealed.toShortText()));
     }
 
     private static List<String> shown(List<Notice> notices) {
@@ -120,12 +109,12 @@ class EventNoticesTest {
                         "bob approved DIGEST",
                         "running: approved by bob.",
                         "... step 1 of 7: Save a snapshot",
-                        "ok  step 1 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
-                        "health: 2 of 3 members up, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
+                        "ok  step 1 of 7: Saved a snapshot from 10.0.1.3. Verified: proven",
+                        "health: 2 of 3 members up, can lose 0. 10.0.1.2 is down. The leader is 10.0.1.1.",
                         "... step 2 of 7: Stop and mask etcd2.service",
                         "??  step 2 of 7: outcome unknown: no answer. I am checking whether it happened.",
-                        "ok  step 2 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
-                        "health: 2 of 3 members up, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
+                        "ok  step 2 of 7: Saved a snapshot from 10.0.1.3. Verified: proven",
+                        "health: 2 of 3 members up, can lose 0. 10.0.1.2 is down. The leader is 10.0.1.1.",
                         "bob asked to stop: I finish the current step first",
                         "stopped: Nothing has been changed.\nSay `resume` or `abort`.");
     }
@@ -136,11 +125,11 @@ class EventNoticesTest {
         assertThat(told(SampleRuns.entries("permitted intended:1 stop"), 4)
                         .getFirst()
                         .text())
-                .isEqualTo("bob asked to stop: I cancel the snapshot");
+                .isEqualTo("bob asked to stop: I am canceling the snapshot.");
         assertThat(told(SampleRuns.entries("permitted did:1 intended:2 stop"), 7)
                         .getFirst()
                         .text())
-                .isEqualTo("bob asked to stop: I finish the current step first");
+                .isEqualTo("bob asked to stop: I will stop after the current step.");
     }
 
     @Test
@@ -148,9 +137,10 @@ class EventNoticesTest {
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1"))).isEqualTo("Nothing has been changed.");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 did:3")))
                 .isEqualTo(
-                        "Steps 1 to 3 of 7 are done. After the last step: 2 of 3 members are up, and one more failure"
-                            + " stops the cluster. Step 3 cannot be undone: a removed member can only rejoin as a new"
-                            + " one. Next is step 4: Set the data aside.");
+                        "I have completed 3 of 7 steps. Step 3 cannot be undone: a removed member can only rejoin as a"
+                                + " new one. Health at my last check: 2 of 3 members up, can lose 0.");
+        assertThat(HaltedRunText.describeContinuation(SampleRuns.progress("permitted did:1 did:2 did:3"), "resume"))
+                .isEqualTo("`resume` continues with step 4 (Set the data aside).");
     }
 
     /// An abort may have a cost, so the bot reports that before somebody orders one.
@@ -170,18 +160,16 @@ class EventNoticesTest {
     void a_halt_on_the_way_back_counts_only_the_steps_still_in_effect() {
         var back = "permitted did:1 did:2 did:3 did:4 did:5 stop stopped abort did:-5 intended:-4 failed:-4";
         assertThat(HaltedRunText.of(SampleRuns.progress(back)))
-                .startsWith(
-                        "Steps 1 to 4 of 7 are done. After the last step: 2 of 3 members are up, and one more failure"
-                                + " stops the cluster.")
-                .endsWith(" Next is undo of step 4: Set the data aside.");
+                .startsWith("The rollback is not finished: 4 of 7 steps are still in effect.");
+        assertThat(HaltedRunText.describeContinuation(SampleRuns.progress(back), "retry"))
+                .isEqualTo("`retry` continues with the undo of step 4 (Set the data aside).");
         assertThat(EventNotices.statusLine(SampleRuns.progress(back))).contains(", undo of step 4 of 7: refused");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
-                .isEqualTo(
-                        "None of the 7 steps is done. After the last step: 2 of 3 members are up, and one more failure"
-                                + " stops the cluster.");
+                .isEqualTo("All steps are undone. Health at my last check: 2 of 3 members up, can lose 0.");
         assertThat(HaltedRunText.of(SampleRuns.progress(
                         "permitted did:1 did:2 stop stopped abort intended:-2 failed:-2 needsperson" + " abort")))
-                .startsWith("Step 1 of 7 is done. Not undone: step 2 (Stop and mask etcd2.service).");
+                .startsWith("The rollback is not finished: 1 of 7 steps is still in effect. I could not undo"
+                        + " step 2 (Stop and mask etcd2.service).");
     }
 
     @Test
@@ -191,8 +179,9 @@ class EventNoticesTest {
                 .isEqualTo("All changes were undone.");
         assertThat(HaltedRunText.describeAfterAbort(
                         SampleRuns.progress("permitted did:1 did:2 did:3 did:4 stop stopped abort did:-4")))
-                .isEqualTo("Not undone: step 2 (Stop and mask etcd2.service), step 3 (Remove member " + Scene.id(2)
-                        + "). Step 3 cannot be undone: a removed member can only rejoin as a new one. The"
-                        + " other steps were undone.");
+                .isEqualTo(
+                        "I did not undo step 2 (Stop and mask etcd2.service) and step 3 (Remove member " + Scene.id(2)
+                                + "). Step 3 cannot be undone: a removed member can only rejoin as a new one. The"
+                                + " other steps were undone.");
     }
 }

@@ -21,13 +21,14 @@ class PlanPlainTextTest {
             replace member 10.0.1.2 in prod-eu - observed 02:11:40 UTC
             risk: destructive - 2 of 3 members up, can lose 0 -> at worst 2 of 3 members up, can lose 0 -> after 2 of 2 members up, can lose 0
             cluster prod-eu (181c969f82c4656), etcd 3.4.23, state STATE---
-             1 Save a snapshot                                            3/2/2            undo: nothing to undo
+             1 Save a snapshot                                            3/2/2
              2 Stop and mask etcd2.service                                3/2/2            undo: start etcd on 10.0.1.2 again
-             3 Remove member a1b2c3d4e5f60002                             3/2/2 -> 2/2/2   undo: none, a removed member can only rejoin as a new one   POINT OF NO RETURN
+             3 Remove member a1b2c3d4e5f60002                             3/2/2 -> 2/2/2   undo: not possible, because a removed member can only rejoin as a new one   POINT OF NO RETURN
              4 Set the data aside                                         2/2/2            undo: rename back
              5 Add a learner                                              2/2/2            undo: remove it again
              6 Write the drop-in                                          2/2/2            undo: delete it
-             7 Wait until the learner has caught up                       2/2/2            undo: nothing to undo
+             7 Wait until the learner has caught up                       2/2/2
+            The numbers after each step are: voting members/healthy members/members needed for a quorum.
             ! during steps 1 to 7, losing 10.0.1.1 or 10.0.1.3 stops the cluster
             ! it is down: connection refused\
             """);

@@ -650,7 +650,7 @@ class CheckTest {
                         new CureCheck.SafeToStart(HOST, Scene.CLUSTER, 3),
                         host(SceneHost::wiped),
                         "never",
-                        "holds no data"),
+                        "holds no etcd data"),
                 row(
                         "stray ahead",
                         new CureCheck.NotAhead(HOST),
@@ -674,7 +674,7 @@ class CheckTest {
                         new CertificateCheck.SafeToReconnect(List.of(HOST), Scene.CLUSTER, 3),
                         Scene.of(3).silent(1).silent(2).silent(3),
                         "not",
-                        "cannot read how far"),
+                        "cannot read the revision"),
                 row("no rival", new HostCheck.RivalManifest(HOST, "/a", false), host(host -> {}), "holds", "not there"),
                 row(
                         "dependent unit gone",

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// Reads `http.proxy`.
 final class ProxySection {
 
-    private static final String HEADER_EXAMPLE = "X-Forwarded-User";
+    private static final String HEADER_EXAMPLE = "X-Forwarded-Email";
     private static final String FROM_EXAMPLE = "[10.0.0.5]";
     private static final String ROOMS_EXAMPLE = "{\"console:ops\": [etcd-oncall]}";
     private static final String LOGINS_EXAMPLE = "{alice@example.com: alice}";

@@ -80,9 +80,9 @@ final class CheckRunnerTest {
                 """.replace("URL", url));
             assertThat(String.join("\n", lines()))
                     .containsSubsequence(
-                            "ok    alertmanager: " + url + " takes alerts",
+                            "ok    alertmanager: " + url + " accepts alerts",
                             "fail  alertmanager: " + url + " answers HTTP 404",
-                            "ok    heartbeat: " + url + " takes connections",
+                            "ok    heartbeat: " + url + " accepts connections",
                             "fail  paging: no cluster is watched",
                             "warn  alertmanager: my alerts have no link");
             assertThat(paths).containsExactlyInAnyOrder("/api/v2/alerts", "/wrong/api/v2/alerts");
@@ -141,12 +141,12 @@ final class CheckRunnerTest {
                         "ok    endpoint http://10.0.1.3:2379 of prod-eu: member 3, etcd 3.4.23, revision 100, 3"
                                 + " members, 12 ms",
                         "ok    cluster prod-eu: id cdf8 at every endpoint that answers",
-                        "ok    host 10.0.1.1 of prod-eu: login, sudo, etcd2.service is active (running), data in"
-                                + " /var/lib/etcd2, 9.0 GiB free, 12 ms",
-                        "ok    host 10.0.1.2 of prod-eu: login, sudo, etcd2.service is active (running), data in"
-                                + " /var/lib/etcd2, 9.0 GiB free, 12 ms",
-                        "ok    host 10.0.1.3 of prod-eu: login, sudo, etcd2.service is active (running), data in"
-                                + " /var/lib/etcd2, 9.0 GiB free, 12 ms");
+                        "ok    host 10.0.1.1 of prod-eu: login and sudo work, etcd2.service is active (running), data"
+                                + " in /var/lib/etcd2, 9.0 GiB free, 12 ms",
+                        "ok    host 10.0.1.2 of prod-eu: login and sudo work, etcd2.service is active (running), data"
+                                + " in /var/lib/etcd2, 9.0 GiB free, 12 ms",
+                        "ok    host 10.0.1.3 of prod-eu: login and sudo work, etcd2.service is active (running), data"
+                                + " in /var/lib/etcd2, 9.0 GiB free, 12 ms");
     }
 
     /// The six looks wait for each other. If the checkup made them one by one, each would hit its deadline.
@@ -204,9 +204,8 @@ final class CheckRunnerTest {
                     .filteredOn(line -> line.startsWith("fail"))
                     .singleElement()
                     .asString()
-                    .isEqualTo(
-                            "fail  endpoint http://10.0.1.2:2379 of prod-eu: it was silent  - `quorate diagnose` says"
-                                    + " why");
+                    .isEqualTo("fail  endpoint http://10.0.1.2:2379 of prod-eu: it was silent  - run `quorate diagnose`"
+                            + " to find the cause");
         }
     }
 
@@ -231,8 +230,9 @@ final class CheckRunnerTest {
         var connected = new ConnectedCluster(inventory, seen.etcd(), seen.hosts());
         assertThat(new CheckRunner(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
                         .run(_ -> {}, Optional.empty()).stream().map(CheckLine::format))
-                .contains("fail  cluster prod-eu: it answers as cdf8, and the configuration pins feed  - correct the"
-                        + " endpoints, or cluster-id if the cluster was rebuilt");
+                .contains(
+                        "fail  cluster prod-eu: its cluster ID is cdf8, but `cluster-id` in the configuration is feed "
+                                + " - correct the endpoints; if the cluster was rebuilt, change `cluster-id`");
     }
 
     @Test
@@ -250,7 +250,7 @@ final class CheckRunnerTest {
         assertThat(new EndpointCheck(name, Optional.of(other), restored).run(views))
                 .noneMatch(CheckLine::isFailure);
         assertThat(new EndpointCheck(name, Optional.of(answers), back).run(views))
-                .anyMatch(one -> one.format().contains("the id that it had before it was restored as feed"));
+                .anyMatch(one -> one.format().contains("although a restore changed the ID to feed"));
     }
 
     @Test
@@ -272,7 +272,7 @@ final class CheckRunnerTest {
         assertThat(lines())
                 .contains(
                         "fail  endpoint http://10.0.1.1:2379 of prod-eu: member 1, etcd 3.4.23: no leader answers it  -"
-                                + " `quorate diagnose` says why");
+                                + " run `quorate diagnose` to find the cause");
     }
 
     @Test
@@ -292,9 +292,8 @@ final class CheckRunnerTest {
     void a_host_where_somebody_else_runs_etcd_is_a_warning() throws InterruptedException {
         ports.put(ScriptedPorts.reached(HOST, Duration.ZERO, new HostView.Foreign("kubelet")));
         assertThat(lines())
-                .contains(
-                        "warn  host 10.0.1.2 of prod-eu: login, sudo; kubelet manages this etcd and would undo a repair"
-                                + "  - replace members of this cluster with the tools of kubelet");
+                .contains("warn  host 10.0.1.2 of prod-eu: login and sudo work, but kubelet manages this etcd and would"
+                        + " undo a repair  - replace members of this cluster with the tools of kubelet");
     }
 
     @Test
@@ -303,14 +302,14 @@ final class CheckRunnerTest {
                 .contains(
                         "ok    policy changing: needs 1 approval from etcd-oncall, which has 2 people",
                         "warn  policy disaster: needs 2 approvals from etcd-oncall, which has 2 people; if one of them"
-                                + " asks, too few are left to approve  - add 1 more to etcd-oncall");
+                                + " requests the plan, too few are left to approve it  - add 1 more to etcd-oncall");
     }
 
     @Test
     void a_store_is_made_at_the_first_start_and_later_says_what_is_in_it() throws InterruptedException {
         assertThat(lines()).contains("ok    store FOLDER/quorate.db: will be created at the first start");
         try (var _ = SqliteAuditRecord.open(temporary.resolve("quorate.db"))) {
-            assertThat(lines()).contains("ok    store FOLDER/quorate.db: opens, 0 runs on record, 0 open");
+            assertThat(lines()).contains("ok    store FOLDER/quorate.db: can be opened, 0 runs on record, 0 open");
         }
     }
 
@@ -338,7 +337,8 @@ final class CheckRunnerTest {
     void the_console_says_whether_a_bot_listens_and_to_whom() throws InterruptedException, IOException {
         var group = Files.readAttributes(temporary, PosixFileAttributes.class).group();
         assertThat(lines())
-                .contains("ok    console FOLDER/chat.sock: no bot listens yet; open to the group " + group.getName());
+                .contains("ok    console FOLDER/chat.sock: no bot is listening yet; open to the group "
+                        + group.getName());
     }
 
     @Test
@@ -357,10 +357,10 @@ final class CheckRunnerTest {
                 .replace("unix: bob", "slack: U024BE7LJ"));
         assertThat(lines())
                 .contains(
-                        "warn  console: nobody under people has a unix account  - add unix: LOGIN to each person who"
+                        "warn  console: nobody under `people` has a unix account  - add unix: LOGIN to each person who"
                                 + " should use the console",
                         "warn  console: allow-as lets root speak as anybody, so root can approve its own plans  -"
-                                + " remove allow-as, unless this bot is only for drills");
+                                + " remove allow-as, unless this bot is only for practice");
     }
 
     @Test

@@ -117,7 +117,7 @@ final class MainTest {
         assertThat(quorate("check", "--config", config)).isEqualTo(1);
         assertThat(out().lines())
                 .anyMatch(line -> line.startsWith("fail  endpoint http://127.0.0.1:1 of lab: ")
-                        && line.endsWith("  - `quorate diagnose` says why"));
+                        && line.endsWith("  - run `quorate diagnose` to find the cause"));
         assertThat(out()).matches("((ok  |warn|fail)  .*\n)+next: .*quorate diagnose.*\n");
     }
 

@@ -94,7 +94,9 @@ final class Story {
             expect(
                     now.size() > found.size() && now.get(found.size()).event() instanceof RunEvent.Recovered,
                     "the first event after the restart is not Recovered");
-            expect(bot.told().contains("I was away"), "the first words after the restart were: " + bot.told());
+            expect(
+                    bot.told().contains("Quorate was restarted"),
+                    "the first words after the restart were: " + bot.told());
         }
     }
 

@@ -59,7 +59,7 @@ public enum Verb {
     }
 
     private static String bystander(Speaker who) {
-        return who.person() + " neither asked for this run nor may approve it.";
+        return who.person() + " did not ask for this run, and is not one of its approvers.";
     }
 
     /// Returns the bot's response for a plan that is not open in the room.

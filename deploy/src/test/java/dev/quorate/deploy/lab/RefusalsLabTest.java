@@ -89,7 +89,7 @@ final class RefusalsLabTest {
         var without = Files.readAllLines(Lab.STATE.resolve("known_hosts")).stream()
                 .filter(line -> !line.startsWith("10.0.1.2 "))
                 .collect(Collectors.joining("\n", "", "\n"));
-        refusesWithKnownHosts(without, "its host key is not pinned");
+        refusesWithKnownHosts(without, "its host key is not in the known-hosts file");
     }
 
     @Test

@@ -125,7 +125,7 @@ final class HostFileLinterTest {
         assertThat(folder.saidOf("[Service]\nEnvironment=ETCD_IMAGE_TAG=v3.7.4 ETCD_DISCOVERY=http://d/1\n"))
                 .contains(
                         "fail  30-join.conf: etcd 3.7.4 ignores ETCD_DISCOVERY without an error, so that each new host"
-                                + " founds a cluster of its own (etcd-io/etcd#20109)  - write a static list in"
+                                + " creates a separate cluster (etcd-io/etcd#20109)  - list all members in"
                                 + " initial-cluster");
     }
 

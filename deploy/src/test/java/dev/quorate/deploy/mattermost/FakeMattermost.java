@@ -125,6 +125,15 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                 .toList();
     }
 
+    /// The threads with a post of the bot that has these words.
+    synchronized List<String> threadsWith(String words) {
+        return posts.stream()
+                .filter(post -> post.path("user_id").asText().equals(BOT))
+                .filter(post -> post.path("message").asText().contains(words))
+                .map(post -> post.path("root_id").asText())
+                .toList();
+    }
+
     /// The channels with a post that has these words. The bot's direct channel with bob is `tobob`.
     synchronized List<String> channelsWith(String words) {
         return posts.stream()

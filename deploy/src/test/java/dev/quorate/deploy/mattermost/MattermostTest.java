@@ -88,6 +88,7 @@ class MattermostTest {
         server.says("bob", "ops", card(), "@quorate " + approval(), prop);
         server.says("alice", "ops", card(), approval());
         isRefused("The vote does not count");
+        assertThat(server.threadsWith("The vote does not count")).containsExactly(card());
     }
 
     @ParameterizedTest

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// in this process, on its real store.
 @Tag("slow")
 final class BackInTimeTest {
-    private static final String WENT_BACK = "My record has gone back in time.";
+    private static final String WENT_BACK = "My audit record has been rolled back to an older state.";
 
     @TempDir
     Path folder;
@@ -172,11 +172,11 @@ final class BackInTimeTest {
         sh("rm -r state");
 
         assertThat(quorate("record", "restore", backup.toString()).exit()).isZero();
-        assertThat(quorate("record", "verify").text()).contains("gone back in time. It is a backup from");
+        assertThat(quorate("record", "verify").text()).contains("rolled back to an older state. It is a backup from");
         start();
         carolCannotStart(plan, RunState.VOID);
-        assertThat(says("carol", "status")).contains("My record has gone back in time");
-        assertThat(quorate("record", "verify").text()).doesNotContain("back in time");
+        assertThat(says("carol", "status")).contains("My audit record has been rolled back");
+        assertThat(quorate("record", "verify").text()).doesNotContain("rolled back");
     }
 
     @Test

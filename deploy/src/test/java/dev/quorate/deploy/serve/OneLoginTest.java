@@ -28,7 +28,7 @@ final class OneLoginTest {
 
             for (var text : List.of("approve " + plan, "deny " + plan + " because no", ASK, "resume", "retry")) {
                 assertThat(bot.reply("bob, logged in as " + login, text).text())
-                        .contains("You are logged in as " + login, "One login is one person");
+                        .contains("You are logged in as " + login, "I go by the original login");
             }
             assertThat(bot.newestRun().votes()).isEmpty();
         }
@@ -40,11 +40,11 @@ final class OneLoginTest {
             var plan = bot.plan("alice, logged in as ubuntu", ASK);
 
             assertThat(bot.reply("bob, logged in as ubuntu", "approve " + plan).text())
-                    .contains("The login unix:ubuntu has already spoken as alice");
+                    .contains("The login unix:ubuntu has already acted as alice");
             assertThat(bot.reply("bob, logged in as core", "approve " + plan).text())
                     .contains("counts");
             assertThat(bot.reply("carol, logged in as core", "approve " + plan).text())
-                    .contains("The login unix:core has already spoken as bob");
+                    .contains("The login unix:core has already acted as bob");
             assertThat(new RunSummary(bot.newestRun()).approvers()).isEqualTo("bob (logged in as core)");
 
             var run = bot.newestRun();

@@ -65,10 +65,10 @@ final class StoreOutageTest {
         Await.latch("the removal", etcd.reached());
         database.kill();
         etcd.goOn().countDown();
-        bob.awaits("a word about the record", () -> bob.text().contains("is halted, because its record cannot be"));
+        bob.awaits("a word about the record", () -> bob.text().contains("is halted, because I cannot write the audit"));
         database.comeBack();
         endsWell(bob);
-        assertThat(bob.text()).contains("I was away.");
+        assertThat(bob.text()).contains("Quorate was restarted.");
         assertThat(bot.leadership()).isEqualTo(2);
     }
 

@@ -199,8 +199,8 @@ final class WatchedChatsTest {
                 database.kill();
                 cluster.kill(2);
                 cluster.kill(3);
-                awaitInAllChats("My own database is away too");
-                assertThat(inSlack("My own database is away too").toString())
+                awaitInAllChats("My own database is unreachable too");
+                assertThat(inSlack("My own database is unreachable too").toString())
                         .contains("prod is without quorum", "<@" + ALICE + ">")
                         .doesNotContain("say:", "`ack`");
                 Await.until("the page", () -> alertmanager.bodies.toString().contains("QuorateOutage"));

@@ -44,7 +44,7 @@ final class IncidentLogTest {
         Await.until("step 6", () -> forgeryStage.run("busy").orElseThrow().begun() == 6);
         bob.mentions(ROOM, "stop " + plan.brief());
 
-        assertThat(card(plan, "Stopping after step 6")).doesNotContain("can stop it", "[Stop run]");
+        assertThat(card(plan, "Stopping after step 6")).doesNotContain("can stop the run", "[Stop run]");
 
         cluster.release();
 
@@ -78,8 +78,8 @@ final class IncidentLogTest {
 
         bob.forges(ROOM, plan.card(), "approve", plan.digest());
 
-        assertThat(whisper("count")).contains("Yes, your approval is counted");
-        assertThat(message("Result:")).contains("Snapshot: beta-").doesNotContain("Verified");
+        assertThat(whisper("count")).contains("This run is over", "Your earlier approval was counted");
+        assertThat(message("Result:")).contains("I saved the snapshot beta-").doesNotContain("Verified");
     }
 
     @Test
@@ -89,7 +89,7 @@ final class IncidentLogTest {
         stage.presses(SlackPeople.BOB, plan, Verb.APPROVE);
 
         assertThat(message("[ask again " + plan.brief() + "]"))
-                .contains("it has no quorum", "10.0.1.3", "<@" + SlackPeople.ALICE.id() + ">")
+                .contains("the quorum is lost", "10.0.1.3", "<@" + SlackPeople.ALICE.id() + ">")
                 .doesNotContain("member/", "version/");
     }
 
@@ -138,7 +138,7 @@ final class IncidentLogTest {
         assertThat(message("is degraded")).contains("beta is degraded");
 
         bob.mentions(ROOM, "replace 10.0.1.2 on beta");
-        assertThat(whisper("My command for that")).contains("say:replace member 10.0.1.2 on beta");
+        assertThat(whisper("I need the exact command")).contains("say:replace member 10.0.1.2 on beta");
     }
 
     private String card(OpenPlan plan, String state) {

@@ -54,7 +54,7 @@ final class ReleasedCareTest {
             ReleasedStore.isDone(journal, "prod-eu");
             engine.watch().runOneRound();
             assertThat(String.join("\n", engine.watch().statusRemarks(WATCHED)))
-                    .contains("10.0.1.2 is stopped", "I keep quiet");
+                    .contains("10.0.1.2 is stopped", "are muted until");
 
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
             ReleasedStore.isDone(journal, "prod-ap");
@@ -68,7 +68,7 @@ final class ReleasedCareTest {
                 .as("edits of the old message")
                 .extracting(Notice.Incident::id)
                 .containsOnly(told.id());
-        assertThat(incidents(journal).getLast().text()).startsWith("Over.");
+        assertThat(incidents(journal).getLast().text()).startsWith("Resolved.");
         assertThat(ReleasedStore.newest(journal, "prod-us").state()).isEqualTo(RunState.NEEDS_PERSON);
         assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())
                 .isEmpty();

@@ -79,7 +79,7 @@ class CureRunsTest {
 
         var halt = runs("mount disk on 10.0.1.2", RunState.NEEDS_PERSON);
 
-        assertThat(halt.text()).contains("holds no data", "replace member 10.0.1.2");
+        assertThat(halt.text()).contains("holds no etcd data", "replace member 10.0.1.2");
         assertThat(bot.kinds()).isEqualTo("Fence Mount");
     }
 }

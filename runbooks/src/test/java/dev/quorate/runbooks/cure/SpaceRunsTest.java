@@ -252,7 +252,7 @@ class SpaceRunsTest {
     void free_space_works_with_a_member_down_where_defragment_declines() throws InterruptedException {
         fillFor("defragment cluster");
         bot.cluster.kill(3);
-        assertThat(bot.refusal("alice", "defragment cluster")).contains("cannot spare one: 2 of 3");
+        assertThat(bot.refusal("alice", "defragment cluster")).contains("afford to lose one now: 2 of 3");
         fillFor("free space");
         bot.runs("free space");
 
@@ -284,7 +284,7 @@ class SpaceRunsTest {
     void compaction_is_left_to_kubernetes_except_under_nospace() throws InterruptedException {
         bot.cluster.databases().serveKubernetes();
         bot.cluster.databases().fill(100 * MIB, 200 * MIB, 0, QUOTA);
-        assertThat(bot.refusal("alice", "free space")).contains("I leave compaction to Kubernetes.");
+        assertThat(bot.refusal("alice", "free space")).contains("because Kubernetes does that itself.");
         bot.cluster.databases().fill(100 * MIB, 200 * MIB, 900 * MIB, QUOTA);
         bot.runs("free space");
         done();
@@ -314,7 +314,7 @@ class SpaceRunsTest {
         bot.cluster.raise(new Alarm(bot.cluster.memberOn(2), Alarm.Kind.NOSPACE));
 
         assertThat(bot.answer("alice", "space")).contains("only the alarm is left", "free space");
-        assertThat(bot.answer("alice", "preview free space")).doesNotContain("is dropped", "blocked");
+        assertThat(bot.answer("alice", "preview free space")).doesNotContain("history before", "being defragmented");
         bot.runs("free space");
 
         done();
@@ -328,7 +328,7 @@ class SpaceRunsTest {
         done();
 
         assertThat(bot.answer("alice", "space"))
-                .contains("has 700 MiB", "On 10.0.1.2: ", "400 MiB back", "defragment cluster");
+                .contains("is 700 MiB", "On 10.0.1.2: ", "400 MiB back", "defragment cluster");
     }
 
     @Test
@@ -345,7 +345,7 @@ class SpaceRunsTest {
     @Test
     void it_declines_what_is_not_worth_it_or_dangerous() throws InterruptedException {
         bot.cluster.databases().fill(600 * MIB, 0, 50 * MIB, QUOTA);
-        assertThat(bot.refusal("alice", "defragment cluster")).contains("not worth a pause", "50 MiB of 650 MiB");
+        assertThat(bot.refusal("alice", "defragment cluster")).contains("would gain too little", "50 MiB of 650 MiB");
 
         reopen(3, "3.5.4");
         fillFor("defragment cluster");

@@ -45,7 +45,8 @@ final class DeliveriesTest {
             room.plan();
             room.dies();
             room.returns();
-            assertThat(room.awaits(RunState.WAITING).text()).startsWith("waiting: I was away. The plan still waits");
+            assertThat(room.awaits(RunState.WAITING).text())
+                    .startsWith("waiting: Quorate was restarted. The plan is still waiting");
         }
     }
 

@@ -114,24 +114,26 @@ final class NearlyFullDiskTest {
     @Test
     void status_tells_of_it() throws Exception {
         try (var room = room()) {
-            assertThat(room.reply("alice", "status").text()).doesNotContain("No new run");
+            assertThat(room.reply("alice", "status").text()).doesNotContain("cannot start a new run");
             now.set(SCARCE);
             assertThat(room.reply("alice", "status").text())
-                    .endsWith(
-                            "\nNo new run is started: Only 500 MiB of 10240 MiB are free in /var/lib/quorate, and a new"
-                                    + " run needs 512 MiB for its record and its snapshots.");
+                    .endsWith("\n"
+                            + "I cannot start a new run: Only 500 MiB of 10240 MiB are free in /var/lib/quorate,"
+                            + " and a new run needs 512 MiB for its record and its snapshots.");
         }
     }
 
     @Test
     void a_disk_that_does_not_say_starts_nothing_either() throws Exception {
         try (var room = new OutboxBot(store -> new Store(store.auditRecord(), store.outbox(), store.inbox(), () -> {
-            throw new StoreException("The free space in /state cannot be told; look with df");
+            throw new StoreException("The free space in /state cannot be determined; check it with df");
         }))) {
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")
                             .text())
-                    .isEqualTo("I did not start anything in prod-eu. The free space in /state cannot be told; look with"
-                            + " df. Free space there, then ask again. `preview` and questions still work.");
+                    .isEqualTo(
+                            "I did not start anything in prod-eu. The free space in /state cannot be determined; check"
+                                    + " it with df. Free space there, then ask again. `preview` and questions still"
+                                    + " work.");
             assertThat(room.journal.runs()).isEmpty();
         }
     }

@@ -226,7 +226,7 @@ class NextStepTest {
 
             assertThat(bot.refusal("alice", "recover cluster from 10.0.1.1 lost 10.0.1.3,10.0.1.4,10.0.1.5" + WHY))
                     .contains(
-                            "10.0.1.2 holds more than 10.0.1.1",
+                            "10.0.1.2 has newer data than 10.0.1.1",
                             "Ask `recover cluster from 10.0.1.2 lost 10.0.1.3,10.0.1.4,10.0.1.5`.");
         }
     }

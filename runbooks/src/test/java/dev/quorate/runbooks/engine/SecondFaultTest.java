@@ -177,7 +177,7 @@ class SecondFaultTest {
         stopsWithOneDown("restart member 10.0.1.1");
         bot.cluster.install(1, NEW);
 
-        assertThat(orders("resume", RunState.NEEDS_PERSON)).contains("This plan did not announce that");
+        assertThat(orders("resume", RunState.NEEDS_PERSON)).contains("The approved plan did not mention that");
         assertThat(orders("abort", RunState.FAILED)).contains("etcd stays stopped on 10.0.1.1", "install etcd 3.5");
         assertThat(clusterVersion()).contains("3.5");
     }
@@ -252,7 +252,8 @@ class SecondFaultTest {
         bot.cluster.breakEtcd(2);
         bot.cluster.wipeMemberData(1);
 
-        assertThat(orders("resume", RunState.NEEDS_PERSON)).contains("It could take the place of an earlier voter");
+        assertThat(orders("resume", RunState.NEEDS_PERSON))
+                .contains("It could start under the id of an earlier member");
 
         assertThat(machines.served()).isEmpty();
     }

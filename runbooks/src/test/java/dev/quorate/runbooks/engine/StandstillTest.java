@@ -26,13 +26,13 @@ final class StandstillTest {
             room.interceptor.before("Remove", () -> refused.set(RunEvent.Acted.class::isInstance));
             room.reply("bob", "approve " + room.plan());
             room.await(outboxEntry ->
-                    outboxEntry.notice().text().contains("is halted, because its record cannot be written"));
+                    outboxEntry.notice().text().contains("is halted, because I cannot write the audit record"));
             refused.set(_ -> false);
             room.clock.advance(Duration.ofMinutes(1));
             ticksUntilDone();
             assertThat(room.texts())
-                    .anyMatch(text ->
-                            text.startsWith("running: My record could not be written. When I left, step 3 had begun"));
+                    .anyMatch(text -> text.startsWith(
+                            "running: I could not write to the audit record. At that time, step 3 had begun"));
             assertThat(room.cluster.acts()).doesNotHaveDuplicates();
         }
     }

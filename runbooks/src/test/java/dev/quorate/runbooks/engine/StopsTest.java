@@ -24,7 +24,8 @@ final class StopsTest {
             });
             room.reply("bob", "approve " + room.plan());
             assertThat(room.awaits(RunState.STOPPED).text())
-                    .contains("Steps 1 to 8 of 15 are done", "Next is step 9: Wait until the learner");
+                    .contains(
+                            "I have completed 8 of 15 steps", "`resume` continues with step 9 (Wait until the learner");
             room.interceptor.learnersLag = 0;
             room.reply("carol", "resume");
             room.awaits(RunState.DONE);
@@ -46,7 +47,7 @@ final class StopsTest {
 
             assertThat(answer.get()).contains("Only `stop` stops a run", "`stop " + plan + "`");
             assertThat(room.reply("carol", "continue").text()).contains("I did nothing", "`resume " + plan + "`");
-            assertThat(room.reply("carol", "pause").text()).contains("has halted already");
+            assertThat(room.reply("carol", "pause").text()).contains("has already halted");
             assertThat(room.reply("carol", "cancel").text())
                     .containsSubsequence("`abort` will unmask", "`abort " + plan + "`", "`resume " + plan + "`");
         }

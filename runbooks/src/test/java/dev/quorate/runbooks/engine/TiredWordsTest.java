@@ -52,7 +52,7 @@ final class TiredWordsTest {
         "replace member 10.0.1.2 its disk died, `replace member 10.0.1.2 because its disk died`",
         "etcdctl member list, 10.0.1.3",
         "snapshot, Save and verify a snapshot",
-        "defrag, the cluster cannot spare one",
+        "defrag, the cluster cannot afford to lose one",
         "restart, `restart member 10.0.1.1`",
         "help, say `diagnose`",
         "help me, 10.0.1.2",
@@ -108,7 +108,7 @@ final class TiredWordsTest {
         bot.tick();
         bot.awaits(RunState.EXPIRED);
         assertThat(bot.refusal("bob", "approve " + plan)).contains("expired", "ask again " + plan);
-        assertThat(bot.answer("bob", "brief " + plan)).containsPattern("Nobody decided until \\S+ \\S+ UTC");
+        assertThat(bot.answer("bob", "brief " + plan)).containsPattern("Nobody voted before \\S+ \\S+ UTC");
         assertThat(bot.plan("ask again " + plan)).isNotEqualTo(plan);
     }
 

@@ -23,7 +23,7 @@ final class UnlistedSurvivorTest {
 
             finishes(bot, "recover cluster from 10.0.1.4");
 
-            assertThat(bot.answer("bob", "health")).contains("3 voters hold the same data");
+            assertThat(bot.answer("bob", "health")).contains("3 members hold the same data");
         }
     }
 

@@ -15,27 +15,27 @@ class HardNightsTest {
         3226  | a restore is given up while it serves                | The restored cluster has had a leader
         10888  | two empty members found a cluster beside the old one | may have started empty and accepted other writes
         11722  | the only host of a restore has a newer etcd          | The cluster will run etcd 3.5
-        28497  | a founder is away while the others begin anew        | Is 10.0.1.1 coming back?
-        32909  | a full database, and a member that began anew        | no quorum yet after this plan
+        28497  | a founder is away while the others begin anew        | Can 10.0.1.1 be brought back online?
+        32909  | a full database, and a member that began anew        | does not bring the quorum back
         44141  | a host returns empty beside an empty member          | Stop etcd on 10.0.1.2 before you bring back
-        45952  | two hosts have the data that the majority lacks      | run done: done: recover cluster prod-eu from 10.0.1.2
+        45952  | two hosts have the data that the majority lacks      | done: recover cluster prod-eu from 10.0.1.2
         54354  | two restored members lose their data                 | replace members 10.0.1.4,10.0.1.5
-        54355  | two histories have the same revision                 | may have served with another history
+        54355  | two histories have the same revision                 | may have served clients separately
         59853  | the second history has the higher revision           | Rebuild the cluster from 10.0.1.3
-        59853  | two histories meet, and etcd panics                  | because its log has another history
-        60330  | two cluster ids answer, and neither has a quorum     | No side takes writes.
+        59853  | two histories meet, and etcd panics                  | because its write-ahead log conflicts
+        60330  | two cluster ids answer, and neither has a quorum     | Neither side accepts writes.
         65756  | only a removed member has the data                   | recover cluster from 10.0.1.1
         80661  | three of five founders begin again                   | replace members 10.0.1.1,10.0.1.3
-        81158  | a joint start would overwrite the second history     | may have served with another history
-        88285  | one history begins in the second of another's end    | may have served with another history
-        93178  | a new cluster outgrows the snapshot of the old one   | Unless somebody went back on purpose
-        98981  | the member that an undo removes has become leader    | because the same obstacle is in its way
-        200096 | a removed member has more than the snapshot          | Put it back there
+        81158  | a joint start would overwrite the second history     | may have served clients separately
+        88285  | one history begins in the second of another's end    | may have served clients separately
+        93178  | a new cluster outgrows the snapshot of the old one   | Unless somebody rolled the cluster back on purpose
+        98981  | the member that an undo removes has become leader    | because it fails for the same reason
+        200096 | a removed member has more than the snapshot          | move it back into place
         200298 | a recovery needs a higher quota on every host        | On 10.0.1.2, raise quota-backend-bytes
-        200310 | a recovery's backup has more than its survivor       | Put it back there
+        200310 | a recovery's backup has more than its survivor       | move it back into place
         700618 | a removed member is listed again during its removal  | The member that I removed is listed again
         701249 | one host has another version and a low quota         | raise quota-backend-bytes
-        702186 | a backup has more than the survivor, which runs      | Put it back there
+        702186 | a backup has more than the survivor, which runs      | move it back into place
         702796 | two hosts have another version than the survivor     | Also install 3.5.36 on 10.0.1.3.
         702907 | a restore meets another version and a low quota      | raise quota-backend-bytes
         703323 | an abort skips the stop of a learner without a quota | done: recover cluster

@@ -246,7 +246,8 @@ class RecoverTroubleTest {
             told = bot.told();
             bot.runs(last.replaceAll("(?s).*`(add member \\w+ at 10.0.1.2)`.*", "$1"));
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("2 of 2 members");
-            assertThat(bot.answer("bob", "health")).contains("A plan of mine has left 10.0.1.3 out of the cluster.");
+            assertThat(bot.answer("bob", "health"))
+                    .contains("10.0.1.3 is missing from the cluster, because an earlier plan");
         }
     }
 
@@ -267,7 +268,7 @@ class RecoverTroubleTest {
             bot.runs(ASK);
             assertThat(bot.outcome().text())
                     .contains(
-                            "10.0.1.2 holds more than 10.0.1.1: revision 99, ",
+                            "10.0.1.2 has newer data than 10.0.1.1: revision 99 (",
                             "I aborted the run myself: ",
                             "ask `recover cluster from 10.0.1.2`.");
             assertThat(bot.kinds())

@@ -179,16 +179,16 @@ final class RenewCertificatesTest {
                 new Flaw("lacks the usage clientAuth", draft -> draft.usages = List.of(KeyPurposeId.id_kp_serverAuth)),
                 new Flaw("lacks the usage serverAuth", draft -> draft.usages = List.of(KeyPurposeId.id_kp_clientAuth)),
                 new Flaw("lacks the key usage digitalSignature", draft -> draft.keyUsage = KeyUsage.keyEncipherment),
-                new Flaw("common name node1 in place of node2", draft -> draft.name = "node1"),
+                new Flaw("common name node1 instead of node2", draft -> draft.name = "node1"),
                 new Flaw("no later than the old", draft -> draft.until = 9),
                 new Flaw("expired on", draft -> draft.until = -1),
                 new Flaw("is not valid before", draft -> draft.from = 1),
-                new Flaw("a critical extension", draft -> draft.hasUnknownExtension = true),
+                new Flaw("an unknown critical extension", draft -> draft.hasUnknownExtension = true),
                 new Flaw("signed with SHA-1", draft -> draft.algorithm = "SHA1withECDSA"),
                 new Flaw(
                         "could make the members distrust each other", draft -> draft.signer = TestCertificate.OTHER_CA),
-                new Flaw("does not trust", draft -> draft.signer = intermediate),
-                new Flaw("an intermediate authority that expired", draft -> {
+                new Flaw("is not signed by any CA", draft -> draft.signer = intermediate),
+                new Flaw("an intermediate CA certificate that expired", draft -> {
                     draft.signer = intermediate;
                     draft.links = List.of(intermediate.signedBy(TestCertificate.CA, -1));
                 }));
@@ -214,14 +214,14 @@ final class RenewCertificatesTest {
         assertThat(plan.actions(Action.RenewWithCommand.class).map(Action.RenewWithCommand::host))
                 .containsExactly(Scene.address(1), Scene.address(3));
         assertThat(plan.remarks())
-                .anyMatch(remark -> remark.contains("10.0.1.2") && remark.contains("end on 2027-11-22"));
+                .anyMatch(remark -> remark.contains("10.0.1.2") && remark.contains("expire on 2027-11-22"));
     }
 
     @Test
     void a_wrong_key_and_a_peer_that_hangs_up_are_refused() {
         on(2).staged = Optional.of(TestCertificate.ofMember(2, 365).signed());
         on(2).refusedBy = List.of(Scene.peer(3));
-        assertThat(refusal()).contains("etcd on 10.0.1.3", "turns away the new peer certificate of 10.0.1.2");
+        assertThat(refusal()).contains("etcd on 10.0.1.3", "rejects the new peer certificate of 10.0.1.2");
         on(2).stagedKeyFault = Optional.of("the key does not belong to it");
         assertThat(refusal()).contains("On 10.0.1.2, the key does not belong to it.");
     }
@@ -236,14 +236,14 @@ final class RenewCertificatesTest {
                 Optional.of(new Credentials.Pem("ca.pem", Optional.of(both))), own.identity(), own.user());
         on(1).staged =
                 Optional.of(TestCertificate.ofMember(1, 365).signed(draft -> draft.signer = TestCertificate.OTHER_CA));
-        assertThat(refusal()).contains("is from another authority than the old certificate");
+        assertThat(refusal()).contains("is signed by a different CA than the old certificate");
     }
 
     @Test
     void one_member_that_would_not_trust_it_is_enough() {
         on(3).authority = TestCertificate.OTHER_CA.selfSigned(3650);
         on(1).staged = Optional.of(TestCertificate.ofMember(1, 365).signed());
-        assertThat(refusal()).contains("ca.crt on 10.0.1.3 does not trust");
+        assertThat(refusal()).contains("any CA in /etc/etcd/tls/ca.crt on 10.0.1.3");
     }
 
     @Test
@@ -320,7 +320,7 @@ final class RenewCertificatesTest {
     void a_member_without_its_data_is_not_let_into_an_election() {
         tooLate();
         scene.host(2, host -> host.holds(1, 3, Shared.UNKNOWN));
-        assertThat(refusal()).contains("10.0.1.2 would vote", "systemctl stop etcd.service");
+        assertThat(refusal()).contains("10.0.1.2 would take part in that election", "systemctl stop etcd.service");
 
         scene.host(2, Flavor::idle);
         var plan = plan();

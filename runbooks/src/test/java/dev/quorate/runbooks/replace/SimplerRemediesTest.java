@@ -360,8 +360,8 @@ class SimplerRemediesTest {
                 .containsExactly(
                         "Save and verify a snapshot from 10.0.1.3",
                         "Promote the learner at 10.0.1.4 to voter",
-                        "Verify that 3 voters are healthy",
-                        "Compare the data of all voters");
+                        "Verify that 3 members are healthy",
+                        "Compare the data of all members");
         assertThat(plan.remarks())
                 .anySatisfy(remark -> assertThat(remark).contains("Next, ask `replace member 10.0.1.2`"));
     }
@@ -397,7 +397,7 @@ class SimplerRemediesTest {
                                 2,
                                 host -> host.arguments =
                                         List.of("/bin/sh", "-c", "exec etcd --initial-cluster=$(cat /etc/members)")),
-                "in the text of its `sh -c`");
+                "in its `sh -c` command");
         planned.isRefusedInThreeSentences();
     }
 }

@@ -44,7 +44,7 @@ class ShrinkTroubleTest {
             var plan = bot.plan(ASK + " because it is time");
             bot.cluster.kill(4);
             bot.approve(plan);
-            assertThat(bot.outcome().text()).startsWith("void: ").contains("was healthy and is now down");
+            assertThat(bot.outcome().text()).startsWith("void: ").contains("was running and is now down");
             assertThat(acts(bot)).isEmpty();
         }
     }
@@ -86,7 +86,7 @@ class ShrinkTroubleTest {
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text())
-                    .contains("aborted: ", "a removed member can only rejoin as a new one");
+                    .contains("aborted: ", "a removed member can only rejoin as a new member");
             assertThat(acts(bot)).isEqualTo("RemoveMember Disable Fence SetAside");
         }
     }

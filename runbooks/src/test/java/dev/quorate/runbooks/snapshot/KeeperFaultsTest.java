@@ -44,7 +44,7 @@ final class KeeperFaultsTest {
 
         assertThat(cluster.taken).hasSize(3).noneMatch(CountingCluster.Truth::isOdd);
         assertThat(bot.room).singleElement().asString().contains("differ: the data on 10.0.1." + member);
-        assertThat(bot.answer("snapshots")).contains("2 of 3 voters agreed, and 1 differed.");
+        assertThat(bot.answer("snapshots")).contains("2 of 3 members had the same data, and 1 differed.");
     }
 
     @Test
@@ -58,7 +58,7 @@ final class KeeperFaultsTest {
 
         assertThat(bot.restorePlan("latest").remarks())
                 .anyMatch(remark -> remark.contains(
-                        "A majority had that of `" + cluster.taken.getFirst().name()));
+                        "a majority agreed on is `" + cluster.taken.getFirst().name()));
         assertThat(bot.room).singleElement().asString().contains("No majority agrees");
     }
 
@@ -86,7 +86,7 @@ final class KeeperFaultsTest {
                 .isEqualTo(cluster.taken.get(1).name());
         assertThat(cluster.folder.files).hasSize(4);
         assertThat(PlanText.card(bot.restorePlan(cluster.taken.getLast().name())))
-                .contains("is of cluster bad");
+                .contains("It has the cluster id bad");
     }
 
     @Test

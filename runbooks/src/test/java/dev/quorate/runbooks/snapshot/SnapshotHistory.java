@@ -270,7 +270,7 @@ final class SnapshotHistory {
                     .as(about)
                     .isEqualTo(bot.place.hasSound(name));
         }
-        if (claims.contains("Restored ") || claims.contains("was restored")) {
+        if (claims.contains("Passed a restore test ") || claims.contains("was restored")) {
             assertThat(cluster.restoreTests).contains(name);
         }
     }

@@ -52,7 +52,7 @@ final class AlertsTest {
         var since = bot.clock.now();
         sends(down(1, true, since), down(2, true, since), down(3, true, since));
         assertThat(bot.message().text())
-                .contains("Prometheus says 3 members are down. All 3 answer me and have a leader, so its scrape fails");
+                .contains("Prometheus says 3 members are down. All 3 members answer me and have a leader, so either");
         assertThat(bot.message().calls()).isEmpty();
 
         bot.restarts();
@@ -101,7 +101,9 @@ final class AlertsTest {
         var repaired = bot.message();
         sends(down(1, true, bot.clock.now()));
         assertThat(bot.messages()).hasSize(2).startsWith(repaired);
-        assertThat(bot.messages().getLast().text()).contains("its scrape fails").doesNotContain("This has happened");
+        assertThat(bot.messages().getLast().text())
+                .contains("cannot scrape etcd")
+                .doesNotContain("This has happened");
         assertThat(bot.messages().getLast().calls()).isEmpty();
     }
 
@@ -123,7 +125,7 @@ final class AlertsTest {
         bot.cluster().revive(2);
         bot.seconds(60);
 
-        assertThat(bot.message().text()).contains("its scrape fails");
+        assertThat(bot.message().text()).contains("cannot scrape etcd");
     }
 
     @Test
@@ -180,7 +182,7 @@ final class AlertsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kube-etcd, its scrape fails", "etcd-nodes, unchecked", "postgres, unchecked"})
+    @CsvSource({"kube-etcd, cannot scrape etcd", "etcd-nodes, unchecked", "postgres, unchecked"})
     void the_job_decides_if_the_name_fits_any_program(String job, String said) throws InterruptedException {
         sends(new IncomingAlert(
                 "f", true, bot.clock.now(), Map.of("alertname", "TargetDown", "job", job, "cls", "prod"), ""));

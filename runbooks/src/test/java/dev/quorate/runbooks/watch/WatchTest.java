@@ -221,14 +221,15 @@ final class WatchTest {
     void steady_growth_foretells_the_quota_and_one_import_does_not() throws InterruptedException {
         bot.site().etcd().dbBytes.addAndGet(500 << 20);
         bot.passes(Duration.ofHours(1));
-        assertThat(bot.reply("alice", "diagnose").text()).doesNotContain("quota is reached");
+        assertThat(bot.reply("alice", "diagnose").text()).doesNotContain("will reach its quota");
 
         bot.restarts();
         for (var minute = 0; minute < 8 * 60; minute++) {
             bot.site().etcd().dbBytes.addAndGet(350 << 10);
             bot.seconds(60);
         }
-        assertThat(bot.message().text()).contains("At this rate the quota is reached in 3 days.");
+        assertThat(bot.message().text())
+                .contains("At its current growth rate, the database will reach its quota in 3 days.");
     }
 
     @Test

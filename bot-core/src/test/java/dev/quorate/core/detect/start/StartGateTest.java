@@ -132,7 +132,7 @@ class StartGateTest {
     @Test
     void an_empty_voter_and_a_host_out_of_sight_may_have_been_the_majority() {
         assertThat(refusal(withoutQuorum(StartGateTest::restartsWithoutData, StartGateTest::isOff)))
-                .startsWith("10.0.1.2 would vote with empty data, and 10.0.1.3 may hold the newest.");
+                .startsWith("10.0.1.2 would vote with empty data, and 10.0.1.3 may have the newest data.");
     }
 
     @Test
@@ -141,7 +141,7 @@ class StartGateTest {
             host.fenced();
             host.dataKnown = false;
         });
-        assertThat(refusal(masked)).contains("10.0.1.3 may hold the newest");
+        assertThat(refusal(masked)).contains("10.0.1.3 may have the newest data");
     }
 
     @Test
@@ -164,7 +164,7 @@ class StartGateTest {
     @Test
     void a_quota_below_the_database_would_stop_all_writes() {
         assertThat(refusal(withSmallQuota()))
-                .contains("the database has 20 MiB", "raise quota-backend-bytes to at least 41943040");
+                .contains("the database is 20 MiB", "raise quota-backend-bytes to at least 41943040");
     }
 
     @Test
@@ -188,7 +188,7 @@ class StartGateTest {
     @Test
     void a_forgotten_force_new_cluster_is_refused() {
         assertThat(refusal(besideQuorum().host(1, host -> host.environment.put("ETCD_FORCE_NEW_CLUSTER", "true"))))
-                .contains("would throw every other member out");
+                .contains("would remove all other members");
     }
 
     @Test
