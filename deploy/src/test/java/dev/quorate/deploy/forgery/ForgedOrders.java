@@ -38,7 +38,7 @@ public record ForgedOrders(ChatFixture fixture, long seed) {
         }
 
         assertThat(forger.owed().keySet()).hasSizeGreaterThan(60);
-        assertThat(noes(plans, said)).isEqualTo(forger.owed());
+        assertThat(noes(plans, said)).containsExactlyInAnyOrderEntriesOf(forger.owed());
         assertThat(forgeryStage.acts()).isEqualTo(acts);
         plans.forEach((plan, state) -> {
             assertThat(forgeryStage.state(plan)).as("%s", plan).isEqualTo(state);
@@ -131,7 +131,8 @@ public record ForgedOrders(ChatFixture fixture, long seed) {
             case Notice.Offered(var text, _) ->
                 Optional.of(SeenRefusal.told(account, text.replaceFirst(".*(Plan .*) at .*", "$1")));
             case Notice.Refused(var refusal, _, _) ->
-                Optional.of(SeenRefusal.told(account, said(refusal.why())));
+                Optional.of(SeenRefusal.told(
+                        account, said(refusal.why().replaceFirst("(Plan .* is over: .*) at .*", "$1"))));
             case Notice.Answered(var text, _)
             when text.contains(OrderForger.NOT_THERE) -> Optional.of(SeenRefusal.told(account, OrderForger.NOT_THERE));
             default -> Optional.empty();
