@@ -40,7 +40,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="QuorateSilent"}', value: 1}
 
-  - name: a change of the leading bot is no silence, and a degraded cluster stays degraded
+  - name: a change of the active bot is no silence, and a degraded cluster stays degraded
     interval: 1m
     input_series:
       - {series: 'up{job="quorate", instance="a"}', values: 1x7 0x20}

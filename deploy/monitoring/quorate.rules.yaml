@@ -13,7 +13,7 @@ groups:
         labels: {severity: critical, origin: quorate}
         annotations:
           summary: No Quorate instance is ready, so an etcd failure may go unreported.
-          description: Quorate is down, hangs, cannot become the leading bot, or is not being scraped. Check `journalctl -u quorate` and the page /targets of Prometheus.
+          description: Quorate is down, hangs, cannot become the active bot, or is not being scraped. Check `journalctl -u quorate` and the page /targets of Prometheus.
       - alert: QuorateRestarting
         expr: max by (job) (changes(process_start_time_seconds{job=~"quorate.*"}[30m])) >= 4
         labels: {severity: warning, origin: quorate}

@@ -16,7 +16,7 @@ causes=(
   'more_data    data that (the cluster|it) lacks|holds more than|has newer data|has newer data than|\[data-ahead]'
   'lost_disk    holds no data|holds no etcd data|has no etcd data|data is gone|is empty or from before a restore|hold different data|\[data-differs]'
   'unreadable   cannot compare the data|cannot tell whether the cluster has all|could not be read|could not read the data'
-  'two_clusters different clusters|another cluster|contradicts itself|had revision|\[revision-went-back]'
+  'two_clusters different clusters|another cluster|contradict each other|consistent view|had revision|\[revision-went-back]'
 )
 
 check_answer() { # WORDS that were answered

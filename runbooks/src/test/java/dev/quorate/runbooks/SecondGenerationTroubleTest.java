@@ -25,7 +25,7 @@ class SecondGenerationTroubleTest {
             bot.runs("recover cluster from 10.0.1.1");
             assertThat(bot.outcome().text())
                     .containsPattern("^needs a person: step 18 \\(.*\\) failed: ")
-                    .contains("no endpoint can read from a quorum", "say `retry`.");
+                    .contains("failed: the cluster has no quorum", "say `retry`.");
             bot.cluster.repairEtcd(2);
             var told = bot.told();
             bot.says("bob", "retry");

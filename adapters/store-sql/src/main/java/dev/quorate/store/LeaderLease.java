@@ -59,7 +59,7 @@ public final class LeaderLease {
         if (table.heartbeat(holder)) {
             extend(began.plus(timing.lease()));
         } else {
-            markLost("another bot leads");
+            markLost("another bot is active");
         }
     }
 

@@ -104,7 +104,7 @@ public final class PostgresqlAuditRecord extends SqlAuditRecord {
         held.requireHeld(address);
         return query(() -> database.inTransaction(transaction -> {
             if (!LeaseTable.isHeld(transaction, held.holder())) {
-                held.markLost("another bot leads");
+                held.markLost("another bot is active");
                 throw held.lostException(address);
             }
             // A proxy or the pool can hide a failover to a lagging replica. The next leader deals with it.

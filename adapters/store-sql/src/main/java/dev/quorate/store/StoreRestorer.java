@@ -102,7 +102,7 @@ public record StoreRestorer(StoreBackup backup) {
                 var lease = statement.executeQuery(
                         "select owner <> '' or exists (select 1 from run) from lease for update")) {
             if (!lease.next() || lease.getBoolean(1)) {
-                throw new StoreException("I restored nothing: " + address + " has runs, or a bot leads there."
+                throw new StoreException("I restored nothing: " + address + " has runs, or a bot is active there."
                         + " Stop all bots, rename that database, and create an empty one in its place.");
             }
         }

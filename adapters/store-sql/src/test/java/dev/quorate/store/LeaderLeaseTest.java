@@ -112,7 +112,7 @@ final class LeaderLeaseTest {
         assertThat(old.lease().isHeld()).isTrue();
         assertThatThrownBy(() -> old.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada")))
                 .isInstanceOf(StoreException.class)
-                .hasMessage("this bot does not lead in the store " + address + " any more: another bot leads");
+                .hasMessage("this bot does not lead in the store " + address + " any more: another bot is active");
         assertThatThrownBy(() -> old.inbox().unfinished(Instant.EPOCH)).isInstanceOf(StoreException.class);
         assertThat(old.lease().isHeld()).isFalse();
         assertThat(young.entries(RUN)).hasSize(1);
@@ -182,7 +182,7 @@ final class LeaderLeaseTest {
         var young = begun(bob);
         assertThat(young.lease().epoch()).isEqualTo(old.lease().epoch());
         assertThatThrownBy(() -> old.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada")))
-                .hasMessageContaining("another bot leads");
+                .hasMessageContaining("another bot is active");
         old.releaseLease();
         young.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("bob"));
         assertThat(young.entries(RUN)).hasSize(2);

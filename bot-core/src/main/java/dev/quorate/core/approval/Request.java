@@ -1,8 +1,10 @@
 package dev.quorate.core.approval;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Plan;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeSet;
 
 /// A plan submitted for approval, with the rule in force when it was posted, its expiry, and where it was requested.
 public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Origin origin) {
@@ -26,15 +28,16 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
         return !now.isBefore(posted) && now.isBefore(expires);
     }
 
-    /// `needs 1 of etcd-oncall, not alice`.
+    /// `needs 1 approval from etcd-oncall (not alice)`.
     public String describeNeededVotes() {
         return describeNeededVotes(List.of());
     }
 
-    /// What is still missing after these votes: `needs 1 more of etcd-oncall, not alice`.
+    /// What is still missing after these votes: `needs 1 more approval from etcd-oncall (not alice)`.
     public String describeNeededVotes(List<Vote> votes) {
-        var given = Vote.approvals(votes).size();
-        return "needs " + (rule.approvals() - given) + (given > 0 ? " more" : "") + " of " + rule.groupNames()
-                + ", not " + asker();
+        var given = Vote.approvals(votes).stream().map(Vote::person).distinct().count();
+        var missing = Amounts.count(Math.max(1, rule.approvals() - given), given > 0 ? "more approval" : "approval");
+        return "needs " + missing + " from " + String.join(" or ", new TreeSet<>(rule.from())) + " (not " + asker()
+                + ")";
     }
 }

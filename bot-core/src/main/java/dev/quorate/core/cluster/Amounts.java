@@ -27,7 +27,7 @@ public final class Amounts {
                     .replace(".0 ", " ");
         }
         return time.toHours() < 1
-                ? time.toMinutes() + " min " + time.toSecondsPart() + " s"
+                ? time.toMinutes() + " min" + (time.toSecondsPart() == 0 ? "" : " " + time.toSecondsPart() + " s")
                 : time.toHours() + " h " + time.toMinutesPart() + " min";
     }
 

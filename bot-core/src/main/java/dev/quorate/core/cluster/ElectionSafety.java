@@ -81,7 +81,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .flatMap(copy -> refuseStart(
                         "The data on " + start.host() + " is older than it was: it now has " + own.words()
                                 + ". Its backup in " + copy.path() + " has revision " + copy.revision() + ".",
-                        Remedy.byHand("That restores the data from the backup. Then ask `diagnose`.")));
+                        Remedy.byHand("`abort` restores the data from the backup. After that, ask `diagnose`.")));
     }
 
     /// Returns another host on which etcd is started as the same member.

@@ -28,7 +28,9 @@ final class BuiltInCommands {
             runControl("abort PLAN:PLAN?", "end a halted run, and undo the steps that can be undone", RunAction.ABORT),
             CommandDefinition.of("ack", "acknowledge an incident", new CommandDefinition.Ack()),
             CommandDefinition.of(
-                    "quiet TIME:TIME", "mute my calls, such as for 2h, or `off`", new CommandDefinition.Quiet()),
+                    "quiet TIME:TIME",
+                    "mute my calls for a time, such as 2h; `off` unmutes",
+                    new CommandDefinition.Quiet()),
             botQuestion("status RUN:RUN?", "open plans and runs, or one of them", QuestionKind.STATUS),
             botQuestion("brief RUN:RUN?", "what was done, and what comes next", QuestionKind.BRIEF),
             botQuestion("history", "recent incidents and plans", QuestionKind.HISTORY),

@@ -43,7 +43,7 @@ public record InteractionHandler<M>(
         try {
             handler.handle(incoming);
         } catch (RuntimeException e) {
-            LOG.error("what {} said could not be kept", incoming.account(), e);
+            LOG.error("what {} said could not be saved", incoming.account(), e);
             client.postEphemeral(
                     incoming.place().channel(),
                     incoming.account().id(),

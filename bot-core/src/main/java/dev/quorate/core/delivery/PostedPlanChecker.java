@@ -122,7 +122,8 @@ public final class PostedPlanChecker {
                     reportNoAnswer(run, error + ". " + whatToDo);
                     yield recordCheck(
                             lastCheck,
-                            Optional.of(dialect.name() + " does not let me see whether it is still there, " + error));
+                            Optional.of(dialect.name()
+                                    + " does not let me check that the card is still in the channel, " + error));
                 }
             };
             return lastCheck.whyUnreadable;

@@ -34,7 +34,7 @@ public final class StandbyChatHandler implements MessageHandler {
             case MessageThrottle.Admitted _
             when inbox.add(incoming, clock.now()) ->
                 LOG.info(
-                        "kept for the bot that leads: a delivery of {}",
+                        "saved for the active bot: an event from {}",
                         incoming.place().chat());
             case MessageThrottle.Admitted _ -> {}
         }

@@ -10,22 +10,20 @@ public final class MentionText {
 
     public static Line approvalRequestLine(Card card) {
         return Line.bold(CardHeadline.notificationText(card))
-                .and(" Plan " + card.plan().digest().brief() + " needs " + describeNeededVotes(card) + ", until ")
+                .and(" Plan " + card.plan().digest().brief() + " " + describeNeededVotes(card) + ", until ")
                 .andTime(card.request().expires())
                 .and(VOTE_PROMPT);
     }
 
     public static Line reminderLine(Card card) {
         return Line.bold(CardHeadline.notificationText(card))
-                .and(" Reminder: plan " + card.plan().digest().brief() + " still needs " + describeNeededVotes(card)
+                .and(" Reminder: plan " + card.plan().digest().brief() + " still " + describeNeededVotes(card)
                         + ". It expires at ")
                 .andTime(card.request().expires())
                 .and(VOTE_PROMPT);
     }
 
     private static String describeNeededVotes(Card card) {
-        var facts = new CardSummaryRows(card);
-        return facts.describeMissingVotes() + " from " + facts.approverGroups() + " (not "
-                + card.request().asker() + ")";
+        return card.request().describeNeededVotes(card.votes());
     }
 }

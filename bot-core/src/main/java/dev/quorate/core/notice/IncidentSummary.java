@@ -129,11 +129,11 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
                         "Called " + listPeople(people) + " (" + urgency.name().toLowerCase(Locale.ROOT) + ").";
                     case IncidentEvent.Reminded(_, var people) -> "Called " + listPeople(people) + " again.";
                     case IncidentEvent.Acknowledged(var person, var account, var note) ->
-                        person + " (" + account + ") took the incident" + (note.isEmpty() ? "." : ": " + note);
+                        person + " (" + account + ") acknowledged the incident" + (note.isEmpty() ? "." : ": " + note);
                     case IncidentEvent.PlanAsked(_, var plan, var title, var asker) ->
                         "Plan " + plan + " by " + asker + ": " + title + ".";
                     case IncidentEvent.Continued _ -> "The bot was restarted or reloaded, and continued the incident.";
-                    case IncidentEvent.Closed(var since, var state) -> "Over since " + Utc.clock(since) + ". " + state;
+                    case IncidentEvent.Closed(var since, var state) -> "Resolved at " + Utc.clock(since) + ". " + state;
                     case IncidentEvent.Returned(var since) -> "The fault came back at " + Utc.clock(since) + ".";
                 });
     }

@@ -1,7 +1,6 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -72,11 +71,6 @@ public final class ThreadNoticeFilter {
         return notices.stream()
                 .map(one -> thread.contains(one) || one instanceof Notice.VoteCast ? one : abridged.apply(one))
                 .toList();
-    }
-
-    static List<Notice> abridgeForTerminal(
-            RunEvent event, RunProgress before, RunProgress now, AuditCheckpoint checkpoint, List<Notice> notices) {
-        return abridgeForTerminal(event, before, now, notices);
     }
 
     private static List<Notice> verifiedNotices(RunEvent.Verified event, RunProgress before, RunProgress now) {

@@ -90,10 +90,9 @@ public sealed interface DataCheck extends Check {
                     return VerdictFactory.reportUnreadRevision(other);
                 }
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
-                    return Verdict.never(
-                            other + " has newer data (" + found.get().words() + ") than " + host + " ("
-                                    + own.get().words() + "). If `health` then shows no quorum, ask "
-                                    + BotCommand.recover(other));
+                    return Verdict.never(other + " has newer data than " + host + ": "
+                            + found.get().words() + " against " + own.get().words()
+                            + ". If `health` then shows no quorum, ask " + BotCommand.recover(other));
                 }
             }
             return Verdict.holds("no other host has newer data than " + host);

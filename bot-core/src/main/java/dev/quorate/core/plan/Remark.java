@@ -72,7 +72,7 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
     }
 
     public boolean isWarning() {
-        return kind.label.equals(WARNING_LABEL);
+        return kind.label.equals(WARNING_LABEL) || kind == Kind.STRANDED_WRITES;
     }
 
     public String text() {

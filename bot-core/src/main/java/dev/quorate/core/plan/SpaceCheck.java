@@ -239,7 +239,7 @@ public sealed interface SpaceCheck extends Check {
         }
     }
 
-    String STILL_FULL = "End this run with `abort`. Then say `space` to see what fills the database";
+    String STILL_FULL = "End this run with `abort`. Then ask `space` what fills the database";
 
     String BACK = "etcd has raised the alarm NOSPACE again. " + STILL_FULL;
 

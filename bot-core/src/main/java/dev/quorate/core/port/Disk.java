@@ -1,6 +1,8 @@
 package dev.quorate.core.port;
 
+import dev.quorate.core.cluster.Amounts;
 /// The disk on which the bot keeps what it must not lose: its audit record and the snapshots of the clusters.
+
 public interface Disk {
     /// For a bot that keeps nothing on a disk.
     Disk UNLIMITED = () -> new Space("memory", Long.MAX_VALUE, Long.MAX_VALUE);
@@ -26,11 +28,11 @@ public interface Disk {
         }
 
         public String describeFree() {
-            return (freeBytes >> 20) + " MiB of " + (totalBytes >> 20) + " MiB are free in " + where;
+            return Amounts.bytes(freeBytes) + " of " + Amounts.bytes(totalBytes) + " are free in " + where;
         }
 
         public String describeNeeded() {
-            return (neededBytes() >> 20) + " MiB";
+            return Amounts.bytes(neededBytes());
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The quiet periods, in which no new notice about a cluster is posted. Only the leading bot writes them, so it reads
+/// The quiet periods, in which no new notice about a cluster is posted. Only the active bot writes them, so it reads
 /// each entry once.
 public final class QuietPeriods {
 

@@ -113,10 +113,10 @@ class EventNoticesTest {
                         "health: 2 of 3 members up, can lose 0. 10.0.1.2 is down. The leader is 10.0.1.1.",
                         "... step 2 of 7: Stop and mask etcd2.service",
                         "??  step 2 of 7: outcome unknown: no answer. I am checking whether it happened.",
-                        "ok  step 2 of 7: Saved a snapshot from 10.0.1.3. Verified: proven",
+                        "ok  step 2 of 7: Stopped and masked etcd2.service on 10.0.1.2. Verified: proven",
                         "health: 2 of 3 members up, can lose 0. 10.0.1.2 is down. The leader is 10.0.1.1.",
-                        "bob asked to stop: I finish the current step first",
-                        "stopped: Nothing has been changed.\nSay `resume` or `abort`.");
+                        "bob asked to stop: I will stop after the current step.",
+                        "stopped: Nothing has been changed.\nSay `resume` to continue, or `abort` to end the run.");
     }
 
     /// A snapshot may take long, and nothing is half done without it.

@@ -411,7 +411,7 @@ class CheckTest {
                         new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),
                         both(298, 299),
                         "never",
-                        "10.0.1.1 has newer data (revision 299, log index 299) than 10.0.1.2 (revision 298"),
+                        "10.0.1.1 has newer data than 10.0.1.2: revision 299 (Raft index 299) against revision 298"),
                 row(
                         "one that cannot be read",
                         new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),

@@ -24,7 +24,8 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
     private static final Option<String> CHECKPOINT = Option.text(
             "--checkpoint",
             "CHECKPOINT",
-            "A checkpoint that was posted at the end of a run. Also proves that nothing before it has been rewritten.");
+            "A run's checkpoint, from the bot's log or a witness. Also proves that nothing before it has been"
+                    + " rewritten.");
     private static final Operand FILE =
             Operand.optional("FILE", "A backup, or an export in JSON. Default: the configured store.");
 
@@ -81,7 +82,7 @@ record RecordVerifyCommand(Arguments given, CommandOutput streams) implements Co
         return AuditCheckpoint.parse(typed)
                 .orElseThrow(() ->
                         given.usageError("--checkpoint must be a position and one or two hashes of 16 to 64 hex digits,"
-                                + " separated by colons. Copy it from the chat."));
+                                + " separated by colons. Copy it from the bot's log, or from a witness."));
     }
 
     /// Returns a caveat for checkpoints from older versions, which lack the hash over the run.

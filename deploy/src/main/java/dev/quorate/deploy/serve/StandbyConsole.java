@@ -109,11 +109,11 @@ final class StandbyConsole implements AutoCloseable {
     private void reportLeadingBotChange() {
         var now = leadingBot.get();
         if (hasLeadingBot && now.isEmpty()) {
-            announce("No bot leads at the moment. If the store is reachable, one takes over within 30 seconds and"
+            announce("No bot is active at the moment. If the store is reachable, one takes over within 30 seconds and"
                     + " reports the state of the runs here. Until then, every command except `stop` is"
                     + " discarded.");
         } else if (!hasLeadingBot && now.isPresent()) {
-            announce(now.get() + ", leads from now on.");
+            announce(now.get() + ", is now the active bot.");
         }
         hasLeadingBot = now.isPresent();
     }

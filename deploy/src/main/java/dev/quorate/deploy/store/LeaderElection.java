@@ -81,7 +81,9 @@ public final class LeaderElection implements AutoCloseable {
     /// Tries once to lead, and returns the term on success. The lease is then renewed until it is lost.
     public Optional<Term> tryToLead() {
         return tryAcquireLease().map(audit -> {
-            LOG.info("this bot leads from now on, with epoch {}", audit.lease().epoch());
+            LOG.info(
+                    "this bot is now the active bot, with epoch {}",
+                    audit.lease().epoch());
             var beats = Thread.ofVirtual().name("lease").start(() -> keepRenewingLease(audit));
             return new Term(OpenStore.forLeader(store, audit), audit, beats);
         });
@@ -143,8 +145,9 @@ public final class LeaderElection implements AutoCloseable {
             }
             var audit = leaseCandidate.tryAcquireLease();
             isStoreDown = false;
-            logIfChanged(
-                    leadingBot().map(name -> "standing by: " + name + " leads").orElse("nobody leads"));
+            logIfChanged(leadingBot()
+                    .map(name -> "standing by: " + name + " is active")
+                    .orElse("no bot is active"));
             return audit;
         } catch (StoreException e) {
             isStoreDown = true;

@@ -317,14 +317,14 @@ final class CheckRunnerTest {
     void a_disk_that_is_nearly_full_fails_the_check() {
         assertThat(StoreCheck.checkSpace(new Disk.Space("/var/lib/quorate", 511L << 20, 10L << 30))
                         .format())
-                .isEqualTo("fail  store: 511 MiB of 10240 MiB are free in /var/lib/quorate  - free some space; no run"
+                .isEqualTo("fail  store: 511 MiB of 10.0 GiB are free in /var/lib/quorate  - free some space; no run"
                         + " starts unless 512 MiB are free");
         assertThat(StoreCheck.checkSpace(new Disk.Space("/var/lib/quorate", 1L << 30, 10L << 30))
                         .level())
                 .isEqualTo(CheckLine.Level.WARN);
         assertThat(StoreCheck.checkSpace(new Disk.Space("/var/lib/quorate", 4L << 30, 10L << 30))
                         .format())
-                .isEqualTo("ok    store: 4096 MiB of 10240 MiB are free in /var/lib/quorate");
+                .isEqualTo("ok    store: 4.0 GiB of 10.0 GiB are free in /var/lib/quorate");
     }
 
     @Test

@@ -5,7 +5,7 @@ final class ExpectedOutput {
     private ExpectedOutput() {}
 
     static final String SHOW = """
-           1  2026-11-22 02:11:42.120Z  alice asked for plan DIGEST in prod-eu: replace member 10.0.1.2, 2 steps, destructive, because its disk died; needs 1 of etcd-oncall, not alice, until 2026-11-22 02:26:42Z, in console:ops
+           1  2026-11-22 02:11:42.120Z  alice asked for plan DIGEST in prod-eu: replace member 10.0.1.2, 2 steps, destructive, because its disk died; needs 1 approval from etcd-oncall (not alice), until 2026-11-22 02:26:42Z, in console:ops
            2  2026-11-22 02:11:47.120Z  alice (unix:alice): The vote does not count. alice asked for this plan, and nobody can approve their own plan. Get somebody else of etcd-oncall.
            3  2026-11-22 02:11:51.120Z  bob (unix:bob) approved DIGEST, because checked twice
            4  2026-11-22 02:11:51.121Z  approved by bob

@@ -64,11 +64,11 @@ final class IncidentExportTest {
                 "Timeline",
                 "Called alice, bob (critical).",
                 "Called alice, bob again.",
-                "carol (unix:carol) took the incident",
+                "carol (unix:carol) acknowledged the incident",
                 "The bot was restarted",
                 "asked for plan",
                 ") approved ",
-                "Over since 03:11:42 UTC. prod-eu is healthy.",
+                "Resolved at 03:11:42 UTC. prod-eu is healthy.",
                 "Phases",
                 "Run " + RecordedRun.RUN);
         var html = String.join("\n", IncidentExport.toHtml(journal, ID));
@@ -89,7 +89,7 @@ final class IncidentExportTest {
                 new RunExport(journal.entries(RecordedRun.RUN), List.of()).withIncidents(journal.incidents(), journal);
         assertThat(export.toMarkdown())
                 .containsSubsequence("# Run " + RecordedRun.RUN, "## Incident 4c1d9e07 on prod-eu", "## Phases (UTC)");
-        assertThat(String.join("\n", export.toHtml())).contains("carol (unix:carol) took the incident");
+        assertThat(String.join("\n", export.toHtml())).contains("carol (unix:carol) acknowledged the incident");
     }
 
     @Test

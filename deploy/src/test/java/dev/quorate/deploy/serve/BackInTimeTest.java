@@ -267,7 +267,7 @@ final class BackInTimeTest {
                         .isEqualTo(plan);
                 stop();
             }
-            assertThat(quorate("record", "restore", backup).text()).contains("has runs, or a bot leads there");
+            assertThat(quorate("record", "restore", backup).text()).contains("has runs, or a bot is active there");
             database.sql("drop schema public cascade; create schema public");
             sh("rm -r state");
 

@@ -170,7 +170,7 @@ final class StandbyConsolesTest {
                     "nobody to lead",
                     () -> log.list.stream()
                             .map(ILoggingEvent::getFormattedMessage)
-                            .anyMatch("nobody leads"::equals));
+                            .anyMatch("no bot is active"::equals));
         } finally {
             logger.detachAppender(log);
             logger.setLevel(level);

@@ -86,7 +86,7 @@ final class LeaderElectionTest {
             assertThat(term.open().mayChangeClusters()).isFalse();
             clock.free.release();
             assertThat(term.awaitEnd())
-                    .isEqualTo("the leader lease expired, because it could not be renewed for 5 min 0 s");
+                    .isEqualTo("the leader lease expired, because it could not be renewed for 5 min");
             ada.releaseLease(term);
         }
     }

@@ -372,7 +372,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 .map(installed -> "etcd " + installed + " " + VersionEffect.LONE_START_PANICS.effect() + " ("
                         + VersionEffect.LONE_START_PANICS.source() + "): "
                         + VersionEffect.LONE_START_PANICS.remedy() + " on " + chosenHost()
-                        + " first. If it panics during the run, say `abort` and ask `restore cluster`.");
+                        + " first. If it panics during the run, say `abort`, upgrade etcd there, and ask `diagnose`.");
     }
 
     private Remark describeLoss() {

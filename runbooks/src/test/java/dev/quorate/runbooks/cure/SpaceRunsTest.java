@@ -123,7 +123,8 @@ class SpaceRunsTest {
         bot.interceptor.before("Defragment", () -> bot.interceptor.afterLooks(4, () -> bot.cluster.kill(2)));
         bot.runs(ask);
 
-        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("10.0.1.2 does not serve: connection refused");
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text())
+                .contains("10.0.1.2 does not serve clients: connection refused");
         assertThat(defragmented()).containsExactly("2");
         bot.cluster.revive(2);
         bot.says("bob", "retry");
@@ -369,7 +370,7 @@ class SpaceRunsTest {
         bot.cluster.databases().serveKubernetes();
         bot.cluster.databases().fill(12_000 * MIB, 0, 4000 * MIB, 20_000 * MIB);
         assertThat(bot.refusal("alice", "defragment cluster"))
-                .contains("kubeadm's liveness probe kills etcd after 120 s");
+                .contains("kubeadm's liveness probe kills etcd after 2 min.");
     }
 
     @Test

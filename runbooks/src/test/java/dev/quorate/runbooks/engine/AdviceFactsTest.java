@@ -40,9 +40,10 @@ class AdviceFactsTest {
         fill(2050, 0, 2048);
 
         assertThat(bot.answer("alice", "diagnose"))
-                .containsSubsequence("No compaction frees them.", "Raise ", "When that is done", "free space");
+                .containsSubsequence(
+                        "A compaction cannot free that space.", "Raise ", "When that is done", "free space");
         assertThat(bot.refusal("alice", "free space because it is full"))
-                .containsOnlyOnce("No compaction frees them.")
+                .containsOnlyOnce("A compaction cannot free that space.")
                 .doesNotContain("`free space`");
     }
 

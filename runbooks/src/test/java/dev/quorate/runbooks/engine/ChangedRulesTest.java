@@ -26,7 +26,7 @@ final class ChangedRulesTest {
             assertThat(room.reply("bob", "approve " + plan).text()).contains("does not count", "ask again");
             assertThat(room.cluster.acts()).isEmpty();
             var card = ((Notice.CardShown) room.reply("alice", "replace member 10.0.1.2 because it is dead")).card();
-            assertThat(card.request().describeNeededVotes()).startsWith("needs 2 of etcd-oncall");
+            assertThat(card.request().describeNeededVotes()).startsWith("needs 2 approvals from etcd-oncall");
         }
     }
 

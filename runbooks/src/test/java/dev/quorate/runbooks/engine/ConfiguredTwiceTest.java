@@ -15,7 +15,7 @@ final class ConfiguredTwiceTest {
     private static final ByName BY_ADDRESS =
             new ByName("prod-eu", List.of("10.0.1.1", "10.0.1.2", "10.0.1.3"), List.of());
     private static final ByName BY_NAME = new ByName("staging", List.of("etcd1", "etcd2", "etcd3"), List.of());
-    private static final String HELD = "of prod-eu holds the cluster. I allow one run at a time.";
+    private static final String HELD = "of prod-eu is still open. I allow one run at a time for each cluster.";
 
     private final TestBot bot = new TestBot(3);
 

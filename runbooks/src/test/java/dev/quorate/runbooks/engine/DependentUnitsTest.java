@@ -42,7 +42,7 @@ class DependentUnitsTest {
     @Test
     void a_rolling_restart_names_them_and_starts_them_before_the_next_host() throws InterruptedException {
         assertThat(card("restart members"))
-                .containsPattern("Risk.*flanneld.service .* will stop with etcd.*patroni.service .* left running")
+                .containsPattern("Risk.*flanneld.service .* will stop with etcd.*patroni.service .* will keep running")
                 .doesNotContain("Afterwards");
 
         runs("restart members", RunState.DONE);

@@ -79,7 +79,7 @@ class LeftoversTest {
             assertThat(abortedAfter("Add", bot, ask)).startsWith("aborted");
             bot.cluster.kill(1);
             assertThat(run(bot, ask)).startsWith("done: clean up after an unfinished plan on 10.0.1.2, 10.0.1.3");
-            assertThat(run(bot, ask)).startsWith("done: ").doesNotContain("clear what");
+            assertThat(run(bot, ask)).startsWith("done: ").doesNotContain("clean up after");
         }
     }
 

@@ -93,7 +93,9 @@ final class MessageFilterTest {
             assertThat(room.reply("alice", "status").audience()).isEqualTo(Audience.ROOM);
             assertThat(room.reply("alice", "stop").audience()).isEqualTo(Audience.ROOM);
             var plan = room.plan();
-            assertThat(room.reply("alice", "approve " + plan).audience()).isEqualTo(Audience.ASKER);
+            assertThat(room.reply("alice", "approve " + plan).audience())
+                    .as("the room has read the vote")
+                    .isEqualTo(Audience.ROOM);
             room.reply("bob", "approve " + plan);
             assertThat(room.texts()).noneMatch(text -> text.contains("The vote of"));
         }

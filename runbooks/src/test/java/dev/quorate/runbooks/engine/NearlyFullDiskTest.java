@@ -35,7 +35,7 @@ final class NearlyFullDiskTest {
         try (var room = room()) {
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")
                             .text())
-                    .isEqualTo("I did not start anything in prod-eu. Only 500 MiB of 10240 MiB are free in"
+                    .isEqualTo("I did not start anything in prod-eu. Only 500 MiB of 10.0 GiB are free in"
                             + " /var/lib/quorate, and a new run needs 512 MiB for its record and its snapshots."
                             + " Free space there, then ask again. `preview` and questions still work.");
             assertThat(room.journal.runs()).isEmpty();
@@ -50,7 +50,7 @@ final class NearlyFullDiskTest {
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")
                             .text())
                     .contains(
-                            "begins with a snapshot of 700 MiB on my own disk, and only 900 MiB of 10240 MiB are free",
+                            "begins with a snapshot of 700 MiB on my own disk, and only 900 MiB of 10.0 GiB are free",
                             "then ask again.");
             assertThat(room.journal.runs()).isEmpty();
             room.interceptor.database = Optional.of(new LargeDatabase(room.clock, 600L << 20, 64L << 20));
@@ -118,7 +118,7 @@ final class NearlyFullDiskTest {
             now.set(SCARCE);
             assertThat(room.reply("alice", "status").text())
                     .endsWith("\n"
-                            + "I cannot start a new run: Only 500 MiB of 10240 MiB are free in /var/lib/quorate,"
+                            + "I cannot start a new run: Only 500 MiB of 10.0 GiB are free in /var/lib/quorate,"
                             + " and a new run needs 512 MiB for its record and its snapshots.");
         }
     }

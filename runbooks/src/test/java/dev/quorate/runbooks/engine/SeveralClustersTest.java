@@ -88,6 +88,6 @@ final class SeveralClustersTest {
         says(BOB, "c", "retry");
         hears("c", notice -> notice.text().contains("This room has several clusters."));
         says(BOB, "c", "retry on Prod-EU!");
-        hears("a", notice -> notice.text().contains("running: bob retries"));
+        hears("a", notice -> notice.text().contains("running: bob said `retry`"));
     }
 }

@@ -123,7 +123,8 @@ class GrowTroubleTest {
                     DIRECTORY + "98-force-new-cluster.conf",
                     "[Service]\nEnvironment=\"ETCD_FORCE_NEW_CLUSTER=true\"\n");
             assertThat(bot.refusal("alice", ADD))
-                    .contains("force-new-cluster is still set on 10.0.1.2: its next restart would throw every other");
+                    .contains("force-new-cluster is still set on 10.0.1.2. At its next restart, it would remove all"
+                            + " other");
         }
     }
 

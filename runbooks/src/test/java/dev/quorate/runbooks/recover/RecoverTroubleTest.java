@@ -239,7 +239,7 @@ class RecoverTroubleTest {
             assertThat(bot.answer("bob", "health"))
                     .startsWith("prod-eu is up, but needs attention: 1 of 1 member")
                     .contains(
-                            "my configuration has 3 endpoints, and 1 voter is left.",
+                            "my configuration has 3 endpoints, but only 1 member is left.",
                             "Losing 10.0.1.1 stops the cluster.");
 
             unmasks(bot, 2);

@@ -143,7 +143,7 @@ class UniqueDataTest {
         assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
                         .plan()
                         .remarks())
-                .noneMatch(remark -> remark.contains("costs nothing"))
+                .noneMatch(remark -> remark.contains("loses no data"))
                 .anyMatch(remark -> remark.startsWith("etcd on 10.0.1.2 is in a crash loop. ")
                         && remark.contains("do not start etcd from that copy"));
     }

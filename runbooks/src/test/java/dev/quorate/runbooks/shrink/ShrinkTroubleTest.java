@@ -56,7 +56,7 @@ class ShrinkTroubleTest {
             bot.cluster.kill(2);
             bot.interceptor.before("Remove", () -> bot.cluster.kill(bot.leading() == 1 ? 3 : 1));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("no endpoint can read from a quorum");
+            assertThat(bot.outcome().text()).contains("happened: the cluster has no quorum");
             assertThat(acts(bot)).doesNotContain("Fence", "SetAside");
         }
     }

@@ -113,8 +113,8 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
                 ? Optional.empty()
                 : Optional.of(new Notice.Refused(new Refusal(
                         "I sent no link.",
-                        "You are not connected to the leading bot, and other bots would show the link to everybody.",
-                        "Say `page` at the console of the leading bot.")));
+                        "You are not connected to the active bot, and other bots would show the link to everybody.",
+                        "Say `page` at the console of the active bot.")));
     }
 
     /// Shows a notice with the time at which it was first posted.

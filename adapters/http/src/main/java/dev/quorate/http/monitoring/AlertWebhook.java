@@ -81,7 +81,7 @@ final class AlertWebhook {
         if (leader.isEmpty()) {
             return reply(
                     Outcome.UNAVAILABLE,
-                    "I am not the leading bot at the moment. Send the alerts again, or send them to the bot that is"
+                    "I am not the active bot at the moment. Send the alerts again, or send them to the bot that is"
                             + " ready.");
         }
         if (!rate.tryTakeToken(clock.monotonic().now()) || !tryAcquireSlot()) {

@@ -50,10 +50,10 @@ final class MetricsEndpoint {
         var leader = processHealth.leader();
         out.addGauge("quorate_build_info", "Always 1; the label has the version.", to -> to.add(1, "version", version));
         out.addGauge("process_start_time_seconds", "When the process started.", to -> to.addTime(startedAt));
-        out.addGauge("quorate_leader", "Whether this bot leads.", to -> to.addFlag(leader.isPresent()));
+        out.addGauge("quorate_leader", "Whether this bot is the active one.", to -> to.addFlag(leader.isPresent()));
         out.addGauge(
                 "quorate_ready",
-                "Whether this bot leads and its engine works, as /readyz says.",
+                "Whether this bot is the active one and its engine works, as /readyz says.",
                 to -> to.addFlag(processHealth.readinessProblem().isEmpty()));
         webhook.addMetricsTo(out);
         leader.ifPresent(own -> {

@@ -53,7 +53,7 @@ public final class ProcessHealth {
         return switch (role.get()) {
             case Starting(var since) -> checkHeartbeat(since, START_TIMEOUT, "My start has taken");
             case StandingBy(var lastTry) ->
-                checkHeartbeat(lastTry, LIVENESS_TIMEOUT, "My attempt to become the leading bot has hung for");
+                checkHeartbeat(lastTry, LIVENESS_TIMEOUT, "My attempt to become the active bot has hung for");
             case Leading(var leader) -> checkHeartbeat(leader.heartbeat(), LIVENESS_TIMEOUT, "My engine has hung for");
         };
     }
@@ -70,7 +70,7 @@ public final class ProcessHealth {
             case Leading(var leader) ->
                 problemUnless(
                         leader.heartbeat().succeededWithin(READINESS_TIMEOUT),
-                        "I am the leading bot, but my engine hangs or fails. See my log.");
+                        "I am the active bot, but my engine hangs or fails. See my log.");
         };
     }
 

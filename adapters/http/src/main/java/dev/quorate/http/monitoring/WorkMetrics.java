@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the leading bot itself is doing: its watch, its runs and its deliveries.
+/// What the active bot itself is doing: its watch, its runs and its deliveries.
 record WorkMetrics(MetricsBuilder out, Instant now) {
 
     void addAll(LeaderResources leader) {

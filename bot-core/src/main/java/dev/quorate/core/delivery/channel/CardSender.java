@@ -125,7 +125,7 @@ final class CardSender<M> {
     }
 
     private Instant markRefused(PendingCard card, String error) {
-        LOG.error("{} refused the card of {}: {}. Words take its place.", chat, card.newest.run(), error);
+        LOG.error("{} refused the card of {}: {}. It is sent as plain text instead.", chat, card.newest.run(), error);
         card.refusalError = Optional.of(error);
         return chatCaller.now();
     }

@@ -103,7 +103,7 @@ final class LineSender<M> {
             case Result.Refused<Boolean> no -> {
                 var number = entry.number();
                 LOG.error(
-                        "outbox entry {} is set aside, nobody was told it: {}. {}", number, no.error(), no.whatToDo());
+                        "outbox entry {} was not delivered, and is dropped: {}. {}", number, no.error(), no.whatToDo());
                 yield markDelivered(List.of(entry), Optional.empty());
             }
         };
@@ -214,7 +214,7 @@ final class LineSender<M> {
                     refused = Optional.empty();
                 } else {
                     var text = noticeOf(entry).text();
-                    LOG.error("outbox entry {} is set aside, {}; it said: {}", entry.number(), no.error(), text);
+                    LOG.error("outbox entry {} is dropped, {}; it said: {}", entry.number(), no.error(), text);
                 }
                 yield until;
             }

@@ -90,7 +90,7 @@ public final class Reconnector {
     }
 
     private void reportAndWait(Duration time, String why) throws InterruptedException {
-        LOG.warn("{} is not reached yet: {}", chat, why);
+        LOG.warn("{} is still unreachable: {}", chat, why);
         setState(new ConnectionState.Connecting(why));
         clock.pause(time);
     }

@@ -56,7 +56,7 @@ public final class DiscordRest implements AutoCloseable {
             return send(call);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new RestReply.Unreached(call.name() + ": we are going down");
+            return new RestReply.Unreached(call.name() + ": Quorate is shutting down");
         }
     }
 

@@ -104,7 +104,7 @@ record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
         try {
             handler.handle(location.toIncoming(text, addressing, "msg/" + message.getId()));
         } catch (RuntimeException e) {
-            LOG.error("A message of Discord could not be kept", e);
+            LOG.error("A message from Discord could not be saved", e);
             // The normal path would store the reply first, and Discord does not redeliver a message.
             message.reply(InteractionHandler.STORE_FAILED_REPLY)
                     .mentionRepliedUser(false)

@@ -59,7 +59,7 @@ record EventRouter(
                     guild.getName());
             return;
         }
-        var warning = "Discord did not take /{} in guild {}: {}. Install the app there again, with the link"
+        var warning = "Discord refused the command /{} in guild {}: {}. Install the app there again, with the link"
                 + " of docs/start/discord.md; until then mentions work";
         guild.updateCommands()
                 .addCommands(tree.guildCommands())

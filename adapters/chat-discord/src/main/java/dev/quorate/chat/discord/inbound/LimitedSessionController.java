@@ -70,7 +70,7 @@ final class LimitedSessionController implements SessionController {
             node.run(true);
             return true;
         } catch (IllegalStateException | ErrorResponseException e) {
-            LOG.warn("Discord's gateway is not reached yet: {}", causeMessage(e));
+            LOG.warn("Discord's gateway is still unreachable: {}", causeMessage(e));
             return false;
         }
     }

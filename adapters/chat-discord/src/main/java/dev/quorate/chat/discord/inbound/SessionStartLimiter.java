@@ -39,7 +39,7 @@ final class SessionStartLimiter {
             }
             if (pause.compareTo(MIN_START_GAP) > 0) {
                 LOG.error(
-                        "Discord: too many sessions were begun of late; the next begins in {} s. Look above for why"
+                        "Discord: too many reconnections; the next attempt is in {} s. Look above for why"
                                 + " they ended",
                         pause.toSeconds());
             }

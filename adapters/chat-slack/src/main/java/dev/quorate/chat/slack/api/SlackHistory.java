@@ -79,7 +79,7 @@ final class SlackHistory {
                     : new Result.Later<>(TURN_TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Result.Unreached<>("we are going down");
+            return new Result.Unreached<>("Quorate is shutting down");
         }
     }
 

@@ -123,7 +123,7 @@ final class SignedRequestHandler extends Handler.Abstract {
             }
             Content.Sink.write(response, true, text, callback);
         } catch (Exception e) {
-            LOG.error("A delivery of Slack could not be kept", e);
+            LOG.error("An event from Slack could not be saved", e);
             sendStatus(response, 500, callback);
         }
     }

@@ -195,7 +195,7 @@ final class SocketSession extends WebSocketClient {
             acknowledge(id, payload.isPresent() ? boltBridge.handleEnvelope(payload.get()) : Response.ok());
         } catch (Exception e) {
             // Not acknowledged: Slack delivers it again.
-            LOG.error("A delivery of Slack could not be kept", e);
+            LOG.error("An event from Slack could not be saved", e);
         }
     }
 
