@@ -20,7 +20,7 @@ final class JournalLineParser {
     private static final String START_TIME_PREFIX = "from ";
     private static final String DROPPED_COUNT_FIELD = "N_DROPPED";
     private static final String SUPPRESSED_NOTE =
-            " lines of this unit were suppressed by journald: they came too fast for it";
+            " lines of this unit were suppressed by journald: they exceeded its rate limit";
     private static final String NO_TEXT = "[an entry without a text, or with one too long for journalctl]";
 
     private final LineRedactor redaction;

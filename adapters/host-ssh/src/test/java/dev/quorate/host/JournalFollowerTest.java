@@ -144,7 +144,8 @@ final class JournalFollowerTest {
             assertThat(journalTail).isNotNull();
             assertThat(take(2))
                     .containsExactly(
-                            "[quorate: 4711 lines of this unit were suppressed by journald: they came too fast for it]",
+                            "[quorate: 4711 lines of this unit were suppressed by journald: they exceeded its rate"
+                                    + " limit]",
                             "Suppressed 1 messages from etcd2.service");
         }
     }

@@ -112,7 +112,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
 
     private static String describeAck(String person, Incident before) {
         var former = ownerOf(before).filter(owner -> !owner.equals(person)).findFirst();
-        var verb = former.map(owner -> " takes over from " + owner + ": ").orElse(" is on it: ");
+        var verb = former.map(owner -> " takes over from " + owner + ": ").orElse(" is working on it: ");
         return person + verb + before.latestHeadline();
     }
 

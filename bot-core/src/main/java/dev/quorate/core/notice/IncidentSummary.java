@@ -34,7 +34,7 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
         facts.put("Cause", incident.causes().isEmpty() ? "not known" : listFirstFew(incident.causes(), " Then: "));
         facts.put("Began", Utc.day(incident.opened().since()));
         facts.put("Called", describeWhoWasCalled());
-        facts.put("Taken by", describeOwners());
+        facts.put("Acknowledged by", describeOwners());
         facts.put("Plans", incident.requestedPlans().isEmpty() ? "none" : listFirstFew(describePlans(), "; "));
         facts.put(
                 "Ended",
@@ -61,7 +61,8 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
         var plans = incident.requestedPlans().stream()
                 .map(IncidentEvent.PlanAsked::plan)
                 .toList();
-        lines.add("  taken by " + ownerName() + (plans.isEmpty() ? "" : "; plans: " + listFirstFew(plans, ", ")));
+        lines.add(
+                "  acknowledged by " + ownerName() + (plans.isEmpty() ? "" : "; plans: " + listFirstFew(plans, ", ")));
         return lines.stream().map(TextEscaper::escapeLine).toList();
     }
 

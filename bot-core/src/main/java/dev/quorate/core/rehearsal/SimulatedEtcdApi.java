@@ -1,5 +1,6 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
@@ -152,7 +153,7 @@ final class SimulatedEtcdApi {
     }
 
     static String describeTimeout(Duration deadline) {
-        return "no answer within " + deadline.toMillis() + " ms";
+        return "no answer within " + Amounts.duration(deadline);
     }
 
     private Evidence evidence(Url endpoint, Duration took) {

@@ -115,7 +115,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
         return lines(
                 ports.cluster() + " may have lost data since the snapshot of " + Utc.day(snapshot.at()) + ": "
                         + snapshot.provenance().held().orElseThrow() + ".",
-                "I will never delete " + quoteName(snapshot) + ". "
+                "I never delete " + quoteName(snapshot) + ". "
                         + (snapshot.provenance().keysLost().isPresent()
                                 ? "If the deletion was intended, ask " + BotCommand.SAVE_SNAPSHOT
                                         + ". I will then stop recommending the old snapshot."

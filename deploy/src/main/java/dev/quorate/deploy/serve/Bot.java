@@ -171,7 +171,8 @@ final class Bot {
                 TICK_INTERVAL, "reloads", () -> reloads.takeAnnouncement().ifPresent(engine::announce));
         if (configuration.chats().console().map(ChatSettings.Console::allowAs).orElse(false)) {
             engine.announce(
-                    "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");
+                    "Drill: `allow-as` is on, so root can speak as anybody in the terminal chat, and approve a plan"
+                            + " alone.");
         }
         if (configuration.store() instanceof StoreSettings.Postgresql shared
                 && shared.key().isEmpty()) {

@@ -39,7 +39,7 @@ final class WhereToAskTest {
         status           | Nothing is open
         brief            | Nothing is open
         clusters         | alpha: http://10.0.1.1:2379
-        whoami           | slack:U0ALICE01 is alice, of etcd-oncall
+        whoami           | slack:U0ALICE01 is alice, a member of etcd-oncall
         help             | approve PLAN
         help replace     | replace member
         preview replace member 10.0.1.2 on alpha | nobody is asked

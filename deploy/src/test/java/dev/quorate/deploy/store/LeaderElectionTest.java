@@ -96,7 +96,7 @@ final class LeaderElectionTest {
         Files.writeString(folder.resolve("eve"), "in the way");
         assertThatThrownBy(() -> election("eve", new HandClock()))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("cannot be made; write another store-folder");
+                .hasMessageContaining("cannot be created; write another store-folder");
     }
 
     /// A clock whose `pause` blocks until the test releases it; the requested time has then passed.

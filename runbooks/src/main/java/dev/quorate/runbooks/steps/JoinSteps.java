@@ -117,7 +117,7 @@ public record JoinSteps(
     private List<Step> defragmentSteps(QuotaOverride quotaOverride) {
         var steps = new ArrayList<Step>();
         steps.add(waitStep(
-                "Wait until the learner on " + address() + " has replayed the raft log",
+                "Wait until the learner on " + address() + " has replayed the Raft log",
                 new SpaceCheck.Replayed(peerUrl),
                 3600));
         steps.add(stopAndMask(answersCheck()).forGood());

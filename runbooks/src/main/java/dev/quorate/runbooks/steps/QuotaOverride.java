@@ -60,7 +60,7 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
 
     Optional<Refusal> findRefusal(RefusalFactory refusals) {
         var at = place.address();
-        var why = "The new member on " + at + " may replay the whole raft log, outgrow its quota of "
+        var why = "The new member on " + at + " may replay the whole Raft log, outgrow its quota of "
                 + Amounts.bytes(quota) + " and raise NOSPACE. ";
         var raise =
                 "On " + at + ", raise quota-backend-bytes to at least " + 2 * replay.peakBytes() + ". Then ask again.";
@@ -86,12 +86,12 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
                 .or(() -> refusals.refuseIf(
                         free < needed,
                         "The disk of " + at + " has " + Amounts.bytes(free) + " free. The new member needs "
-                                + Amounts.bytes(needed) + ", because it may replay the whole raft log.",
+                                + Amounts.bytes(needed) + ", because it may replay the whole Raft log.",
                         Remedy.beforeAskingAgain("Free space there.")));
     }
 
     public String remark() {
-        return "While it joins, " + place.address() + " may replay the whole raft log, outgrow its quota of "
+        return "While it joins, " + place.address() + " may replay the whole Raft log, outgrow its quota of "
                 + Amounts.bytes(quota) + " and raise NOSPACE. To prevent that, it joins with its quota turned off."
                 + " Before it is promoted, I restart it twice: once to defragment it, and once to turn the"
                 + " quota back on.";

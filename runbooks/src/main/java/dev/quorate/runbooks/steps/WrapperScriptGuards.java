@@ -41,7 +41,7 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
                 .findFirst()
                 .map(variable -> refuse(
                         "sets " + BootstrapSettings.toKey(variable)
-                                + ". I have to change that while the new member replays the raft log, or it may raise"
+                                + ". I have to change that while the new member replays the Raft log, or it may raise"
                                 + " NOSPACE.",
                         "that setting",
                         environmentLine(variable)));

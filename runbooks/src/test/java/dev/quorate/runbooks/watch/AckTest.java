@@ -96,7 +96,7 @@ final class AckTest {
             strings = {"ack", "ACK!", "ack prod", "ack on prod", "ack, on it", "acknowledged", "ack because I look"})
     void an_ack_names_the_owner_and_ends_the_reminders_also_after_a_restart(String words) throws InterruptedException {
         losesQuorum();
-        assertThat(bot.reply("dave", words).text()).startsWith("dave is on it: prod is without quorum");
+        assertThat(bot.reply("dave", words).text()).startsWith("dave is working on it: prod is without quorum");
         bot.restarts();
         bot.passes(Duration.ofMinutes(20));
 
@@ -171,8 +171,8 @@ final class AckTest {
                                 "alice",
                                 bot.messages().getFirst().report().buttons().getLast())
                         .text())
-                .startsWith("alice is on it: a is");
-        assertThat(bot.reply("bob", "ack").text()).startsWith("bob is on it: b is");
+                .startsWith("alice is working on it: a is");
+        assertThat(bot.reply("bob", "ack").text()).startsWith("bob is working on it: b is");
     }
 
     @Test
@@ -182,9 +182,9 @@ final class AckTest {
         bot.sites.forEach(site -> site.etcd().cutOff = true);
         bot.seconds(340);
         assertThat(bot.reminders()).hasSize(1);
-        assertThat(bot.reply("alice", "ack").text()).startsWith("alice is on it: I cannot reach a, b.");
+        assertThat(bot.reply("alice", "ack").text()).startsWith("alice is working on it: I cannot reach a, b.");
         bot.passes(Duration.ofMinutes(20));
         assertThat(bot.reminders()).hasSize(1);
-        assertThat(bot.reply("bob", "history on a").text()).contains("I cannot reach a, b.", "taken by alice");
+        assertThat(bot.reply("bob", "history on a").text()).contains("I cannot reach a, b.", "acknowledged by alice");
     }
 }

@@ -26,7 +26,7 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
         CLIENT_PORT("client port"),
         PEER_PORT("peer port"),
         /// A root or an intermediate.
-        AUTHORITY("authority"),
+        AUTHORITY("CA"),
         /// One that kubeadm made for a client of etcd.
         CLIENT("client"),
         BOT("bot");
