@@ -48,7 +48,7 @@ final class ReleasedRecoveriesTest {
                 .hasSize(90)
                 .map(entry -> entry.outgoing().notice())
                 .noneMatch(Notice.Broken.class::isInstance)
-                .anyMatch(notice -> notice.text().contains("Can 10.0.1.2 be brought back online?"));
+                .anyMatch(notice -> notice.text().contains("Is 10.0.1.2 coming back?"));
 
         try (var engine = ReleasedStore.served(RELEASE, folder, journal)) {
             ReleasedStore.isDone(journal, "prod-eu");
