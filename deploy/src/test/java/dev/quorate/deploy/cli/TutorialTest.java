@@ -52,6 +52,7 @@ final class TutorialTest {
                     .forEach(shown -> assertThat(
                                     printed.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
                             .containsSubsequence(pieces(shown.group(1))));
+            assertThat(say("alice", "preview replace member 10.0.1.2")).contains("etcd.service", "etcd 3.6.");
             var plan = EXAMPLE;
             for (var exchange : exchanges) {
                 var said = say(exchange.group(1), exchange.group(2).replace(EXAMPLE, plan));
@@ -65,7 +66,6 @@ final class TutorialTest {
                         .containsSubsequence(pieces(exchange.group(3).replace(EXAMPLE, plan)));
             }
             assertThat(exchanges).hasSize(commands);
-            assertThat(say("alice", "preview restart member 10.0.1.1")).contains("etcd.service", "etcd 3.6.");
             var link = printed.toString(StandardCharsets.UTF_8).replaceFirst("(?s).*(http://\\S+ticket=\\w+).*", "$1");
             var browser = new Visitor(link);
             browser.signIn(link);
