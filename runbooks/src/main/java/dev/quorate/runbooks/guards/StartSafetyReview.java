@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Asks the start gate about each start in a plan, as the run will. A plan that the gate would halt is refused, and
-/// one that makes an upgrade final says so on its card.
+/// one that makes an upgrade final or leads to NOSPACE says so on its card.
 public record StartSafetyReview(ClusterState seen, Plan plan) {
 
     /// Returns the first start that the gate would refuse.
@@ -39,7 +39,16 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
         var refusals = new RefusalFactory("I did not plan to " + plan.title() + ".");
         return findUnsafeStart()
                 .<Planned>map(refusals::unsafeStart)
-                .orElseGet(() -> new StartSafetyReview(seen, warnOfUnknownVersion()).reviewFinalUpgrade(refusals));
+                .orElseGet(() -> new StartSafetyReview(seen, warnOfFullMember(warnOfUnknownVersion()))
+                        .reviewFinalUpgrade(refusals));
+    }
+
+    private Plan warnOfFullMember(Plan reviewed) {
+        return startStepNumbers()
+                .flatMap(number -> StartGate.warnOfFullMember(new PlannedStarts(plan).foreseen(number), seen).stream())
+                .findFirst()
+                .map(words -> reviewed.withMoreRemarks(List.of(Remark.of(Remark.Kind.WARNING, words))))
+                .orElse(reviewed);
     }
 
     /// Adds a warning about an unknown version, if the start gate allows the start with that warning.

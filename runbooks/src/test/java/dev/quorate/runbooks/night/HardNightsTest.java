@@ -39,6 +39,8 @@ class HardNightsTest {
         702796 | two hosts have another version than the survivor     | Also install 3.5.36 on 10.0.1.3.
         702907 | a restore meets another version and a low quota      | raise quota-backend-bytes
         703323 | an abort skips the stop of a learner without a quota | done: recover cluster
+        811443 | the quorum returns while a learner is over its quota | the next write can raise the alarm NOSPACE
+        812301 | a majority of the hosts is off, with empty disks     | turn on one host at a time
         """)
     void it_ends_with_a_whole_cluster_and_without_harm(long seed, String what, String words) {
         var night = Night.draw(seed);

@@ -19,6 +19,8 @@ sealed interface Instruction {
     /// `minor` is as in `3.5`.
     record Install(int host, String minor) implements Instruction {}
 
+    String ONE_AT_A_TIME = "turn on one host at a time";
+
     Pattern ADDRESS = Pattern.compile("10\\.0\\.1\\.(\\d+)");
     Pattern FOR_GOOD = Pattern.compile("(?i)if (?:(?!\\. ).)*(?:for good|stays? off|are lost)[^`]*`[^`]*`");
     Pattern CHOICE = Pattern.compile("(?s)Can [^?]*? be brought back online\\?.*?If so: (.*)If not: (.*)");
@@ -34,7 +36,8 @@ sealed interface Instruction {
                     + " 10\\.0\\.1\\.\\d+)*)|raise quota-backend-bytes to at least (?<quota>\\d+)|(?<!first )[Ii]nstall"
                     + " (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
 
-    /// Returns the work by hand up to the first command, and that command.
+    /// Returns the work by hand up to the first command, and that command. It ends earlier where the answer says to
+    /// ask again.
     static List<Instruction> in(String answer, boolean areHostsComingBack) {
         var choice = CHOICE.matcher(answer);
         var text =
@@ -44,10 +47,14 @@ sealed interface Instruction {
         }
         var found = ANY.matcher(text);
         var all = new ArrayList<Instruction>();
-        while ((all.isEmpty() || !(all.getLast() instanceof Type)) && found.find()) {
+        while ((all.isEmpty() || !isLast(all.getLast(), text)) && found.find()) {
             all.add(read(found, text));
         }
         return all;
+    }
+
+    private static boolean isLast(Instruction instruction, String text) {
+        return instruction instanceof Type || (instruction instanceof BringBack && text.contains(ONE_AT_A_TIME));
     }
 
     private static Instruction read(Matcher found, String text) {
@@ -55,7 +62,8 @@ sealed interface Instruction {
             return new Type(found.group("command"));
         }
         if (found.group("away") != null) {
-            return new BringBack(hostsIn(found.group("away")));
+            var away = hostsIn(found.group("away"));
+            return new BringBack(text.contains(ONE_AT_A_TIME) ? away.subList(0, 1) : away);
         }
         var host = found.group("on") != null ? Integer.parseInt(found.group("on")) : hostOf(found, text);
         if (found.group("minor") != null) {

@@ -58,6 +58,9 @@ final class WatchedStage extends MemoryStage {
         } else if (line.kind().equals("step") && line.state().equals("started")) {
             judge.noteAct();
             judge.noteRebuilding(isRebuild);
+        } else if (line.kind().equals("step") && line.state().equals("verified")) {
+            // A simulated step takes no time, so a recovery can serve and stop again between two idle times.
+            showTruth();
         } else if (line.kind().equals("run") && !line.text().startsWith("heard: ")) {
             showTruth();
             isPlanAtWork = line.state().equals("running");

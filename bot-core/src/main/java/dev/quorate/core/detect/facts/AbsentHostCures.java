@@ -20,6 +20,10 @@ import java.util.stream.Stream;
 /// The cures for a member whose host does not answer. No observation can tell a host that is off from one that is
 /// gone for good, so a person is asked.
 public final class AbsentHostCures {
+    private static final String ONE_AT_A_TIME = " If the hosts are off, turn on one host at a time, and ask `diagnose`"
+            + " after each. I cannot see their disks, and hosts that start together with empty or old disks can form"
+            + " a cluster that lacks your data.";
+
     private AbsentHostCures() {}
 
     public static String askIfReturning(List<Address> hosts) {
@@ -48,8 +52,15 @@ public final class AbsentHostCures {
         }
         cures.add(new Cure.ByHand("Check the power and the network of " + Amounts.list(hosts)
                 + ", for example in your hypervisor or cloud console. If a host's address has changed,"
-                + " update `endpoints` in my configuration."));
+                + " update `endpoints` in my configuration."
+                + (areMajority(hosts, seen) ? ONE_AT_A_TIME : "")));
         return List.copyOf(cures);
+    }
+
+    /// Whether these hosts need no other member for a quorum, whatever is left on their disks.
+    private static boolean areMajority(List<Address> hosts, ClusterState seen) {
+        var voters = seen.voterHosts();
+        return hosts.size() > 1 && 2 * voters.stream().filter(hosts::contains).count() > voters.size();
     }
 
     /// Beside a quorum that has all data, a member without data outvotes nobody.

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.facts.ObservedHost;
+import java.util.Optional;
 
 /// The one answer to "may etcd start on this host now?". The runner asks right before every action whose effects can
 /// start etcd. Planning and the detectors ask too, so that cards and advice say what the run will do.
@@ -41,6 +42,12 @@ public final class StartGate {
                 .flatMap(host -> host.unit().filter(unit -> !unit.masked()).map(unit -> judgeUnit(start, host, unit)))
                 .orElseGet(() -> new StartVerdict.Unknown(
                         "I cannot read the settings of etcd on " + start.host() + ".", Remedy.diagnose(start.host())));
+    }
+
+    /// Returns what the card must say of a start that leads to NOSPACE on another member. That is no objection,
+    /// because space can be freed only with a quorum.
+    public static Optional<String> warnOfFullMember(StartRequest start, ClusterState seen) {
+        return StartQuotaCheck.warnOfFullMember(start, seen);
     }
 
     private static StartVerdict judgeUnit(StartRequest start, ObservedHost host, UnitFacts unit) {

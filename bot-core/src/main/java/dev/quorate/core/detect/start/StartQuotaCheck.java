@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
@@ -16,6 +17,7 @@ import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StartTrial.Lack;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.ObservedMember;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,11 @@ import java.util.stream.Collectors;
 record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
 
     /// The database that the member will have.
-    private record Database(long bytes, List<Alarm> alarms) {}
+    private record Database(long bytes, List<Alarm> alarms) {
+        boolean hasNoSpaceAlarm() {
+            return alarms.stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
+        }
+    }
 
     /// Returns nothing where the alarm is raised already: the start then changes nothing, and may be part of the cure.
     Optional<Lack> check(StartRequest start) {
@@ -35,12 +41,44 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
         return databaseAtStart(start)
                 .filter(database ->
                         fillsQuota(database.bytes(), quota.bytes(), start) && quota.bytes() < start.fullAt())
-                .filter(database -> start.fullAt() != Long.MAX_VALUE
-                        || database.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE))
+                .filter(database -> start.fullAt() != Long.MAX_VALUE || !database.hasNoSpaceAlarm())
                 .map(database -> new Lack(
                         StartTrial.Kind.SETTING,
                         describeExcess(database.bytes(), quota),
                         adviseRaise(database.bytes(), quota) + adviseOnOtherMembers(database.bytes(), start)));
+    }
+
+    /// A member that already runs with a full database raises the alarm as soon as any start brings the quorum back.
+    static Optional<String> warnOfFullMember(StartRequest start, ClusterState seen) {
+        var rejoins = start.kind() == StartRequest.Kind.REJOIN || start.kind() == StartRequest.Kind.RECOVER;
+        if (!rejoins || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
+            return Optional.empty();
+        }
+        return ObservedHost.all(seen)
+                .filter(other -> !other.address().equals(start.host())
+                        && !start.givenUp().contains(other.address())
+                        && !start.pending().stopped().contains(other.address()))
+                .flatMap(other ->
+                        other.unit().filter(UnitFacts::running).map(its -> new StartQuotaCheck(other, its)).stream())
+                .flatMap(other -> other
+                        .findFilledQuota(start)
+                        .map(quota -> "The database on " + other.host().address()
+                                + " has reached its quota of " + Amounts.bytes(quota)
+                                + ". When the quorum is back, the next write can raise the alarm NOSPACE. The"
+                                + " cluster then serves reads, but refuses writes. Ask `diagnose` after this"
+                                + " plan to see how to fix that.")
+                        .stream())
+                .findFirst();
+    }
+
+    /// Returns the quota that the member runs with, if its database fills it and no alarm is known yet.
+    private Optional<Long> findFilledQuota(StartRequest start) {
+        long quota = ObservedMember.at(host.address(), host.seen())
+                .flatMap(member -> member.vitals().quota())
+                .orElseGet(() -> quotaAtStart(start).bytes());
+        return databaseOn(host.address(), start)
+                .filter(database -> MemberQuota.isNearlyFull(database.bytes(), quota) && !database.hasNoSpaceAlarm())
+                .map(_ -> quota);
     }
 
     private MemberQuota quotaAtStart(StartRequest start) {

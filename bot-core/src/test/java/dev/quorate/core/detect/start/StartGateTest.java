@@ -98,6 +98,18 @@ class StartGateTest {
     }
 
     @Test
+    void only_a_full_member_that_runs_is_a_reason_to_warn_of_nospace() {
+        Consumer<SceneHost> full = host -> host.database = Optional.of(new DatabaseEnd(41, 51).withSize(2L << 30));
+        var running = withoutQuorum(full, stoppedAt(41)).state();
+        var stopped = withoutQuorum(stoppedAt(41).andThen(full), _ -> {}).state();
+        var start = StartRequest.toRejoin(Scene.address(1), running);
+
+        assertThat(StartGate.warnOfFullMember(start, running).orElseThrow())
+                .startsWith("The database on 10.0.1.2 has reached its quota of 2.0 GiB.");
+        assertThat(StartGate.warnOfFullMember(start, stopped)).isEmpty();
+    }
+
+    @Test
     void a_stale_member_does_not_start_beside_an_empty_one() {
         assertThat(refusal(withoutQuorum(StartGateTest::runsEmpty, stoppedAt(91))))
                 .endsWith("Ask `recover cluster from 10.0.1.3`.");
