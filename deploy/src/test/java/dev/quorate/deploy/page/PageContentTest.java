@@ -189,6 +189,16 @@ final class PageContentTest {
     }
 
     @Test
+    void the_commands_of_a_run_do_not_point_at_the_member_that_it_replaces() {
+        stage.cluster("prod").wipeMemberData(1);
+        stage.look("prod");
+
+        var run = stage.ask("prod", "replace member 10.0.1.1", "its disk was wiped");
+
+        assertThat(alice.get("/runs/" + run).body()).contains("10.0.1.2:2379 member remove");
+    }
+
+    @Test
     void while_a_plan_is_open_it_is_the_next_step() {
         stage.cluster("prod").wipeMemberData(2);
         stage.look("prod");

@@ -12,6 +12,7 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunId;
@@ -321,7 +322,8 @@ public final class WebSite {
             case "html" ->
                 downloadReply(file + ".html", "text/html", sources.texts().toHtml(entries, secretMask));
             default -> {
-                var card = Card.of(RunProgress.of(entries), cluster.endpoints().getFirst());
+                var progress = RunProgress.of(entries);
+                var card = Card.of(progress, new EndpointChooser(List.of(cluster)).chooseEndpoint(progress));
                 var steps = new RunSteps(card, sources.texts().describeEvents(entries), secretMask);
                 var during = listIncidents(
                         incidents.incidents().openDuring(card.run()).reversed(), viewer);
