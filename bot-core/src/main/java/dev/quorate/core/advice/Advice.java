@@ -51,7 +51,9 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
                         && !other.subject().equals(finding.subject()));
         return finding.subject() instanceof Subject.Host(var host)
                         && others.anyMatch(other -> !other.cures().equals(finding.cures()))
-                ? FindingText.alsoNeededOn(finding, findings).or(() -> Optional.of("Begin with " + host + "."))
+                ? FindingText.alsoNeededOn(finding, findings)
+                        .or(() -> Optional.of("The steps below are for " + host
+                                + ". After them, `diagnose` shows what is left to do."))
                 : Optional.empty();
     }
 }

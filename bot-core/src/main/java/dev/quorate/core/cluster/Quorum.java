@@ -44,6 +44,13 @@ public record Quorum(int voters, int healthy) {
         return count() + (healthy == 1 || voters == 1 ? " is up" : " are up");
     }
 
+    /// Returns a sentence with a leading space that follows such a count, or nothing if there is no learner.
+    public static String noteLearners(long learners) {
+        return learners == 0
+                ? ""
+                : " The cluster also has " + Amounts.count(learners, "learner") + ", which cannot vote.";
+    }
+
     private String count() {
         return healthy + " of " + Amounts.count(voters, "member");
     }

@@ -67,10 +67,10 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
 
     private List<Cure> adviseAbortFirst(Finding cause) {
         return List.of(
-                abortCommand("Repairing " + cause.subject().word() + " takes a new plan. First abort plan " + run.plan()
-                        + ", which is still open."),
+                abortCommand(cause.subject().word() + " needs a repair that plan " + run.plan()
+                        + " does not include. I can plan that repair only after you abort this plan."),
                 continueCommand("Or, if you have already repaired "
-                        + cause.subject().word() + " yourself, continue plan " + run.plan() + " instead."));
+                        + cause.subject().word() + " yourself, continue the plan instead."));
     }
 
     private Optional<List<Cure>> adviseOnAbsentHosts(List<Finding> causes) {

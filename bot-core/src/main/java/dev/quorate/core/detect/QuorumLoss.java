@@ -245,8 +245,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                     .takeWhile(isUnfit)
                     .flatMap(host -> adviseSetAside(host, second.contains(host)).stream());
             var words = "Rebuild the cluster from " + survivor.get()
-                    + ", which has the newest intact data that I could read. Writes that never reached this"
-                    + " host will be lost.";
+                    + ", which has the newest intact data that I could read. Writes that never reached "
+                    + survivor.get() + " will be lost.";
             var recovery = offerRebuild(words, source.recoverCommand(survivor.get()));
             var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
             var best = Copy.on(survivor.get(), seen);
@@ -295,7 +295,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private static Cure offerRebuild(String words, BotCommand command) {
         var leftOut = command.clause().isEmpty()
                 ? ""
-                : " The word `lost` leaves " + command.clause() + " out of the rebuilt cluster.";
+                : " The rebuilt cluster will not include "
+                        + Amounts.list(List.of(command.clause().split(",", -1))) + ", which the command declares lost.";
         return new Cure.Command(words + leftOut, command);
     }
 

@@ -84,7 +84,7 @@ public final class FindingText {
                 .toList();
         return others.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Begin with " + first + ". Afterwards, do the same for " + Amounts.list(others) + ".");
+                : Optional.of("Fix " + first + " first. After that, fix " + Amounts.list(others) + " in the same way.");
     }
 
     /// The cures as one text, with each command in backticks on a line of its own.
@@ -108,7 +108,8 @@ public final class FindingText {
         return cures.stream()
                 .flatMap(cure -> cure.spelledOut().stream())
                 .map(FindingText::inOneLine)
-                .collect(Collectors.joining(" "));
+                .reduce((before, next) -> before + (before.endsWith("`") ? ". " : " ") + next)
+                .orElse("");
     }
 
     private static String inOneLine(Cure cure) {

@@ -34,12 +34,12 @@ public final class CompletedRunText {
                 .toList();
         var quorum = verified.isEmpty() || verified.getLast().seen().isSplit()
                 ? ""
-                : " Now " + verified.getLast().quorum().words() + ".";
+                : describeFinalHealth(verified.getLast());
+        var took = Duration.between(progress.permitted(), now);
         var again = " This was only the preparation. To get the plan that you asked for, say `ask again "
                 + progress.digest().brief() + "`.";
         return Sentences.joinLines(
-                plan.title() + ", in "
-                        + Amounts.duration(Duration.between(progress.permitted(), now)) + "."
+                plan.title() + (took.toSeconds() < 1 ? "" : ", in " + Amounts.duration(took)) + "."
                         + DefragmentResultText.of(plan, entries) + quorum + describeComparison(plan),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
@@ -49,6 +49,10 @@ public final class CompletedRunText {
                         + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)
                         + (plan.onlyClears() ? again : ""));
+    }
+
+    private static String describeFinalHealth(RunEvent.Verified last) {
+        return last.quorum().holds() ? " Now " + last.quorum().words() + "." : " " + HealthText.describeAfterStep(last);
     }
 
     /// Returns a sentence with a leading space, if the finished plan has compared the data after its last change.

@@ -1,9 +1,12 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Fingerprint.Difference;
 import dev.quorate.core.cluster.MemberFact;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -16,12 +19,39 @@ public final class DriftText {
     private DriftText() {}
 
     public static String of(List<Difference> differences, Fingerprint before) {
-        return differences.stream()
+        return of(differences, before, Map.of());
+    }
+
+    /// `whyUnreached` has the SSH error of each host, as far as it is known. Hosts with the same one share a clause.
+    public static String of(List<Difference> differences, Fingerprint before, Map<String, String> whyUnreached) {
+        var shown = differences.stream()
                 .filter(one -> differences.stream().noneMatch(other -> !other.equals(one) && followsFrom(one, other)))
                 .filter(one -> !isExplainedByHost(one, differences, before))
-                .map(one -> describe(one, before))
+                .toList();
+        var unreached = shown.stream()
+                .filter(DriftText::isHostUnreached)
+                .map(Difference::subject)
+                .toList();
+        var subjects = shown.stream().map(Difference::subject).toList();
+        return shown.stream()
+                .sorted(Comparator.comparingInt(one -> subjects.indexOf(one.subject())))
+                .map(one -> isHostUnreached(one)
+                        ? describeUnreached(one.subject(), unreached, whyUnreached)
+                        : describe(one, before))
                 .distinct()
                 .collect(Collectors.joining("; "));
+    }
+
+    private static boolean isHostUnreached(Difference one) {
+        return one.kind().equals("machine") && (one.is().isEmpty() || one.is().equals(Fingerprint.NOT_REACHED));
+    }
+
+    private static String describeUnreached(String host, List<String> unreached, Map<String, String> whyUnreached) {
+        var why = whyUnreached.getOrDefault(host, "");
+        var alike = unreached.stream()
+                .filter(other -> whyUnreached.getOrDefault(other, "").equals(why))
+                .toList();
+        return Amounts.list(alike) + " cannot be reached" + (why.isEmpty() ? "" : " (SSH: " + why + ")");
     }
 
     /// A member is down, of course, if etcd has stopped on its host.
@@ -122,9 +152,7 @@ public final class DriftText {
     }
 
     private static String describeMachineChange(Difference one) {
-        if (one.is().isEmpty() || one.is().equals(Fingerprint.NOT_REACHED)) {
-            return one.subject() + " cannot be reached";
-        }
+
         return one.was().isEmpty() || one.was().equals(Fingerprint.NOT_REACHED)
                 ? one.subject() + " can be reached now"
                 : one.subject() + " has a new machine id, so it was reinstalled or replaced";

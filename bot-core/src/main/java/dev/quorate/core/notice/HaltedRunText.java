@@ -47,13 +47,21 @@ public final class HaltedRunText {
         var mark = progress.mark();
         return mark.step() < 1 || mark.step() > progress.stepCount()
                 ? ""
-                : "`" + command + "` continues with " + (mark.isUndo() ? "the " : "") + nameStep(progress) + ".";
+                : "`" + command + "` continues " + (mark.isUndo() ? "the rollback " : "") + "with " + nameStep(progress)
+                        + ".";
     }
 
     /// Returns `step 3 (Remove member 10.0.1.2)` for the step at the mark.
-    public static String nameStep(RunProgress progress) {
-        return progress.mark() + " ("
-                + progress.plan().step(progress.mark().step()).title() + ")";
+    private static String nameStep(RunProgress progress) {
+        return listStepTitles(progress, IntStream.of(progress.mark().step()));
+    }
+
+    /// Says that the step at the mark, or its undo, has failed, and why.
+    public static String describeFailure(RunProgress progress) {
+        var what = progress.mark().isUndo()
+                ? "I could not undo " + nameStep(progress) + ". Reason: "
+                : nameStep(progress) + " failed: ";
+        return what + Sentences.withFullStop(progress.last());
     }
 
     private static String describeDoneSteps(RunProgress progress) {
@@ -65,7 +73,7 @@ public final class HaltedRunText {
         var done = progress.mark().isUndo()
                 ? "The rollback is not finished: " + count + Amounts.plural(standing, " is", " are")
                         + " still in effect."
-                : "I have completed " + count + ".";
+                : standing == 0 ? "No step is complete yet." : "I have completed " + count + ".";
         return progress.left().isEmpty()
                 ? done
                 : done + " I could not undo " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".";
@@ -99,7 +107,8 @@ public final class HaltedRunText {
         }
         return progress.phase() == RunProgress.StepPhase.UNTOUCHED
                 ? " Another `abort` ends the run and leaves everything as it is."
-                : " Another `abort` skips this undo, and undoes the remaining steps.";
+                : " Another `abort` leaves step " + progress.mark().step()
+                        + " as it is, and continues the rollback without it.";
     }
 
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
@@ -117,7 +126,7 @@ public final class HaltedRunText {
                     return " `abort` will " + by.words() + "." + describeRollbackExtent(progress, number);
                 }
                 case Undo.Impossible _ -> {
-                    return " `abort` ends the run and undoes nothing.";
+                    return " `abort` ends the run here: the completed steps stay in effect, and the others do not run.";
                 }
                 case Undo.NotNeeded _ -> {}
             }
@@ -129,15 +138,14 @@ public final class HaltedRunText {
     private static String describeRollbackExtent(RunProgress progress, int first) {
         var plan = progress.plan();
         var stays = IntStream.range(1, first).filter(progress::isRollbackLimit).max();
-        var last = IntStream.range(stays.orElse(0) + 1, first)
-                .filter(number -> plan.step(number).undo() instanceof Undo.By)
-                .min();
-        return (last.isEmpty() ? "" : " Then it will undo the earlier steps, back to step " + last.getAsInt() + ".")
-                + (stays.isEmpty()
-                        ? ""
-                        : stays.getAsInt() == 1
-                                ? " Step 1 stays done."
-                                : " Steps 1 to " + stays.getAsInt() + " stay done.");
+        var undoesMore = IntStream.range(stays.orElse(0) + 1, first)
+                .anyMatch(number -> plan.step(number).undo() instanceof Undo.By);
+        if (stays.isEmpty()) {
+            return undoesMore ? " Then it will undo the earlier steps." : "";
+        }
+        var last = stays.getAsInt();
+        return (undoesMore ? " Then it will undo the other steps that came after step " + last + "." : "")
+                + (last == 1 ? " Step 1 stays" : " Steps 1 to " + last + " stay") + " in effect.";
     }
 
     /// Returns what is left to do after an abort, in sentences with a leading space each.
@@ -192,11 +200,7 @@ public final class HaltedRunText {
         }
         return kept.isEmpty()
                 ? ALL_UNDONE_TEXT
-                : (AbortedRecoveryText.of(progress)
-                                + describeNotUndone(progress)
-                                + explainRollbackEnd(progress)
-                                + noteOthersUndone(progress))
-                        .strip();
+                : (AbortedRecoveryText.of(progress) + describeNotUndone(progress) + noteOthersUndone(progress)).strip();
     }
 
     /// Lists the hosts of a joint start, which has no undo. Other plans start only what they have stopped or added.
@@ -233,9 +237,10 @@ public final class HaltedRunText {
         var kept = stepsNotUndone(progress);
         var last = progress.mark().step();
         if (kept.size() <= MAX_STEPS_NAMED || last < 1 || !progress.isRollbackLimit(last)) {
-            return " I did not undo " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
+            return " I did not undo " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + "."
+                    + explainRollbackEnd(progress);
         }
-        return " I did not undo steps 1 to " + last + "."
+        return " I did not undo steps 1 to " + last + "." + explainRollbackEnd(progress)
                 + (progress.left().isEmpty()
                         ? ""
                         : " I could not undo " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".");
@@ -281,7 +286,7 @@ public final class HaltedRunText {
         var irreversible = describePointOfNoReturn(progress);
         var passed = progress.passedPointsOfNoReturn();
         return irreversible.isEmpty() && !passed.isEmpty()
-                ? " No rollback goes back past step " + passed.getFirst() + ": "
+                ? " The rollback ends at step " + passed.getFirst() + ", because "
                         + whyNoUndo(progress.plan().step(passed.getFirst())) + "."
                 : irreversible;
     }

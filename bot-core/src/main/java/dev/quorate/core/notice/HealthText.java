@@ -3,6 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.MemberFact;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
@@ -15,16 +16,26 @@ public final class HealthText {
     /// Describes what an observation has just shown.
     public static String describeNow(ClusterState seen) {
         return switch (seen.health()) {
-            case ClusterHealth.Clear clear -> "Now " + describeQuorum(clear.quorum()) + ".";
+            case ClusterHealth.Clear clear ->
+                "Now " + describeQuorum(clear.quorum()) + "."
+                        + Quorum.noteLearners(clear.learners().size());
             case ClusterHealth.NoQuorum _ -> "The cluster has no quorum now, so reads and writes fail.";
             case ClusterHealth.Blind _ -> "I cannot determine the health of the cluster now.";
         };
     }
 
+    /// Says in a clause why a step that needs a healthy cluster cannot run.
+    public static String explainUnclearHealth(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.NoQuorum
+                ? "this needs a quorum, and the cluster has none"
+                : "I cannot determine the cluster's health right now";
+    }
+
     /// Describes what the run saw when it last verified a step.
     static String describeLastSeen(RunProgress run) {
         if (run.quorum().holds()) {
-            return "Health at my last check: " + run.quorum().words() + ".";
+            return "Health at my last check: " + run.quorum().words() + "."
+                    + Quorum.noteLearners(countLearners(run.baseline()));
         }
         return hasNoQuorum(run.baseline())
                 ? "At my last check, the cluster had no quorum, so reads and writes failed."
@@ -39,6 +50,14 @@ public final class HealthText {
         return hasNoQuorum(step.seen())
                 ? "The cluster has no quorum at this point."
                 : "I cannot confirm a quorum at this point.";
+    }
+
+    private static long countLearners(Fingerprint seen) {
+        return seen.facts().entrySet().stream()
+                .filter(fact -> fact.getKey().startsWith("member/"))
+                .flatMap(fact -> MemberFact.parse(fact.getValue()).stream())
+                .filter(MemberFact::learner)
+                .count();
     }
 
     private static boolean hasNoQuorum(Fingerprint seen) {

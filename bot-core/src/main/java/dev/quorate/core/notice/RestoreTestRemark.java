@@ -36,7 +36,7 @@ public record RestoreTestRemark(ClusterState seen) {
                 + read.orElse("")
                 + (plan.actions(Action.SendSnapshot.class).findAny().isPresent()
                         ? " So this plan restores an untested snapshot."
-                        : " This plan restores no snapshot, so it can run without that test.");
+                        : " This plan does not need that test.");
     }
 
     /// Also gives the snapshot's age, so that a recent restore test of an old one does not suggest recent data.

@@ -43,7 +43,7 @@ final class StoppedHostsText {
                 .forEach(hostsWithData::add);
     }
 
-    /// Returns whole sentences, each with a leading space, or an empty string if no host is held down.
+    /// Returns a new line for each host that is held down, or an empty string if there is none.
     static String describe(RunProgress progress) {
         var end = new StoppedHostsText(progress);
         end.plan.steps().forEach(step -> end.applyAction(step.action()));
@@ -51,7 +51,7 @@ final class StoppedHostsText {
         now.replaySteps();
         return now.plan.focus().stream()
                 .filter(host -> now.isDown(host.address()) && end.startedHosts.contains(host.address()))
-                .map(now::describe)
+                .map(host -> "\n" + now.describe(host))
                 .collect(Collectors.joining());
     }
 
@@ -127,17 +127,18 @@ final class StoppedHostsText {
         var at = host.address();
         var unit = host.unit();
         if (!maskedHosts.contains(at) && wasMemberRemoved(at)) {
-            return " " + at + " is no longer a member, and etcd is stopped there. To bring it back, ask "
+            return at + " is no longer a member, and etcd is stopped there. To bring it back, ask "
                     + BotCommand.add(findMemberName(at).orElseThrow(), at) + ".";
         }
         if (!maskedHosts.contains(at)) {
-            return " I have not started etcd on " + at + ".";
+            return "I have not started etcd on " + at + ".";
         }
-        var held = " " + unit + " on " + at + " is masked" + (disabledHosts.contains(at) ? " and disabled" : "");
+        var held = unit + " on " + at + " is masked" + (disabledHosts.contains(at) ? " and disabled" : "");
         var unmask = "`" + Mask.lift(unit) + "`";
         return findMemberName(at)
                 .filter(_ -> !isMember(at))
-                .map(name -> held + ". It is no longer a member. To bring it back, run this on " + at + ": " + unmask
+                .map(name -> held + ". That host is no longer a member. To bring it back, run this on " + at + ": "
+                        + unmask
                         + (hostsWithData.contains(at) ? " and `" + moveAsideCommand(host) + "`" : "")
                         + ". That starts nothing and deletes nothing. Then ask " + BotCommand.add(name, at) + ".")
                 .orElse(held + ".");

@@ -117,8 +117,8 @@ public record Forecast(List<Row> rows) {
     public Optional<String> warning() {
         var voters = last().voters();
         return voters > 0 && voters % 2 == 0
-                ? Optional.of(
-                        "The cluster ends with " + voters + " voters, which is no safer than " + (voters - 1) + ".")
+                ? Optional.of("The cluster will have " + voters + " members, and tolerate no more failures than with "
+                        + (voters - 1) + ".")
                 : Optional.empty();
     }
 }

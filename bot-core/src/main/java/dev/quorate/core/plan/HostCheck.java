@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
@@ -200,10 +201,21 @@ public sealed interface HostCheck extends Check {
                     .orElseGet(TreeMap::new);
         }
 
+        private String describeDropInChange(List<String> found) {
+            var added = found.stream()
+                    .filter(file -> !loadedDropIns.contains(file))
+                    .map(file -> "the drop-in " + file + " is unexpected");
+            var missing = loadedDropIns.stream()
+                    .filter(file -> !found.contains(file))
+                    .map(file -> "the drop-in " + file + " is missing");
+            var changes = Stream.concat(added, missing).toList();
+            return changes.isEmpty() ? "the drop-ins are loaded in another order" : Amounts.list(changes);
+        }
+
         /// Names what differs and never prints a value: settings may hold secrets.
         private String describeDifference(HostView.UnitFacts found) {
             if (!found.loadedDropIns().equals(loadedDropIns)) {
-                return "drop-ins " + found.loadedDropIns() + " instead of " + loadedDropIns;
+                return describeDropInChange(found.loadedDropIns());
             }
             if (!found.arguments().equals(arguments)) {
                 return "ExecStart differs";

@@ -56,7 +56,8 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
                     ? Optional.empty()
                     : Optional.of(Remark.of(Remark.Kind.NOTE, String.join(" ", untried)));
         }
-        var words = "The preflight checks passed: " + Amounts.list(tried) + ". " + String.join(" ", untried);
+        var words =
+                "The preflight checks passed. They covered " + Amounts.list(tried) + ". " + String.join(" ", untried);
         return Optional.of(Remark.of(Remark.Kind.READY, words.strip()));
     }
 }

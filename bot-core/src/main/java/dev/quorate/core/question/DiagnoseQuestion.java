@@ -2,6 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.AdviceOrder;
@@ -156,13 +157,26 @@ public record DiagnoseQuestion() implements Question {
         var first = alike.getFirst();
         var rows = new ArrayList<>(List.of(Report.Row.GAP));
         rows.addAll(FindingText.cause(first));
-        var seeFirst = first.subject() instanceof Subject.Host(var host)
-                        && !first.meaning().isEmpty()
-                ? " What I said about " + host + " applies here too."
-                : "";
-        for (var other : alike.subList(1, alike.size())) {
-            var meaning = other.meaning().equals(first.meaning()) ? seeFirst : " " + other.meaning();
-            rows.addAll(List.of(Report.Row.GAP, Report.Row.text((other.summary() + meaning).strip())));
+        var others = alike.subList(1, alike.size());
+        var same = others.stream()
+                .filter(other -> other.meaning().equals(first.meaning()))
+                .map(Finding::summary)
+                .toList();
+        if (!same.isEmpty()) {
+            var seeFirst = first.subject() instanceof Subject.Host(var host)
+                            && !first.meaning().isEmpty()
+                    ? " What I said about " + host + " applies to "
+                            + Amounts.plural(same.size(), "this host", "these hosts") + " too."
+                    : "";
+            rows.add(Report.Row.GAP);
+            same.subList(0, same.size() - 1).forEach(summary -> rows.add(Report.Row.text(summary)));
+            rows.add(Report.Row.text(same.getLast() + seeFirst));
+        }
+        for (var other : others) {
+            if (!other.meaning().equals(first.meaning())) {
+                rows.addAll(
+                        List.of(Report.Row.GAP, Report.Row.text((other.summary() + " " + other.meaning()).strip())));
+            }
         }
         return rows;
     }

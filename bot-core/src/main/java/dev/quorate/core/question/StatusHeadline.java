@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Finding;
@@ -87,7 +88,8 @@ public final class StatusHeadline {
             return " is up, and " + paused.getFirst()
                     + " is being defragmented. The other members are serving clients.";
         }
-        return " is " + describeState(seen, clear, findings) + ": " + count + reserve;
+        return " is " + describeState(seen, clear, findings) + ": " + count + reserve
+                + Quorum.noteLearners(clear.learners().size());
     }
 
     private static String describeState(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {

@@ -45,7 +45,8 @@ public final class OpenRuns {
                 run.digest().brief(),
                 plan.title(),
                 state,
-                run.mark() + " of " + run.stepCount(),
+                "step " + run.mark().step() + " of " + run.stepCount()
+                        + (run.mark().isUndo() ? " during its rollback" : ""),
                 run.updated(),
                 hosts,
                 run.choices().isEmpty() ? "" : HaltedRunText.describeAbort(run).strip(),

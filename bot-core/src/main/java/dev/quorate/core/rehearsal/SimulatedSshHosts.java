@@ -22,6 +22,11 @@ import java.util.function.Supplier;
 
 /// The hosts as one sees them over SSH. Guarded by its cluster.
 final class SimulatedSshHosts {
+    /// The words of the SSH adapter.
+    private static final String NO_ROUTE = "there is no route to the host";
+
+    private static final String NO_ROUTE_ADVICE = "Check that the host is powered on and its network is up.";
+
     private static final Probe.Result PROBE_MET = new Probe.Result.Met();
     private static final Duration RESPONSE_TIME = Duration.ofMillis(1);
 
@@ -38,11 +43,7 @@ final class SimulatedSshHosts {
         return findReachable(address)
                 .<HostView>map(host -> new HostView.Reached(address, evidence, host.facts(focus.isPresent())))
                 .orElseGet(() -> new HostView.Unreached(
-                        address,
-                        evidence,
-                        HostView.Obstacle.UNREACHABLE,
-                        describeNoRoute(address),
-                        "Bring the host up."));
+                        address, evidence, HostView.Obstacle.UNREACHABLE, NO_ROUTE, NO_ROUTE_ADVICE));
     }
 
     Optional<HostExam> readDetails(Address address) {
@@ -53,7 +54,7 @@ final class SimulatedSshHosts {
         return findReachable(action.host())
                 .map(host -> delivery.apply(() -> applyAction(host, action)))
                 .orElseGet(() -> new CallOutcome.Refused(
-                        describeNoRoute(action.host()) + "; nothing was sent. Bring the host up."));
+                        action.host() + ": " + NO_ROUTE + "; nothing was changed. " + NO_ROUTE_ADVICE));
     }
 
     private CallOutcome applyAction(SimulatedHost host, Action.OnHost action) {
@@ -68,7 +69,7 @@ final class SimulatedSshHosts {
     Probe.Result probe(Probe probe) {
         return findReachable(probe.host())
                 .map(host -> probe(probe, host))
-                .orElseGet(() -> new Probe.Result.Unreached(describeNoRoute(probe.host())));
+                .orElseGet(() -> new Probe.Result.Unreached(NO_ROUTE));
     }
 
     /// Files, users and tools of a simulated host are always in order.
@@ -105,7 +106,8 @@ final class SimulatedSshHosts {
     WalResult readWal(Address address, Function<SimulatedHost, WalResult> reader) {
         return findReachable(address)
                 .map(reader)
-                .orElseGet(() -> new WalResult.NotRead(describeNoRoute(address) + ". Bring the host up."));
+                .orElseGet(() ->
+                        new WalResult.NotRead(address + ": " + NO_ROUTE + "; nothing was read. " + NO_ROUTE_ADVICE));
     }
 
     Shared hasWalEntry(Address address, LogEntry entry) {
@@ -142,9 +144,5 @@ final class SimulatedSshHosts {
 
     private Optional<SimulatedHost> findReachable(Address address) {
         return world.findHost(address).filter(host -> host.reachable && !host.isCutOff);
-    }
-
-    private static String describeNoRoute(Address address) {
-        return "SSH to " + address + " found no route";
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
@@ -132,7 +133,7 @@ record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
                 ActionResult.withoutView(
                         seen.health() instanceof ClusterHealth.Clear health
                                 ? callEtcd(onCluster, seen, health, deadline, saving)
-                                : new CallOutcome.Refused("I cannot determine the cluster's health right now"));
+                                : new CallOutcome.Refused(HealthText.explainUnclearHealth(seen)));
         };
     }
 

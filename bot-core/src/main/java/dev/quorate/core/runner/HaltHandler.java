@@ -34,6 +34,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.run.StateDrift;
 import dev.quorate.core.run.TransientOutageFinder;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -70,7 +71,7 @@ record HaltHandler(
         var quote = LogQuote.quoteFromRun(recorder.entries(run), progress.mark())
                 .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");
-        var failure = HaltedRunText.nameStep(progress) + " failed: " + Sentences.withFullStop(progress.last()) + quote;
+        var failure = HaltedRunText.describeFailure(progress) + quote;
         return askPerson(Sentences.joinLines(failure, HaltedRunText.of(progress, seen)), !isPermanent, step);
     }
 
@@ -135,11 +136,11 @@ record HaltHandler(
         }
 
         var hasFallenBack = StateDrift.hasRemovedMemberBack(progress, unexplained);
-        var why = "The cluster changed after the plan was made: " + DriftText.of(unexplained, progress.baseline()) + "."
+        var why = "The cluster changed after the plan was made: "
+                + DriftText.of(unexplained, progress.baseline(), explainUnreached(seen)) + "."
                 + (hasFallenBack
                         ? " The member that I removed is listed again, so the other members have lost data."
                         : "")
-                + describeUnreached(progress, seen)
                 + LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)).orElse("");
         if (!progress.hasChangedAnything()) {
             return halt(progress, why);
@@ -238,11 +239,11 @@ record HaltHandler(
                 .toList();
     }
 
-    private static String describeUnreached(RunProgress progress, ClusterState seen) {
-        var absent = TransientOutageFinder.findMissing(progress, seen);
+    private static Map<String, String> explainUnreached(ClusterState seen) {
         return seen.hosts().stream()
-                .filter(host -> absent.contains(host.address().value()))
-                .map(host -> host instanceof HostView.Unreached gone ? " " + gone.why() + "." : "")
-                .collect(Collectors.joining());
+                .filter(HostView.Unreached.class::isInstance)
+                .map(HostView.Unreached.class::cast)
+                .collect(
+                        Collectors.toMap(host -> host.address().value(), HostView.Unreached::why, (first, _) -> first));
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -153,7 +154,7 @@ record StepAttempt(Plan plan, Mark mark) {
                     + effects().host().orElseThrow() + " may be one of them");
         }
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
-            return Optional.of("I cannot determine the cluster's health right now");
+            return Optional.of(HealthText.explainUnclearHealth(seen));
         }
         var change = ResolvedCall.guardedChange(actions(seen).getFirst(), health);
         return Guard.objection(change, health.disarmed(Alarm.Kind.NOSPACE), ownPeerUrl(health))

@@ -17,6 +17,7 @@ import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +76,7 @@ final class FaultDiagnoser {
         if (!subject.news().isEmpty()) {
             calledDuring = plan;
         } else if (plan.isPresent() && !plan.equals(calledDuring)) {
-            var report = reportRepair(poll);
+            var report = reportRepair(poll, subject.posted());
             return Optional.of(FaultExplanation.of(subject.fault(), report).withNextStep(report.rows()));
         }
         var wait = pollInterval.multipliedBy(3).dividedBy(10);
@@ -160,11 +161,13 @@ final class FaultDiagnoser {
                 .toList();
     }
 
-    private static Report reportRepair(PollResult poll) {
+    private static Report reportRepair(PollResult poll, Optional<PostedNotice> posted) {
         var run = poll.seen().exam().underWay().orElseThrow();
-        return Report.of(List.of(
-                Report.Row.headline(
-                        "Plan " + run.plan() + " is running on " + poll.seen().name() + "."),
-                Report.Row.text("The plan is \"" + run.title() + "\". Its card shows the progress.")));
+        var headline =
+                "The incident on " + poll.seen().name() + " is still open, and plan " + run.plan() + " is running.";
+        var rows = new ArrayList<>(List.of(Report.Row.headline(headline)));
+        posted.map(IncidentText::quoteFault).map(Report.Row::text).ifPresent(rows::add);
+        rows.add(Report.Row.text("The plan is \"" + run.title() + "\". Its card shows the progress."));
+        return Report.of(rows);
     }
 }

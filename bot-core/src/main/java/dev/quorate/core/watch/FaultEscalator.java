@@ -35,7 +35,9 @@ final class FaultEscalator {
 
     /// - `news`: the fault keys for which people are about to be called; none for an edit
     /// - `due`: since when, by the monotonic clock
-    record FaultToExplain(IncidentTopic topic, ActiveFault fault, List<String> news, Duration due) {}
+    /// - `posted`: the notice that people already have
+    record FaultToExplain(
+            IncidentTopic topic, ActiveFault fault, List<String> news, Duration due, Optional<PostedNotice> posted) {}
 
     /// One round of the watch. `elapsed` and `at` are its beginning.
     ///
@@ -120,7 +122,8 @@ final class FaultEscalator {
                 .filter(faultKey -> isNewFault(faultKey, posted, timer))
                 .toList();
         var isMuted = round.muted().test(topic);
-        var subject = new FaultToExplain(topic, fault, isMuted ? List.of() : news, timer.earliestDueTime(fault, news));
+        var subject = new FaultToExplain(
+                topic, fault, isMuted ? List.of() : news, timer.earliestDueTime(fault, news), posted);
         var open = posted.filter(PostedNotice::isOpen);
         if (!subject.news().isEmpty()) {
             var since = timer.earliestOnset(news).orElse(round.at());

@@ -108,8 +108,10 @@ final class IncidentText {
                 Utc.clock(message.began()) + " to " + Utc.clock(message.ended().orElseThrow());
         var rows = new ArrayList<>(List.of(
                 Report.Row.headline("Resolved. " + state),
-                Report.Row.text("From " + span + (message.times() > 1 ? ", " + message.times() + " times" : "") + ": "
-                        + describeEndedFault(message))));
+                Report.Row.text((message.times() > 1
+                                ? "The problem occurred " + message.times() + " times from "
+                                : "The problem lasted from ")
+                        + span + ". " + describeEndedFault(message))));
         incident.ifPresent(ended -> rows.add(Report.Row.text(ended.lastAcknowledgement()
                         .map(ack -> ack.event().person() + " worked on it. ")
                         .orElse("")
@@ -120,11 +122,17 @@ final class IncidentText {
     static Report reportReplaced(PostedNotice message) {
         return Report.of(List.of(
                 Report.Row.headline("This message is out of date. See my newer message below."),
-                Report.Row.text("From " + Utc.clock(message.began()) + ": " + describeEndedFault(message))));
+                Report.Row.text(
+                        "The problem began at " + Utc.clock(message.began()) + ". " + describeEndedFault(message))));
+    }
+
+    /// The stored sentence is in the present tense, so it is shown as a quotation.
+    static String quoteFault(PostedNotice message) {
+        return "I reported: \"" + message.what() + "\"";
     }
 
     private static String describeEndedFault(PostedNotice message) {
-        return message.what()
+        return quoteFault(message)
                 + (message.marks().contains(PostedNotice.LOST_QUORUM)
                         ? " The cluster lost its quorum during that time."
                         : "");

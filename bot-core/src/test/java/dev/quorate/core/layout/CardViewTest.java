@@ -36,7 +36,7 @@ final class CardViewTest {
                     Risk         it is old
                     Now          🟢🔴🟢 2 of 3 members up, can lose 0
                     After        🟢🟢🟢 3 of 3 members up, can lose 1
-                    Ready        The preflight checks passed: ports and disks.
+                    Ready        The preflight checks passed. They covered ports and disks.
                     Who          Anybody in etcd-oncall may approve, except alice.
 
                     Back up            1 Snapshot from 10.0.1.3

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Fingerprint;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,5 +50,14 @@ final class DriftTextTest {
 
         assertThat(DriftText.of(before.differences(new Fingerprint(facts)), before))
                 .isEqualTo(words);
+    }
+
+    @Test
+    void hosts_that_cannot_be_reached_for_one_reason_share_a_clause() {
+        var before = new Fingerprint(new TreeMap<>(Map.of("machine/a", "m1", "machine/b", "m2", "machine/c", "m3")));
+        var gone = before.differences(new Fingerprint(new TreeMap<>()));
+
+        assertThat(DriftText.of(gone, before, Map.of("a", "no route", "b", "wrong key", "c", "no route")))
+                .isEqualTo("a and c cannot be reached (SSH: no route); b cannot be reached (SSH: wrong key)");
     }
 }

@@ -151,7 +151,8 @@ class EventNoticesTest {
         assertThat(HaltedRunText.describeAbort(SampleRuns.progress("permitted did:1 did:2 intended:3 failed:3")))
                 .isEqualTo(" `abort` will start etcd on 10.0.1.2 again.");
         assertThat(HaltedRunText.describeAbort(SampleRuns.progress("permitted did:1 did:2 did:3")))
-                .isEqualTo(" `abort` ends the run and undoes nothing.");
+                .isEqualTo(
+                        " `abort` ends the run here: the completed steps stay in effect, and the others do not run.");
         assertThat(HaltedRunText.describeFirstAbort(SampleRuns.progress("permitted did:1 did:2 stop stopped abort")))
                 .isEmpty();
     }
@@ -162,7 +163,7 @@ class EventNoticesTest {
         assertThat(HaltedRunText.of(SampleRuns.progress(back)))
                 .startsWith("The rollback is not finished: 4 of 7 steps are still in effect.");
         assertThat(HaltedRunText.describeContinuation(SampleRuns.progress(back), "retry"))
-                .isEqualTo("`retry` continues with the undo of step 4 (Set the data aside).");
+                .isEqualTo("`retry` continues the rollback with step 4 (Set the data aside).");
         assertThat(EventNotices.statusLine(SampleRuns.progress(back))).contains(", undo of step 4 of 7: refused");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
                 .isEqualTo("All steps are undone. Health at my last check: 2 of 3 members up, can lose 0.");

@@ -753,7 +753,7 @@ class CheckTest {
                         host(host -> host.arguments = List.of("/bin/sh")),
                         "not",
                         "ExecStart differs"),
-                row("a drop-in more", computed, host(host -> host.addDropIn(FILE, "00")), "not", "drop-ins ["),
+                row("a drop-in more", computed, host(host -> host.addDropIn(FILE, "00")), "not", " is unexpected"),
                 row("not read yet", computed, host(host -> host.needsReload = true), "not", "needs a daemon-reload"),
                 row("masked", computed, host(SceneHost::fenced), "not", "is masked"),
                 row("restarts from its log", restarts, host(host -> {}), "holds", "will rejoin"),

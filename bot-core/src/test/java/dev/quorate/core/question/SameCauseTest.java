@@ -31,7 +31,7 @@ class SameCauseTest {
                 .allSatisfy(question -> assertThat(question.answer(Optional.empty(), seen, Planner.NONE)
                                 .text())
                         .contains(
-                                "Begin with 10.0.1.2. Afterwards, do the same for 10.0.1.3.",
+                                "Fix 10.0.1.2 first. After that, fix 10.0.1.3 in the same way.",
                                 "Ask me:\n  start member 10.0.1.2"));
     }
 
@@ -54,7 +54,7 @@ class SameCauseTest {
                 .containsSubsequence(
                         "\n\netcd2.service on 10.0.1.2 is stopped",
                         "\n\netcd2.service on 10.0.1.3 is stopped",
-                        "What I said about 10.0.1.2 applies here too.",
+                        "What I said about 10.0.1.2 applies to this host too.",
                         "\n\nFor information:\n- etcd 3.6.2")
                 .endsWith("start member 10.0.1.2");
     }

@@ -42,7 +42,9 @@ public final class AddMember extends BuiltInRunbook {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var title = "add member " + name + " at " + address + " in " + now.ask().cluster();
+        // A name that is a machine id tells people nothing.
+        var title = "add member " + (name.matches("[0-9a-f]{32}") ? "" : name + " at ") + address + " in "
+                + now.ask().cluster();
         Function<JoinSteps, Planned> plan = joining ->
                 GrowthPlanner.plan(now, title, GrowthPlanner.remarkOnRename(joining, name), List.of(joining));
         return new JoinPlanner(now, refusals, address)

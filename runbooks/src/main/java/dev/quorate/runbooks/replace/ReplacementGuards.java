@@ -19,6 +19,7 @@ import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The reasons in the cluster's state to refuse replacing a member.
 final class ReplacementGuards {
@@ -114,7 +115,11 @@ final class ReplacementGuards {
                                         : "Start etcd on " + other.where() + " first.")
                         .orCommand(
                                 "If both are lost, replace them in one plan.",
-                                BotCommand.replace(List.of(failed.address(), other.address()), List.of()))
+                                BotCommand.replace(
+                                        Stream.of(failed.address(), other.address())
+                                                .sorted()
+                                                .toList(),
+                                        List.of()))
                         .orCommand(
                                 "To go on without " + other.where() + ", remove it.",
                                 BotCommand.remove(other.address())));

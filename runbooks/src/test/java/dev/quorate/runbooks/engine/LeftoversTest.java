@@ -52,9 +52,10 @@ class LeftoversTest {
     void an_aborted_replacement_is_finished_by_the_command_that_it_names() throws InterruptedException {
         try (var bot = new TestBot(3)) {
             bot.cluster.wipeMemberData(2);
-            assertThat(abortedAfter("Start", bot, REPLACE))
-                    .contains("10.0.1.2 is no longer a member", "ask `add member ");
-            assertThat(run(bot, ADD)).startsWith("done: add member").contains("3 of 3 members");
+            var aborted = abortedAfter("Start", bot, REPLACE);
+            assertThat(aborted).contains("10.0.1.2 is no longer a member", "ask `add member ");
+            var named = aborted.replaceFirst("(?s).*ask `(add member [^`]+)`.*", "$1");
+            assertThat(run(bot, named)).startsWith("done: add member 10.0.1.2 in prod-eu. Now 3 of 3 members");
         }
     }
 

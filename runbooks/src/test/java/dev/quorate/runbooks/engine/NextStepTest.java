@@ -197,7 +197,7 @@ class NextStepTest {
                 bot.cluster.kill(1);
             });
 
-            assertThat(follows(bot, "recover cluster from 10.0.1.1")).contains("Repairing 10.0.1.1 takes a new plan.");
+            assertThat(follows(bot, "recover cluster from 10.0.1.1")).contains("10.0.1.1 needs a repair that plan ");
 
             var told = bot.told();
             bot.says("bob", "retry");

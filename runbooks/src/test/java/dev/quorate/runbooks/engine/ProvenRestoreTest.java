@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 /// What a card says of the last restore test.
 final class ProvenRestoreTest {
     private static final String REPLACE = "replace member 10.0.1.2 because its disk was wiped";
-    private static final String UNTESTED = "No snapshot of this cluster has passed a restore test yet. This plan"
-            + " restores no snapshot, so it can run without that test.";
+    private static final String UNTESTED =
+            "No snapshot of this cluster has passed a restore test yet. This plan" + " does not need that test.";
     private static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
 
     private final TestBot bot = new TestBot(3);

@@ -25,7 +25,9 @@ final class StopsTest {
             room.reply("bob", "approve " + room.plan());
             assertThat(room.awaits(RunState.STOPPED).text())
                     .contains(
-                            "I have completed 8 of 15 steps", "`resume` continues with step 9 (Wait until the learner");
+                            "I have completed 8 of 15 steps",
+                            "The cluster also has 1 learner, which cannot vote.",
+                            "`resume` continues with step 9 (Wait until the learner");
             room.interceptor.learnersLag = 0;
             room.reply("carol", "resume");
             room.awaits(RunState.DONE);

@@ -84,14 +84,15 @@ class GrowTroubleTest {
         try (var bot = spare()) {
             bot.interceptor.before("Start", () -> bot.cluster.powerOff(4));
             bot.runs(ADD);
-            assertThat(bot.outcome().text()).contains("SSH to 10.0.1.4 found no route");
+            assertThat(bot.outcome().text())
+                    .contains("10.0.1.4 cannot be reached (SSH: there is no route to the host)");
             var left = 0;
             var told = bot.told();
             bot.says("bob", "abort");
             var text = bot.outcomeAfter(told).text();
             while (text.startsWith("needs a person: ") && left++ < 6) {
                 assertThat(text)
-                        .contains("undo of step ", "Another `abort` skips this undo, and undoes the remaining steps.");
+                        .contains("I could not undo step ", " as it is, and continues the rollback without it.");
                 told = bot.told();
                 bot.says("bob", "abort");
                 text = bot.outcomeAfter(told).text();
@@ -110,7 +111,7 @@ class GrowTroubleTest {
             var clash = DIRECTORY + "zz-quorate-20261122T021140Z.conf";
             bot.interceptor.before("WriteDropIn", () -> bot.cluster.leave(4, clash, "[Service]\n"));
             bot.runs(ADD);
-            assertThat(bot.outcome().text()).contains("the settings are not as planned: drop-ins", clash);
+            assertThat(bot.outcome().text()).contains("the settings are not as planned: the drop-in", clash);
             assertThat(bot.kinds()).doesNotContain("Start");
         }
     }

@@ -229,11 +229,12 @@ class RecoverTroubleTest {
             var last = bot.outcomeAfter(told).text();
             assertThat(last)
                     .contains(
-                            " etcd2.service on 10.0.1.2 is masked and disabled. It is no longer a member. To bring it"
-                                + " back, run this on 10.0.1.2: `rm -f /run/systemd/system.control/etcd2.service;"
-                                + " systemctl daemon-reload`. That starts nothing and deletes nothing. Then ask `add"
-                                + " member ",
-                            " etcd2.service on 10.0.1.3 is masked and disabled.",
+                            "\n"
+                                + "etcd2.service on 10.0.1.2 is masked and disabled. That host is no longer a member."
+                                + " To bring it back, run this on 10.0.1.2: `rm -f"
+                                + " /run/systemd/system.control/etcd2.service; systemctl daemon-reload`. That starts"
+                                + " nothing and deletes nothing. Then ask `add member ",
+                            "\netcd2.service on 10.0.1.3 is masked and disabled.",
                             "etcd2.service; systemctl daemon-reload` and `mv -nT /var/lib/etcd2/member"
                                     + " /var/lib/etcd2/member.quorate-20261122T021140Z`. That starts nothing");
             assertThat(bot.answer("bob", "health"))

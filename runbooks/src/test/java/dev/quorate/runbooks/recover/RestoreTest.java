@@ -218,7 +218,7 @@ class RestoreTest {
             var told = bot.told();
             bot.runs(LATEST);
             assertThat(bot.outcomeAfter(told).text())
-                    .contains("Start etcd2.service on 10.0.1.3", "`abort` ends the run and undoes nothing.");
+                    .contains("Start etcd2.service on 10.0.1.3", "`abort` ends the run here: the completed steps stay");
             told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("aborted: ");

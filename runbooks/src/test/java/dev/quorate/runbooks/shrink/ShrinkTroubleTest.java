@@ -67,7 +67,7 @@ class ShrinkTroubleTest {
             bot.interceptor.before("Disable", () -> bot.cluster.powerOff(2));
             bot.runs(ASK);
             assertThat(bot.outcome().text())
-                    .contains("SSH to 10.0.1.2 found no route", "Can 10.0.1.2 be brought back online?", "`retry ");
+                    .contains("there is no route to the host", "Can 10.0.1.2 be brought back online?", "`retry ");
             assertThat(acts(bot)).isEqualTo("RemoveMember");
             bot.cluster.powerOn(2);
             var told = bot.told();

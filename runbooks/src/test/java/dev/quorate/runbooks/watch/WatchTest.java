@@ -83,7 +83,8 @@ final class WatchTest {
         bot.site().hosts().before("Add", () -> bot.seconds(60));
         bot.runs(bot.message().report().buttons().getFirst().replaceFirst(" because.*", ""));
         assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.CHANGED);
-        assertThat(bot.message().text()).contains("is running on prod");
+        assertThat(bot.message().text())
+                .contains("The incident on prod is still open", "I reported: \"etcd is down on 10.0.1.2");
         assertThat(bot.message().report().buttons()).singleElement().asString().startsWith("ack ");
 
         bot.seconds(20);

@@ -51,7 +51,7 @@ final class SshDialer {
             "Check that the host is up and not frozen, and that no firewall drops my packets.";
     static final ScriptOutcome.NotSent NO_ROUTE = new ScriptOutcome.NotSent(
             Obstacle.UNREACHABLE,
-            "there is no route to it",
+            "there is no route to the host",
             "Check that the host is powered on and its network is up.");
 
     private static final Logger LOG = org.slf4j.LoggerFactory.getLogger(SshDialer.class);

@@ -76,7 +76,7 @@ public final class OpenRunDetector implements Detector {
             case WAITING -> Optional.empty();
             case RUNNING ->
                 Optional.of(RUN_UNDER_WAY
-                        .at(new Subject.Bot(), plan + " is running " + run.where() + ".")
+                        .at(new Subject.Bot(), plan + " is running and has reached " + run.where() + ".")
                         .as(run.hosts().isEmpty() ? Severity.NOTE : Severity.WARNING));
             case STOPPED -> Optional.of(haltedFinding(run, plan + " was stopped"));
             case HALTED, HALTED_AGAIN, STUCK -> Optional.of(haltedFinding(run, plan + " has halted"));

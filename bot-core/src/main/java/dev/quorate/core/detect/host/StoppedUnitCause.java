@@ -96,7 +96,7 @@ public final class StoppedUnitCause implements HostCause {
     private static Finding addCure(Finding finding, ObservedHost host) {
         var intact = "Its data is still on disk, so the member does not need to be replaced.";
         var cures = new HostCures(host);
-        var start = cures.startMember("Start etcd with its existing data.");
+        var start = cures.startMember("Start etcd on " + host.address() + " with its existing data.");
         return switch (StartGate.judgeForPlanning(StartRequest.toRejoin(host.address(), host.seen()), host.seen())) {
             case StartVerdict.Safe _, StartVerdict.Unknown _ ->
                 finding.meaning(intact).curedBy(start);

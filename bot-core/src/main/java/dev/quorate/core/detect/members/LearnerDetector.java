@@ -86,8 +86,10 @@ public final class LearnerDetector implements Detector {
         var promote = Guard.objection(new Change.Promote(url), clear, url)
                 .<Cure>map(found -> new Cure.ByHand("It cannot be promoted now. " + found.why()))
                 .orElseGet(() -> new Cure.Command(
-                        "Promote it. The cluster then has " + voters + " healthy voters:", BotCommand.promote(at)));
+                        "Promote " + at + " to a voting member. The cluster then has " + voters + " healthy voters:",
+                        BotCommand.promote(at)));
         return finding.curedBy(
-                promote, new Cure.Command("If nobody needs it, remove it instead:", remove, Cure.Turn.INSTEAD));
+                promote,
+                new Cure.Command("If you do not need this learner, remove it instead:", remove, Cure.Turn.INSTEAD));
     }
 }

@@ -246,7 +246,7 @@ public final class ClusterHistory {
             return;
         }
         if (lostQuorum) {
-            addEvent(seen.at(), "The quorum was back.");
+            addEvent(seen.at(), "The quorum returned.");
             lostQuorum = false;
         }
         var now = clear.member(clear.leader()).map(Member::where);

@@ -41,7 +41,7 @@ final class HostNameMatcherTest {
     }
 
     private static void isOff(SceneHost host) {
-        host.isUnreached(HostView.Obstacle.UNREACHABLE, "there is no route to it", "Power it on.");
+        host.isUnreached(HostView.Obstacle.UNREACHABLE, "there is no route to the host", "Power it on.");
     }
 
     @Test
