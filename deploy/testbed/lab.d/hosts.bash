@@ -210,7 +210,9 @@ login_probe_seconds=2
 log_in() { # HOST CONNECT-SECONDS [COMMAND...]
   local host=$1 seconds=$2
   shift 2
+  # Only the ed25519 keys are pinned, and ssh would prefer a certificate of any other type.
   ssh -F /dev/null -b "$(own_address)" -i "$state/id_ed25519" -o IdentitiesOnly=yes -o UserKnownHostsFile="$state/known_hosts" \
+    -o HostKeyAlgorithms=ssh-ed25519 \
     -o StrictHostKeyChecking=yes -o BatchMode=yes -o ConnectTimeout="$seconds" -o LogLevel=ERROR "core@$(address_of "$host")" "$@"
 }
 

@@ -108,7 +108,7 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
     }
 
     private List<Cure> appendContinue(List<Cure> byHand) {
-        return Stream.concat(byHand.stream(), Stream.of(continueCommand("Then continue the plan.")))
+        return Stream.concat(byHand.stream(), Stream.of(continueCommand("Then let the run continue.")))
                 .toList();
     }
 

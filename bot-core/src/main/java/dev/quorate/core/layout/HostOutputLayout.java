@@ -179,7 +179,7 @@ public final class HostOutputLayout {
 
     private static Line withGutter(String line) {
         return Line.of("| " + TextEscaper.truncate(TextEscaper.escapeForChat(line), MAX_LINE_CHARS)
-                + (isExpected(line) ? " (harmless)" : ""));
+                + (isExpected(line) ? " (routine)" : ""));
     }
 
     private static String heading(Notice.HostLines about) {

@@ -122,7 +122,7 @@ final class NoticeLayoutTest {
         assertThat(excerpt.columns()).extracting(Line::toPlainText).startsWith("| " + fatal, "| " + error);
         assertThat(HostOutputLayout.liveMessage(Scenes.about(8), lines, 6, limits)
                         .columns())
-                .extracting(line -> line.toPlainText().endsWith("(harmless)"))
+                .extracting(line -> line.toPlainText().endsWith("(routine)"))
                 .containsExactly(true, false, true, true, false, false);
     }
 

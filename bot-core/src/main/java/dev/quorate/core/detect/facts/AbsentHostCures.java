@@ -97,10 +97,10 @@ public final class AbsentHostCures {
                 .filter(_ -> isOnlyOne)
                 .limit(1)
                 .<Cure>map(spare -> new Cure.Command(
-                        "Replace it with the spare host " + spare + ".", BotCommand.replace(host, spare)))
+                        "Replace " + host + " with the spare host " + spare + ".", BotCommand.replace(host, spare)))
                 .toList();
-        var words =
-                (replacement.isEmpty() ? "Remove" : "Or remove") + " it, and run the cluster with one member fewer.";
+        var words = (replacement.isEmpty() ? "Remove " : "If you do not want to replace it, remove ") + host
+                + ". The cluster then has one member fewer.";
         return Stream.concat(replacement.stream(), Stream.of(new Cure.Command(words, BotCommand.remove(host))))
                 .toList();
     }
