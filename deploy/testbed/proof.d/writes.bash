@@ -46,7 +46,7 @@ give_up_what_the_snapshot_lacks() {
   revision=$(remarks | sed -n '/snapshot/ s/[^0-9]*[0-9]* min old, and has revision \([0-9]*\).*/\1/p' | head -n 1)
   awk -v from="$before_snapshot" -v same="$end_of_snapshot_history" -v to="$outage" -v revision="${revision:-0}" \
     'NR > from && NR <= to && (NR > same || $2 > revision) { print $1 }' "$state/acknowledged" >"$work/after-snapshot"
-  if [[ $(remarks) =~ cannot\ raise\ the\ revision|revision\ goes\ back ]]; then give_up; else give_up_keys; fi <"$work/after-snapshot"
+  if [[ $(remarks) =~ revision\ goes\ back ]]; then give_up; else give_up_keys; fi <"$work/after-snapshot"
 }
 
 # Members that came back with empty or old disks serve clients as a cluster of their own, until the plan stops them.

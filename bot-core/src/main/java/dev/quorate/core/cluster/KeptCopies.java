@@ -96,9 +96,10 @@ public record KeptCopies(ClusterState seen) {
                 .ifPresent(then -> warnings.add(start + "I saw " + describeRevision(Copy.of(then, seen.lineage()), kept)
                         + " at "
                         + Copies.formatTime(then.at(), seen)
+                        + ". Those newer writes will be missing."
                         + (setAside().isEmpty()
-                                ? "."
-                                : ". First check whether one of these backups has newer data: "
+                                ? ""
+                                : " First check whether one of these backups has newer data: "
                                         + String.join(", ", setAside()) + ".")));
         return warnings;
     }

@@ -79,8 +79,8 @@ public enum VersionEffect {
     RESTORE_KEEPS_REVISIONS(
             Moment.RESTORING,
             "up to 3.4.26, 3.5.0 to 3.5.9",
-            "cannot raise the revision during a restore",
-            "upgrade etcd to 3.4.27, 3.5.10 or newer and ask again, or restart every client that keeps a watch cache",
+            "is too old to keep the revision from going back in a restore",
+            "if you cannot restart the clients afterwards, upgrade etcd to 3.4.27, 3.5.10 or newer before the restore",
             "etcd-io/etcd#16028"),
     DEFRAG_MEETS_SNAPSHOT(
             Moment.DEFRAGMENTING,

@@ -9,14 +9,19 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/// Tells whoever approves a destructive plan whether there is a snapshot that is known to restore.
+/// Tells whoever approves a destructive plan with an irreversible step whether a snapshot is known to restore.
 public record RestoreTestRemark(ClusterState seen) {
 
     public Plan addTo(Plan plan) {
-        return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0
+        return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0 || !hasIrreversibleStep(plan)
                 ? plan
                 : plan.withMoreRemarks(List.of(Remark.of(Remark.Kind.PROVEN, describeTests(plan))));
+    }
+
+    private static boolean hasIrreversibleStep(Plan plan) {
+        return IntStream.rangeClosed(1, plan.steps().size()).anyMatch(plan::isIrreversible);
     }
 
     private String describeTests(Plan plan) {
@@ -36,7 +41,7 @@ public record RestoreTestRemark(ClusterState seen) {
                 + read.orElse("")
                 + (plan.actions(Action.SendSnapshot.class).findAny().isPresent()
                         ? " So this plan restores an untested snapshot."
-                        : " This plan does not need that test.");
+                        : " That matters only if you have to restore one later.");
     }
 
     /// Also gives the snapshot's age, so that a recent restore test of an old one does not suggest recent data.

@@ -117,8 +117,13 @@ public record Forecast(List<Row> rows) {
     public Optional<String> warning() {
         var voters = last().voters();
         return voters > 0 && voters % 2 == 0
-                ? Optional.of("The cluster will have " + voters + " members, and tolerate no more failures than with "
-                        + (voters - 1) + ".")
+                ? Optional.of("The cluster will have " + voters + " members. " + describeEvenSize(voters))
                 : Optional.empty();
+    }
+
+    private static String describeEvenSize(int voters) {
+        return voters == 2
+                ? "Losing either one stops the cluster."
+                : "It can then lose only " + (voters / 2 - 1) + ", the same as a cluster of " + (voters - 1) + ".";
     }
 }

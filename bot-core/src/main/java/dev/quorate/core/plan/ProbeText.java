@@ -15,7 +15,8 @@ final class ProbeText {
                     Probe.UnusedData _,
                     Probe.WritableData _ -> "directories";
             case Probe.Space _ -> "disk space";
-            case Probe.Reload _, Probe.User _, Probe.Program _, Probe.RestoreTool _, Probe.BackupTool _ -> "tools";
+            case Probe.Reload _, Probe.User _, Probe.Program _, Probe.RestoreTool _, Probe.BackupTool _ ->
+                "the required programs";
             case Probe.Certificate _, Probe.KeyPair _ -> "certificate files";
             case Probe.Kubelet _ -> "kubelet's settings";
             case Probe.WithoutV2 _ -> "whether etcd 3.6 can use the data";

@@ -4,10 +4,10 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planner;
@@ -17,6 +17,8 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.question.HostFinder;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Puts on a plan's card why it is needed, or which milder cure fits. A person may ask for any plan; whoever approves
 /// it should know what the bot would have advised.
@@ -25,28 +27,44 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
         var concerned = Findings.detect(seen).stream()
                 .filter(finding -> finding.matters() && concernsPlan(finding, plan))
                 .toList();
-        var remark = findCause(concerned);
-        if (remark.isEmpty() && plan.risk().compareTo(Risk.DESTRUCTIVE) >= 0 && !concerned.isEmpty()) {
+        var remarks = findCause(concerned, plan);
+        if (remarks.isEmpty() && plan.risk().compareTo(Risk.DESTRUCTIVE) >= 0 && !concerned.isEmpty()) {
             var checked = new Advisor(planner, seen).adviseOn(concerned).findings();
-            remark = findCause(checked).or(() -> Optional.of(suggestMilderCure(checked.getFirst())));
+            var cause = findCause(checked, plan);
+            remarks = cause.isEmpty() ? suggestMilderCure(checked.getFirst()) : cause;
         }
-        return plan.withMoreRemarks(remark.stream().toList());
+        return plan.withMoreRemarks(remarks);
     }
 
-    private Optional<Remark> findCause(List<Finding> findings) {
-        return findings.stream()
-                .filter(this::advisesThisPlan)
-                .findFirst()
-                .map(finding -> Remark.of(Remark.Kind.CAUSE, finding.summary()));
+    /// Returns one remark at most. It has the first cause, and one for each further host that the request names.
+    private List<Remark> findCause(List<Finding> findings, Plan plan) {
+        var causes = findings.stream().filter(this::advisesThisPlan).toList();
+        var ofOtherHosts = findNamedHosts(plan).stream()
+                .filter(host -> causes.stream().limit(1).noneMatch(first -> first.isOn(host)))
+                .flatMap(host ->
+                        causes.stream().filter(cause -> cause.isOn(host)).limit(1));
+        var words = Stream.concat(causes.stream().limit(1), ofOtherHosts)
+                .map(Finding::summary)
+                .distinct()
+                .collect(Collectors.joining(" "));
+        return causes.isEmpty() ? List.of() : List.of(Remark.of(Remark.Kind.CAUSE, words));
     }
 
     private boolean concernsPlan(Finding finding, Plan plan) {
-        var named = plan.ask().slots().containsKey("X")
-                ? HostFinder.find(seen, plan.ask().target("X"))
-                : Optional.<Address>empty();
         return plan.risk() == Risk.DISASTER
                 || finding.layer() == Layer.BOT
-                || named.filter(finding::isOn).isPresent();
+                || findNamedHosts(plan).stream().anyMatch(finding::isOn);
+    }
+
+    private List<Address> findNamedHosts(Plan plan) {
+        var ask = plan.ask();
+        if (!ask.slots().containsKey("X")) {
+            return List.of();
+        }
+        return Stream.concat(Stream.of(ask.target("X")), ask.targets("X").stream())
+                .flatMap(target -> HostFinder.find(seen, target).stream())
+                .distinct()
+                .toList();
     }
 
     private boolean advisesThisPlan(Finding finding) {
@@ -59,20 +77,33 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
         return advised.phraseStart().startsWith(runbook.phrase().head());
     }
 
-    private static Remark suggestMilderCure(Finding first) {
+    private static List<Remark> suggestMilderCure(Finding first) {
+        var cause = Remark.of(Remark.Kind.CAUSE, first.summary());
         if (first.layer() == Layer.UNKNOWN) {
-            return Remark.of(
-                    Remark.Kind.MILDER, "Find the cause first. " + first.summary() + " This plan may not help.");
+            return List.of(Remark.of(
+                    Remark.Kind.MILDER, "Find the cause first. " + first.summary() + " This plan may not help."));
         }
         return first.layer() == Layer.DATA || first.cures().isEmpty()
-                ? Remark.of(Remark.Kind.CAUSE, first.summary())
-                : Remark.of(Remark.Kind.MILDER, first.summary() + " " + FindingText.inOneLine(milderCures(first)));
+                ? List.of(cause)
+                : List.of(
+                        cause,
+                        Remark.of(
+                                Remark.Kind.MILDER,
+                                describeMilderCure(first.cures().getFirst())));
     }
 
     /// An answer is given whole, because its first step may only prepare the next.
-    private static List<Cure> milderCures(Finding finding) {
-        return curesForYesAnswer(finding)
-                .orElseGet(() -> List.of(finding.cures().getFirst()));
+    private static String describeMilderCure(Cure cure) {
+        return cure instanceof Cure.Choice choice
+                ? choice.words() + " If so, you may not need this plan. " + inOneLine(choice.yes())
+                : inOneLine(List.of(cure));
+    }
+
+    private static String inOneLine(List<Cure> cures) {
+        return cures.stream()
+                .map(cure -> Remedy.of(List.of(cure)).inOneLine())
+                .map(text -> text.endsWith("`") ? text + "." : text)
+                .collect(Collectors.joining(" "));
     }
 
     /// Whoever asks for the plan has answered the question with no, so the other answer is the milder one.

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ForecastTest {
     @ParameterizedTest(name = "{0} voters grow by one: {1}")
     @CsvSource(delimiter = '|', textBlock = """
-        1 | The cluster will have 2 members, and tolerate no more failures than with 1.
+        1 | The cluster will have 2 members. Losing either one stops the cluster.
         2 |
-        3 | The cluster will have 4 members, and tolerate no more failures than with 3.
+        3 | The cluster will have 4 members. It can then lose only 1, the same as a cluster of 3.
         4 |
-        5 | The cluster will have 6 members, and tolerate no more failures than with 5.
+        5 | The cluster will have 6 members. It can then lose only 2, the same as a cluster of 5.
         """)
     void a_plan_that_ends_with_an_even_number_of_voters_is_warned_of(int voters, String warning) {
         var grow = List.of(changing(new Action.AddLearner(Scene.peer(9))), changing(new Action.Promote(Scene.peer(9))));

@@ -60,7 +60,7 @@ public final class RestartMembers extends BuiltInRunbook {
                 .map(down -> MemberRestart.refuseWhileOneIsDown(
                         now,
                         refusals,
-                        down.where() + " is down. I restart all members only while all are healthy.",
+                        down.where() + " is down, and a rolling restart needs all members to be healthy.",
                         Remedy.byHand("Bring it back first. To see why it is down, ask "
                                 + BotCommand.diagnose(down.address()) + ".")))
                 .or(() -> refusals.checkMemberChange(

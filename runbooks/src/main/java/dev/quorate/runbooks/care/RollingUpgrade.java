@@ -155,7 +155,8 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                         Remark.Kind.WARNING,
                         "The upgrade becomes final with the restart of "
                                 + last.place().address()
-                                + ". Until that member is stopped, you can roll back: say `abort`, " + before
+                                + ", the last member to be upgraded. Until I stop that member, you can roll back:"
+                                + " say `abort`, " + before
                                 + ". `abort` alone does not change the version. After that restart, a rollback needs "
                                 + (step.to().isAtLeast(3, 6, 0) ? "`etcdctl downgrade` or " : "")
                                 + "a restore of this plan's snapshot."))

@@ -57,7 +57,8 @@ public final class FixOwner extends BuiltInRunbook {
                         new CureCheck.OwnedBy(at, user))));
         var remarks = new ArrayList<>(
                 List.of("Files in " + data + " belong to " + String.join(" and ", host.wrongDataOwners())
-                        + ", and etcd runs as " + user + ". `abort` does not change the owner back."));
+                        + ", but etcd runs as the user " + user + ". This plan makes that user their owner."
+                        + " `abort` does not change the owner back."));
         if (host.startVerdict() instanceof StartVerdict.Unsafe unsafe) {
             steps.add(host.unmaskStep());
             remarks.add(unsafe.why() + " " + unsafe.instead() + " This plan leaves etcd stopped.");

@@ -113,8 +113,10 @@ public final class MountDisk extends BuiltInRunbook {
                     "Mount " + mount.directory() + " on " + at,
                     new Action.Mount(at, mount.directory(), !mount.unit().isEmpty()),
                     new CureCheck.Mounted(at, mount.directory())));
-            remarks.add(mount.source() + " mounts " + mount.device() + " at " + mount.directory()
-                    + ". The mount hides what is in that folder now, and `abort` leaves it mounted.");
+            remarks.add(
+                    "This plan mounts " + mount.device() + " at " + mount.directory() + ", as set in " + mount.source()
+                            + ". Files that are in that directory now will be hidden by the mount, not deleted."
+                            + " `abort` does not unmount the disk.");
         }
         steps.addAll(host.compareAndStartSteps());
         remarks.add("After the mount, I check the data on the disk."

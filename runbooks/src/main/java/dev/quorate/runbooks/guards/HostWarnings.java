@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,13 +38,18 @@ public final class HostWarnings {
                     + " By default they are evicted five minutes later."
                     + " If the run stops halfway, kubelet stays stopped.");
         }
+        var unreachedByReason = new LinkedHashMap<String, List<Address>>();
         for (var host : seen.hosts()) {
             switch (host) {
                 case HostView.Unreached unreached ->
-                    remarks.add("I could not inspect " + unreached.address() + ": " + unreached.why() + ".");
+                    unreachedByReason
+                            .computeIfAbsent(unreached.why(), _ -> new ArrayList<>())
+                            .add(unreached.address());
                 case HostView.Reached reached -> remarks.addAll(of(reached));
             }
         }
+        unreachedByReason.forEach((why, hosts) ->
+                remarks.add("I had to make this plan without inspecting " + Amounts.list(hosts) + ": " + why + "."));
         return remarks.build();
     }
 

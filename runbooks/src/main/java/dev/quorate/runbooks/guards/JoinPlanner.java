@@ -67,13 +67,16 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                 .map(Member::where)
                 .toList();
         if (!sick.isEmpty()) {
+            var first = new Address(sick.getFirst());
+            var bringBack = Remedy.byHand("Bring " + first + " back first.");
             return Optional.of(refusals.refuse(
                     Amounts.list(sick) + Amounts.plural(sick.size(), " is", " are") + " down, so only "
                             + now.health().quorum().tally() + ". I add a member only when all members are up.",
-                    Remedy.byHand("Bring " + sick.getFirst() + " back first.")
-                            .orCommand(
+                    now.seen().facts(first).isPresent()
+                            ? bringBack
+                            : bringBack.orCommand(
                                     "If its host is gone for good, replace it with " + address + ".",
-                                    BotCommand.replace(new Address(sick.getFirst()), address))));
+                                    BotCommand.replace(first, address))));
         }
         var url = now.peerUrlAt(address);
         return new LearnerPromotion(now, refusals)

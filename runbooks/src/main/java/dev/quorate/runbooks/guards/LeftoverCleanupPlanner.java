@@ -101,10 +101,21 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
                 members,
                 List.of(),
                 List.of(
-                        "An earlier plan did not finish, and left a systemd mask or temporary settings"
-                                + " behind. This plan only removes them. When it is done, send your command again.",
+                        "This is not yet the plan that you asked for. An earlier plan did not finish, and I must first"
+                                + " remove what it left behind: " + describeLeftovers(left)
+                                + ". When this plan is done, send your command again.",
                         "This plan does not start or stop etcd, and does not change any data."),
                 left.stream().flatMap(one -> steps(one).stream()).toList());
+    }
+
+    private static String describeLeftovers(List<HostLeftovers> left) {
+        if (left.stream().noneMatch(HostLeftovers::mask)) {
+            return "temporary settings";
+        }
+        var hasFiles = left.stream()
+                .anyMatch(one ->
+                        !one.dropIns().isEmpty() || !one.unit().settingsFiles().isEmpty());
+        return "the systemd mask on etcd's unit" + (hasFiles ? ", and temporary settings" : "");
     }
 
     private List<Step> steps(HostLeftovers left) {

@@ -32,8 +32,9 @@ public final class PlanPipeline {
     /// Makes the plan if the cluster can be seen clearly and has a quorum, and refuses otherwise.
     public static Planned planWithQuorum(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
         return planAndReview(seen, observed -> switch (observed.health()) {
-            case ClusterHealth.Blind _, ClusterHealth.NoQuorum _ ->
-                RefusalFactory.forRequest(ask).refuseUnclearCluster(observed);
+            case ClusterHealth.Blind _ -> RefusalFactory.forRequest(ask).refuseUnclearCluster(observed);
+            case ClusterHealth.NoQuorum _ ->
+                RefusalFactory.forRequestWithoutQuorum(ask).refuseUnclearCluster(observed);
             case ClusterHealth.Clear health -> {
                 var now = new PlanContext(ask, observed, health);
                 var refusal = refuseIfUnplannable(now);

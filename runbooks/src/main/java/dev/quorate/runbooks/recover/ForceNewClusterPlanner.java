@@ -289,7 +289,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
 
         partitionWarning()
                 .map(words -> "You declared " + Amounts.list(cluster.unreachedAddresses()) + " lost. " + words
-                        + " Never start etcd there with the old data again.")
+                        + " Never start etcd on a lost host with its old data again.")
                 .ifPresent(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         cluster.hostsWithoutUnit()
                 .forEach(address -> remarks.add(address + " has no etcd unit, so it will not rejoin the cluster."

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /// The hosts that take no part in a restore. A member's host is left out only if the asker has named it after `lost`.
 /// Any other host that is out of reach only gets a warning, because it cannot talk to a cluster with another id.
@@ -41,28 +41,39 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
         var leaveOut = gone.size() == 1
                 ? "If it is off and stays off, restore without it."
                 : "If they are off and stay off, restore without them.";
+        // In the words of the request, so that the advisor knows its own advice and does not repeat it.
+        var asked = ask.word("SNAPSHOT").equalsIgnoreCase("latest")
+                ? BotCommand.RESTORE_LATEST
+                : BotCommand.restore(snapshot);
         return refusals.refuseIf(
                 !declaredLost().containsAll(gone),
-                "I cannot reach " + joinWithAnd(gone) + ", so I can only restore " + usable + " of the "
+                "I cannot reach " + Amounts.list(gone) + ", so I can only restore " + usable + " of the "
                         + (usable + gone.size()) + " members.",
-                Remedy.byHand(reach)
-                        .orCommand(leaveOut, BotCommand.restore(snapshot).losing(gone)));
+                Remedy.byHand(reach).orCommand(leaveOut, asked.losing(gone)));
     }
 
     Remarks remarks() {
         var remarks = new Remarks.Builder();
         var gone = unreachedMemberHosts();
-        gone.forEach(host -> remarks.add(
-                Remark.Kind.DATA_RISK,
-                "You declared " + host
-                        + " lost, so it will not be in the restored cluster. It may have newer data than the snapshot."
-                        + " Never start etcd there with that data again."));
+        if (!gone.isEmpty()) {
+            remarks.add(
+                    Remark.Kind.DATA_RISK,
+                    "You declared " + Amounts.list(gone)
+                            + (gone.size() == 1
+                                    ? " lost, so it will not be in the restored cluster. It may have newer data than"
+                                            + " the snapshot. If it comes back, never start etcd on it with its old"
+                                            + " data."
+                                    : " lost, so they will not be in the restored cluster. They may have newer data"
+                                            + " than the snapshot. If they come back, never start etcd on them with"
+                                            + " their old data."));
+        }
         if (2 * gone.size() > cluster.voterCount()) {
             remarks.add(
                     Remark.Kind.DATA_RISK,
-                    "If " + joinWithAnd(gone)
-                            + " are only cut off by the network, they are the majority and are still serving"
-                            + " clients. Clients would then write to two clusters.");
+                    "Make sure that " + Amounts.list(gone)
+                            + " are really off. If they are only cut off by the network, they are the majority and are"
+                            + " still serving clients. After the restore, clients would write to two separate"
+                            + " clusters.");
         }
         cluster.unreachedAddresses().stream()
                 .filter(host -> !gone.contains(host))
@@ -89,9 +100,5 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
                 .map(target ->
                         cluster.findHosts(target).stream().findFirst().orElseGet(() -> new Address(target.word())))
                 .toList();
-    }
-
-    private static String joinWithAnd(List<Address> hosts) {
-        return hosts.stream().map(Address::value).collect(Collectors.joining(" and "));
     }
 }

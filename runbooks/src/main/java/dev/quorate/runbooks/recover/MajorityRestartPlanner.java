@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.StartRequest;
@@ -129,15 +130,20 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
     private Remarks remarks(List<SurvivingMember> survivors) {
         var remarks = new Remarks.Builder();
         remarks.add(describeOutcome(survivors));
-        survivors.forEach(one -> remarks.add(one.describe() + "."));
+        if (!cluster.isMajority(survivors.stream().filter(this::hasOriginalData).toList())) {
+            survivors.forEach(one -> remarks.add(
+                    one.describe() + "." + (hasOriginalData(one) ? "" : " I do not count that as its original data.")));
+        }
         findLaggingMembers(survivors)
-                .forEach(one -> remarks.add(one.address() + " has older data than the others, so it starts last."
-                        + " I first check that the others have all of its writes."));
+                .forEach(one -> remarks.add(one.address() + " has older data than the others, so "
+                        + (one.unit().stopped() ? "it starts last." : "I stop its etcd, and start it last.")
+                        + " Before that start, I check that the others have all of its writes."));
         remarks.addAll(cluster.warnOfNewerCopies(survivors));
         remarks.addAll(new StoredAlarms(ask, survivors).remarks());
         cluster.memberHosts().stream()
                 .filter(address -> SurvivingMember.findAt(address, survivors).isEmpty())
-                .forEach(address -> remarks.add(address + " is left as it is. When the others have a quorum, ask `"
+                .forEach(address -> remarks.add("This plan does not bring " + address
+                        + " back. When the others have a quorum, ask `"
                         + (cluster.seen().facts(address).isPresent() ? "replace" : "remove") + " member " + address
                         + "`."));
         if (cluster.generation() == Generation.V2) {
@@ -157,7 +163,9 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                 ? Remark.of(
                         Remark.Kind.NOTE,
                         survivors.size() + ofAll
-                                + " still have their data, and I start them together. Nothing is lost.")
+                                + " still have their data (" + Amounts.list(SurvivingMember.hostsOf(survivors))
+                                + "), so the cluster does not need to be rebuilt. This plan gets them running together"
+                                + " again. Nothing is lost.")
                 : Remark.of(
                         Remark.Kind.DATA_RISK,
                         "I found the original data on only " + intact.size() + ofAll + ". That is not a majority, so"

@@ -123,7 +123,8 @@ record NewClusterSteps(
                 + ". You do not need to change `cluster-id` in my configuration.");
         if (cluster.seen().clusterVersion().filter(version()::sameMinor).isEmpty()) {
             remarks.add("The cluster will run etcd " + VersionStep.line(version())
-                    + ", which is installed. You cannot go back to an older etcd afterwards.");
+                    + ", the version that is installed on its hosts."
+                    + " You cannot go back to an older etcd afterwards.");
         }
         remarks.addAll(revisionBump().remarks());
         return remarks.build();

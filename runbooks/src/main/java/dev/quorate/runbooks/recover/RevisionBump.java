@@ -41,15 +41,16 @@ record RevisionBump(
 
     private String describeBump() {
         return "I raise the revision of the restored cluster to " + (source.revision() + amount())
-                + ", so that clients with a watch notice the change."
-                + " The highest revision that I have seen so far is " + highestRevision() + ".";
+                + ", far above the highest that I have seen (" + highestRevision() + ")."
+                + " The jump is intended: it makes clients that watch keys notice the restore.";
     }
 
     private String warnOfLowerRevisions() {
         return "The cluster's revision goes back to " + source.revision()
                 + (highestRevision() > source.revision() ? ", from " + highestRevision() + " or more" : "")
-                + ". Afterwards, restart every client that watches or caches keys (each kube-apiserver,"
-                + " Patroni, Calico, CoreDNS). Otherwise those clients serve stale data without an error.";
+                + ". After the restore, you must restart every client that watches or caches keys, such as"
+                + " kube-apiserver, Patroni, Calico or CoreDNS. Otherwise those clients serve stale data without an"
+                + " error.";
     }
 
     private String explainNoBump(EtcdHost place) {
@@ -58,7 +59,7 @@ record RevisionBump(
         return facts.restorerVersion()
                         .map(version -> facts.restorer().orElseThrow() + " " + version + " on " + place.address())
                         .orElse("etcd " + etcd)
-                + " " + row.effect() + ": " + row.remedy() + ".";
+                + " " + row.effect() + "; " + row.remedy() + ".";
     }
 
     /// The tool's own version decides; it may be older or newer than etcd.

@@ -119,7 +119,8 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Remarks remarks(NewClusterSteps newCluster, Genesis genesis) {
 
         var remarks = new Remarks.Builder();
-        remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
+        remarks.add("All writes since the snapshot will be lost, and so will any keys of the old v2 API."
+                + " The snapshot is "
                 + snapshot.describeAge(cluster.seen().at()) + ", and has revision " + snapshot.revision()
                 + SnapshotWarnings.describeKeyCount(snapshot)
                 + ".");
@@ -156,7 +157,7 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             return Remark.of(
                     Remark.Kind.NOTE,
                     one.address() + " has data from after the keys were deleted: " + one.describeDataExtent()
-                            + ". That data is moved aside, including all writes since the deletion.");
+                            + ". This plan moves that data aside, including all writes since the deletion.");
         }
         var isLess = one.copy()
                 .filter(Copy.of(snapshot, cluster.seen().lineage())::isAheadOf)
@@ -165,7 +166,7 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                 ? Remark.of(
                         Remark.Kind.NOTE,
                         one.address() + " has older data than the snapshot: " + one.describeDataExtent()
-                                + ". That data is moved aside.")
+                                + ". This plan moves that data aside.")
                 : Remark.of(
                         Remark.Kind.DATA_RISK,
                         one.describe() + ". That data may be newer than the snapshot, so "

@@ -30,7 +30,8 @@ final class ReplacementRemarks {
             place.dataFacts()
                     .flatMap(data -> adviseOnManualStart(new Copies(now.seen(), now.health()), place, data))
                     .ifPresent(remarks::add);
-            DataLossGuards.warnOfUnconfirmedWrites(now, failed, "The old data is moved aside, not deleted.")
+            DataLossGuards.warnOfUnconfirmedWrites(
+                            now, failed, "This plan moves the old data aside, and does not delete it.")
                     .ifPresent(remarks::add);
         }
         if (failed.peerUrls().size() > 1) {
@@ -55,7 +56,7 @@ final class ReplacementRemarks {
                 remarks.add(Remark.aboutHost(divergent.where(), Remark.Kind.LOSES_WRITES, words));
             }
         }
-        remarks.add("The data of " + divergent.where() + " is moved aside on its host, not deleted.");
+        remarks.add("This plan moves the data on " + divergent.where() + " aside, and does not delete it.");
         return remarks.build();
     }
 
@@ -63,10 +64,12 @@ final class ReplacementRemarks {
     /// member acknowledged. etcd relies on those, so it exits or loses writes.
     private static Optional<String> adviseOnManualStart(Copies copies, EtcdHost place, HostView.DataDirectory data) {
         if (copies.seen().holdsOutdatedLog(place.address())) {
-            return Optional.of("The data on " + place.address() + " is from before a restore"
+            return Optional.of("The data on " + place.address()
                     + data.database()
-                            .map(stored -> ", at revision " + stored.revision())
-                            .orElse("") + ", so it can never rejoin. It is moved aside, not deleted.");
+                            .map(stored -> " (revision " + stored.revision() + ")")
+                            .orElse("")
+                    + " is from before a restore of the cluster, so etcd cannot rejoin with that data."
+                    + " This plan moves that data aside, and does not delete it.");
         }
         var log = data.end().filter(_ -> copies.standing(place.address()) instanceof Copies.Covered);
 
@@ -90,10 +93,21 @@ final class ReplacementRemarks {
 
     private static String describeCause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {
         var why = health.health().get(failed.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
-        return failed.peerUrls().getFirst().host() + " is down: " + why + ". " + unit.name() + " is "
-                + unit.activeState() + " (" + unit.subState() + ")"
-                + (unit.restarts() > 0
-                        ? ", and systemd has restarted it " + Amounts.count(unit.restarts(), "time") + "."
-                        : ".");
+        return failed.peerUrls().getFirst().host() + " is down: " + why + ". " + unit.name() + describeUnitState(unit);
+    }
+
+    private static String describeUnitState(HostView.UnitFacts unit) {
+        if (unit.stopped()) {
+            return unit.activeState().equals("failed") ? " has failed." : " is stopped.";
+        }
+        var restarts =
+                unit.restarts() > 0 ? " systemd has restarted it " + Amounts.count(unit.restarts(), "time") + "." : "";
+        if (unit.crashLoops()) {
+            return " keeps failing." + restarts;
+        }
+        return (unit.running()
+                        ? " is running there, but its etcd does not work as a member of the cluster."
+                        : " is " + unit.activeState() + " (" + unit.subState() + ").")
+                + restarts;
     }
 }

@@ -80,7 +80,8 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
         remarks.add(
                 Remark.Kind.DATA_RISK,
                 "Anything that clients wrote to " + at + " since it left the cluster will not be in the cluster."
-                        + " Its data is moved aside, not deleted. If somebody restored a snapshot there on purpose,"
+                        + " This plan moves its data aside, and does not delete it."
+                        + " If somebody restored a snapshot there on purpose,"
                         + " ask them before you approve.");
         remarks.addAll(HostWarnings.of(stray.rest()));
         var plan = now.plan(

@@ -219,21 +219,19 @@ public final class RemoveMember extends BuiltInRunbook {
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
             remarks.add(member.where() + " is down: " + why + ".");
         }
-        DataLossGuards.warnOfUnconfirmedWrites(now, member, "The old data is moved aside, not deleted.")
+        DataLossGuards.warnOfUnconfirmedWrites(
+                        now, member, "This plan moves the old data aside, and does not delete it.")
                 .ifPresent(remarks::add);
         if (member.learner()) {
             remarks.add(member.where() + " is a learner and has no vote.");
         }
         if (!onHost && !sharesItsHost(now, member)) {
             remarks.add("I cannot work on " + member.where()
-                    + ", so I did not compare its data. Keep that data, and never start etcd there again.");
+                    + ", so I could not check whether it has writes that the other members lack."
+                    + " Do not delete its data, and never start etcd on that host again.");
         }
         if (member.voter()) {
-            var ends = now.forecast(steps);
-            ends.warning()
-                    .map(warning ->
-                            warning + (ends.last().voters() == 2 ? " Losing either one stops the cluster." : ""))
-                    .ifPresent(remarks::add);
+            now.forecast(steps).warning().ifPresent(remarks::add);
         }
         if (!member.started() && !Lineage.isFounder(member.id(), now.seen())) {
             remarks.add(member.where() + " was added and has never started.");

@@ -91,8 +91,8 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
     }
 
     public String remark() {
-        return "While it joins, " + place.address() + " may replay the whole Raft log, outgrow its quota of "
-                + Amounts.bytes(quota) + " and raise NOSPACE. To prevent that, it joins with its quota turned off."
+        return place.address() + " joins with its quota turned off. Otherwise its database could grow past "
+                + Amounts.bytes(quota) + " while it replays the Raft log, and raise the alarm NOSPACE."
                 + " Before it is promoted, I restart it twice: once to defragment it, and once to turn the"
                 + " quota back on.";
     }

@@ -49,6 +49,10 @@ public record RefusalFactory(String what) {
         return new RefusalFactory("I planned nothing for " + ask.cluster() + ".");
     }
 
+    public static RefusalFactory forRequestWithoutQuorum(Ask ask) {
+        return new RefusalFactory("I planned nothing for " + ask.cluster() + ", because your command needs a quorum.");
+    }
+
     public Refusal unsafeStart(StartVerdict.Unsafe unsafe) {
         return refuse(
                 unsafe.why(),

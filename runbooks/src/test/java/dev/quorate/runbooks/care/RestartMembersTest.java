@@ -254,7 +254,7 @@ class RestartMembersTest {
                 .containsExactly("Start etcd2.service on 10.0.1.2");
         assertThat(String.join("\n", plan.remarks()))
                 .contains(
-                        "The upgrade becomes final with the restart of 10.0.1.2.",
+                        "The upgrade becomes final with the restart of 10.0.1.2,",
                         "no v2 API",
                         "may keep removed members");
         assertThat(bot.answer("alice", "version")).contains("3.6.17").doesNotContain("3.5.16");

@@ -60,6 +60,32 @@ class DiagnoseTest {
     }
 
     @Test
+    void a_milder_cure_begins_with_what_to_do_and_the_fault_stands_apart() throws InterruptedException {
+        bot.cluster.powerOff(2);
+        assertThat(remarks("remove member 10.0.1.2"))
+                .anyMatch(remark -> remark.startsWith("Cause: 10.0.1.2 cannot be reached"))
+                .anyMatch(remark -> remark.startsWith("Milder cure: Can 10.0.1.2 be brought back online? If so,"));
+    }
+
+    @Test
+    void a_card_for_two_members_names_the_cause_on_each() throws InterruptedException {
+        try (var five = new TestBot(5)) {
+            five.cluster.wipeMemberData(2);
+            five.cluster.wipeMemberData(4);
+            assertThat(five.answer("alice", "preview replace members 10.0.1.2,10.0.1.4"))
+                    .contains("on 10.0.1.2 because its data is gone", "on 10.0.1.4 because its data is gone");
+        }
+    }
+
+    @Test
+    void a_member_whose_host_answers_is_not_called_gone_for_good() throws InterruptedException {
+        bot.cluster.kill(2);
+        assertThat(bot.answer("alice", "preview add member node4 at 10.0.1.4"))
+                .contains("all members are up", "start member 10.0.1.2")
+                .doesNotContain("gone for good");
+    }
+
+    @Test
     void a_refusal_carries_the_finding_and_its_cure() throws InterruptedException {
         bot.cluster.kill(2);
         bot.cluster.giveToRoot(2);

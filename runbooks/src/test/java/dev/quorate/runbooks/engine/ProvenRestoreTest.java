@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 final class ProvenRestoreTest {
     private static final String REPLACE = "replace member 10.0.1.2 because its disk was wiped";
     private static final String UNTESTED =
-            "No snapshot of this cluster has passed a restore test yet. This plan" + " does not need that test.";
+            "No snapshot of this cluster has passed a restore test yet. That matters only if you have to restore one"
+                    + " later.";
     private static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
 
     private final TestBot bot = new TestBot(3);
@@ -37,6 +38,14 @@ final class ProvenRestoreTest {
         assertThat(bot.answer("alice", "preview remove member 10.0.1.2")).contains(UNTESTED);
         bot.cluster.wipeMemberData(2);
         assertThat(bot.answer("alice", REPLACE)).contains(UNTESTED);
+    }
+
+    @Test
+    void a_recovery_that_only_starts_members_does_not_say_it() throws Exception {
+        List.of(1, 2, 3).forEach(bot.cluster::kill);
+        assertThat(bot.answer("alice", "preview recover cluster from 10.0.1.1"))
+                .contains("Nothing is lost")
+                .doesNotContain("restore test");
     }
 
     @Test

@@ -42,8 +42,9 @@ final class TrialsTest {
         bot.cluster.wipeMemberData(2);
 
         assertThat(bot.answer("alice", REPLACE).lines().filter(line -> line.contains("Ready: ")))
-                .containsExactly("! Ready: The preflight checks passed. They covered directories, disk space, tools, my"
-                        + " permissions in etcd and the peer port in both directions.");
+                .containsExactly(
+                        "! Ready: The preflight checks passed. They covered directories, disk space, the required"
+                                + " programs, my permissions in etcd and the peer port in both directions.");
         assertThat(hosts.asked().stream().filter(Probe.Connection.class::isInstance))
                 .hasSize(4);
     }

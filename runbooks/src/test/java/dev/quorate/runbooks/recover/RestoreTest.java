@@ -81,9 +81,9 @@ class RestoreTest {
         var plan = new RunbookCall(new RestoreCluster(), LATEST, old).plan();
         assertThat(PlanText.of(plan)).doesNotContain("--bump-revision");
         assertThat(plan.remarks())
-                .contains("/usr/bin/etcdutl 3.5.9 on 10.0.1.2 cannot raise the revision during a restore: upgrade"
-                        + " etcd to 3.4.27, 3.5.10 or newer and ask again, or restart every client that keeps a"
-                        + " watch cache.");
+                .contains("/usr/bin/etcdutl 3.5.9 on 10.0.1.2 is too old to keep the revision from going back in"
+                        + " a restore; if you cannot restart the clients afterwards, upgrade etcd to 3.4.27,"
+                        + " 3.5.10 or newer before the restore.");
         var renewed = lost(SceneFactory.OLD);
         for (var number = 1; number <= 3; number++) {
             renewed = renewed.host(number, host -> says(host, "3.4.27"));
@@ -119,7 +119,7 @@ class RestoreTest {
                         "a host that is gone",
                         LATEST,
                         RecoverPlansTest.gone(lost(SceneFactory.OLD), 3),
-                        "`restore cluster from prod-eu-20261122T004140Z.db lost 10.0.1.3`"),
+                        "`restore cluster from latest lost 10.0.1.3`"),
                 no(
                         "one of two hosts that are gone named as lost",
                         LATEST + " lost 10.0.1.3",
@@ -268,7 +268,8 @@ class RestoreTest {
 
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ");
             assertThat(bot.cluster.members()).hasSize(left);
-            assertThat(bot.chat.told().get(told).notice().text()).contains("You declared 10.0.1.3 lost");
+            assertThat(bot.chat.told().get(told).notice().text())
+                    .contains(left == 1 ? "You declared 10.0.1.2 and 10.0.1.3 lost" : "You declared 10.0.1.3 lost");
         }
     }
 

@@ -167,7 +167,8 @@ class FollowedAdviceTest {
         }
         var startedLast = members.kept(members.disks.stream()
                 .filter(disk -> plan.remarks().stream()
-                        .anyMatch(remark -> remark.startsWith("10.0.1." + disk.number + " starts last")))
+                        .anyMatch(remark ->
+                                remark.startsWith("10.0.1." + disk.number + " has older data than the others")))
                 .toList());
         var hasTwins = members.hasTwinHistories();
         var run = new SimulatedRun(members, plan);

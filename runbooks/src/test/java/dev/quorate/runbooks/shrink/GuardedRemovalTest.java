@@ -52,8 +52,7 @@ class GuardedRemovalTest {
                 .isInstanceOfSatisfying(
                         Plan.class,
                         plan -> assertThat(plan.remarks())
-                                .contains("The cluster will have 2 members, and tolerate no more failures than with 1."
-                                        + " Losing either one stops the cluster."));
+                                .contains("The cluster will have 2 members. Losing either one stops the cluster."));
     }
 
     /// Otherwise the only option would be to finish the upgrade, which restarts voters that cannot be spared.
