@@ -59,7 +59,20 @@ public sealed interface DataComparison {
                     ? "the members hold different data and no majority agrees"
                     : joinHosts(odd) + Amounts.plural(odd.size(), " holds", " hold")
                             + " different data from the majority";
-            return who + ": " + groups.stream().map(Group::words).collect(Collectors.joining("; "))
+            return who + ": " + describeGroups();
+        }
+
+        /// The same facts, to follow the statement that the members hold different data.
+        public String describeDetails() {
+            var odd = odd();
+            var who = odd.isEmpty()
+                    ? "no majority agrees"
+                    : joinHosts(odd) + Amounts.plural(odd.size(), " differs", " differ") + " from the majority";
+            return who + " (" + describeGroups() + ")";
+        }
+
+        private String describeGroups() {
+            return groups.stream().map(Group::words).collect(Collectors.joining("; "))
                     + furthest()
                             .map(most -> "; " + "the newest data is on " + most.where())
                             .orElse("");

@@ -19,7 +19,22 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
     /// empty or an older copy.
     private record Voter(Address host, Copy copy, boolean votes, boolean forgot) {
         String describe() {
-            return host + (forgot && copy.extent().revision() <= 1 ? " has no data" : " has " + copy.words());
+            return host + (hasNoData() ? " has no data" : " has " + copy.words());
+        }
+
+        boolean hasNoData() {
+            return forgot && copy.extent().revision() <= 1;
+        }
+
+        /// Says how far this member is behind. A database without its log may lag behind what the member has.
+        String describeGapTo(Voter newer) {
+            if (hasNoData()) {
+                return describe();
+            }
+            var revision = copy.extent().revision();
+            var gap = revision == 0 ? 0 : newer.copy.extent().revision() - revision;
+            return host + (copy.source() == Copy.Source.DATABASE ? " may lack " : " lacks ")
+                    + (gap > 1 ? "about " + gap + " writes" : "writes") + " that " + newer.host + " has";
         }
     }
 
@@ -120,8 +135,8 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .flatMap(other -> adviseRecovery(
                         (furthest.copy().isAheadOf(own.copy()) ? furthest : own).host(),
                         own.host(),
-                        own.describe() + ", but " + other.describe() + ". If etcd starts on " + own.host() + ", "
-                                + other.host() + " could become leader and overwrite the newer data."));
+                        other.describeGapTo(own) + ". If etcd starts on " + own.host() + ", then " + other.host()
+                                + " could become leader and overwrite the newer data."));
     }
 
     /// While data grows there is a quorum that the bot cannot reach, and readings of different moments prove no lack.
@@ -134,9 +149,10 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                     || (isMajority(lacking.size()) && Copies.growing(seen).isEmpty())) {
                 var source = all.getFirst().copy().isAheadOf(further.copy()) ? all.getFirst() : further;
                 var behind = (lacking.isEmpty() ? List.of(own) : lacking)
-                        .stream().map(Voter::describe).collect(Collectors.joining(", and "));
-                var why = further.describe() + ", but " + behind + ". If etcd starts on " + own.host()
-                        + ", a member with older data could become leader, and the newer writes would be lost.";
+                        .stream().map(voter -> voter.describeGapTo(further)).collect(Collectors.joining(". "));
+                var why = behind + ". If etcd starts on " + own.host()
+                        + ", a member with older data could become leader, and the newer writes on " + further.host()
+                        + " would be lost.";
                 return adviseRecovery(source.host(), own.host(), why);
             }
         }
@@ -264,7 +280,7 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
                 .filter(further -> isMissed.test(further.copy()))
                 .findFirst()
                 .flatMap(further -> refuseStart(
-                        further.describe() + ", but " + own.describe() + doubt,
+                        own.describeGapTo(further) + doubt,
                         Remedy.ofCommand("Start " + further.host() + " first.", BotCommand.start(further.host()))
                                 .thenCommand("Then start " + own.host() + ".", BotCommand.start(own.host()))))
                 .or(() -> seen.before()

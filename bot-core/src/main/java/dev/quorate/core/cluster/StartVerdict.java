@@ -9,7 +9,7 @@ public sealed interface StartVerdict {
     record Final(Address host, Version from, Version to) implements StartVerdict {
         public String why() {
             return "etcd " + to + " is installed on " + host + ", and I see no other member that still runs "
-                    + VersionStep.line(from) + ". Starting etcd there makes the upgrade to " + VersionStep.line(to)
+                    + VersionStep.line(from) + ". So starting this member makes the upgrade to " + VersionStep.line(to)
                     + " final: you cannot go back to " + VersionStep.line(from) + " afterwards.";
         }
 

@@ -69,10 +69,12 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             "Quorate cannot reach the client ports.",
             "Do not stop any member. Repair the network path to the client ports.");
 
-    private static final String MOVED_DATA_HINT =
-            "First check whether the data is only in another directory, for example because data-dir"
-                    + " was changed. Search each host with `find / -path '*/member/snap/db' -not -path"
-                    + " '/proc/*'`.";
+    private static final String SEARCH_OR_RESTORE =
+            "First check whether the data is only in another directory, for example because data-dir was changed."
+                    + " Search each host with `find / -path '*/member/snap/db' -not -path '/proc/*'`.\n"
+                    + "If the data is in another directory, do not restore. Keep etcd stopped on that host, correct its"
+                    + " data-dir, and ask `diagnose` again.\n"
+                    + "Otherwise, restore";
 
     Optional<Finding> diagnose() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)
@@ -257,16 +259,14 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
         var restore = snapshot.<Cure>map(one -> offerRebuild(
-                        (survivor.isEmpty() ? MOVED_DATA_HINT + "\nIf you find no data, restore" : "Restore")
+                        (survivor.isEmpty() ? SEARCH_OR_RESTORE : "Restore")
                                 + " the snapshot taken at "
                                 + Utc.day(one.at())
-                                + ". All writes since then will be lost. Any data that is on the hosts now is kept"
-                                + " there as a backup.",
+                                + ". All writes since then will be lost. The restore keeps any old etcd files"
+                                + " on the hosts as a backup.",
                         source.restoreCommand(one)))
-                .orElseGet(() ->
-                        new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. " + MOVED_DATA_HINT
-                                + " If you find no data, restore one of your own backups with `etcdutl"
-                                + " snapshot restore`."));
+                .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. "
+                        + SEARCH_OR_RESTORE + " one of your own backups with `etcdutl snapshot restore`."));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
@@ -296,7 +296,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         var leftOut = command.clause().isEmpty()
                 ? ""
                 : " The rebuilt cluster will not include "
-                        + Amounts.list(List.of(command.clause().split(",", -1))) + ", which the command declares lost.";
+                        + Amounts.list(List.of(command.clause().split(",", -1)))
+                        + ". That is what `lost` in the command means.";
         return new Cure.Command(words + leftOut, command);
     }
 
@@ -319,7 +320,15 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
 
     private List<Clue> describeCopies() {
         var held = Copies.held(seen);
-        var words = held.stream().map(Copies.Held::words).collect(Collectors.joining(", "));
+        var words = held.stream()
+                .map(copy -> copy.words() + describeGap(copy, held.getFirst()))
+                .collect(Collectors.joining(", "));
         return held.isEmpty() ? List.of() : List.of(Clue.read(seen.at(), "Data on the hosts, newest first: " + words));
+    }
+
+    /// Two large revisions that differ only in their last digits look the same.
+    private static String describeGap(Copies.Held copy, Copies.Held newest) {
+        var gap = newest.revision() - copy.revision();
+        return gap > 0 && gap < newest.revision() / 100 ? " (" + gap + " lower)" : "";
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
@@ -134,6 +135,15 @@ public record DiagnoseQuestion() implements Question {
         if (advice.first().isPresent()) {
             rows.add(Report.Row.GAP);
             rows.addAll(advice.rows());
+        } else if (findings.stream()
+                .anyMatch(finding -> Findings.affectsHealth(finding) && !Findings.isAboutOpenRun(finding))) {
+            seen.exam()
+                    .underWay()
+                    .filter(run -> run.state() == OpenRun.State.RUNNING)
+                    .ifPresent(run -> rows.addAll(List.of(
+                            Report.Row.GAP,
+                            Report.Row.text("I cannot plan a repair while plan " + run.plan()
+                                    + " is running. When it has ended, ask `diagnose` for the next step."))));
         }
         return rows;
     }

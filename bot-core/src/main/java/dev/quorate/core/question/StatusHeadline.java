@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.members.MissingMembersDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import java.util.List;
@@ -105,6 +106,9 @@ public final class StatusHeadline {
         }
         if (findings.stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD)) {
             return "up, but slow";
+        }
+        if (findings.stream().anyMatch(finding -> finding.code().equals(MissingMembersDetector.FEW_MEMBERS))) {
+            return "up, but has too few members";
         }
         if (!Findings.areHealthy(seen, findings)) {
             return "up, but needs attention";

@@ -32,7 +32,8 @@ final class FaultDiagnoser {
     private final BackgroundObserver background;
     private final Duration pollInterval;
 
-    /// The plan during which people were last called. It is not the repair of what they were called for.
+    /// The plan during which people were last called. It is not the repair of what they were called for. A plan that
+    /// stood still counts only if a member was down that it had not touched.
     private Optional<String> calledDuring = Optional.empty();
 
     private volatile Optional<CachedAdvice> cached = Optional.empty();
@@ -74,7 +75,8 @@ final class FaultDiagnoser {
         var run = poll.seen().exam().underWay();
         var plan = run.map(OpenRun::plan).filter(_ -> poll.planned().isExecuting());
         if (!subject.news().isEmpty()) {
-            calledDuring = plan;
+            var isElsewhere = !poll.planned().down().containsAll(PollResult.downHosts(poll.seen()));
+            calledDuring = isElsewhere ? run.map(OpenRun::plan) : plan;
         } else if (plan.isPresent() && !plan.equals(calledDuring)) {
             var report = reportRepair(poll, subject.posted());
             return Optional.of(FaultExplanation.of(subject.fault(), report).withNextStep(report.rows()));
@@ -167,7 +169,8 @@ final class FaultDiagnoser {
                 "The incident on " + poll.seen().name() + " is still open, and plan " + run.plan() + " is running.";
         var rows = new ArrayList<>(List.of(Report.Row.headline(headline)));
         posted.map(IncidentText::quoteFault).map(Report.Row::text).ifPresent(rows::add);
-        rows.add(Report.Row.text("The plan is \"" + run.title() + "\". Its card shows the progress."));
+        rows.add(Report.Row.text("The running plan is \"" + run.title() + "\". Its card shows the progress."));
+        rows.add(Report.Row.text("When the plan has ended, ask `diagnose` to see whether anything is left to repair."));
         return Report.of(rows);
     }
 }

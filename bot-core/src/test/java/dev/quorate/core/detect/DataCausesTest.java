@@ -139,7 +139,8 @@ final class DataCausesTest {
         var scene = Scene.of(3).silent(1).silent(3).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
         var host = new BrokenHost(scene, 2).logs(STARTING, FREEPAGES, EXITED);
         assertThat(host.finding("database-damaged").meaning())
-                .contains("Keep etcd stopped on this host (`systemctl stop etcd2.service`)");
+                .contains("Keep etcd stopped on this host (`systemctl stop etcd2.service`)", "runs with such data")
+                .doesNotContain("members without data");
         assertThat(host.advice()).noneMatch(line -> line.matches("(restore|recover|replace) .*"));
     }
 

@@ -108,6 +108,11 @@ class HealthQuestionTest {
                 .host(1, host -> host.holds(298, 20, Shared.UNKNOWN));
 
         assertThat(health(scene.state()).text()).contains("10.0.1.1 has revision 298, 10.0.1.2 has revision 1\n");
+        assertThat(health(scene.at(2, 297)
+                                .reading(2, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                                .state())
+                        .text())
+                .contains("10.0.1.2 has revision 297 (1 lower)\n");
     }
 
     @Test

@@ -70,7 +70,8 @@ public final class MoveLeader extends BuiltInRunbook {
                         next.peerUrls().getFirst())
                 .or(() -> findDivergentData(now, next)
                         .map(different -> refusals.refuse(
-                                "The members hold different data: " + different.words() + ".", different.remedy())));
+                                "The members hold different data: " + different.describeDetails() + ".",
+                                different.remedy())));
     }
 
     /// A leader sends its own database to members that lag, so one with other data must not lead.

@@ -75,7 +75,8 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                         && DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                         && !isBehindMajority(leavingMember, different)
                 ? Optional.of(refusals.refuse(
-                        "Healthy members hold different data: " + different.words() + ".", different.remedy()))
+                        "Healthy members hold different data: " + different.describeDetails() + ".",
+                        different.remedy()))
                 : Optional.empty();
     }
 

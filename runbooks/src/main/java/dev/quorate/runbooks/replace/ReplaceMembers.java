@@ -146,7 +146,8 @@ public final class ReplaceMembers extends BuiltInRunbook {
         }
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                 ? Optional.of(refusals.refuse(
-                        "The healthy members hold different data: " + different.words() + ".", different.remedy()))
+                        "The healthy members hold different data: " + different.describeDetails() + ".",
+                        different.remedy()))
                 : Optional.empty();
     }
 

@@ -31,7 +31,7 @@ class HardNightsTest {
         93178  | a new cluster outgrows the snapshot of the old one   | Unless somebody rolled the cluster back on purpose
         98981  | the member that an undo removes has become leader    | because it fails for the same reason
         200096 | a removed member has more than the snapshot          | move it back into place
-        200298 | a recovery needs a higher quota on every host        | On 10.0.1.2, raise quota-backend-bytes
+        200298 | a recovery needs a higher quota on every host        | 10.0.1.2 and 10.0.1.3, raise quota-backend-bytes
         200310 | a recovery's backup has more than its survivor       | move it back into place
         700618 | a removed member is listed again during its removal  | The member that I removed is listed again
         701249 | one host has another version and a low quota         | raise quota-backend-bytes

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// One thing that an answer tells a person to do. It is read from the answer's text, as somebody would who knows
 /// nothing about etcd.
@@ -25,6 +26,10 @@ sealed interface Instruction {
     Pattern FOR_GOOD = Pattern.compile("(?i)if (?:(?!\\. ).)*(?:for good|stays? off|are lost)[^`]*`[^`]*`");
     Pattern CHOICE = Pattern.compile("(?s)Can [^?]*? be brought back online\\?.*?If so: (.*)If not: (.*)");
 
+    Pattern QUOTA_ON_SEVERAL =
+            Pattern.compile("On ((?:10\\.0\\.1\\.\\d+(?:,| and) )+10\\.0\\.1\\.\\d+)(, raise quota-backend-bytes"
+                    + " .*?daemon-reload`\\.)");
+
     /// A command stands in backticks or on a line of its own. One with a placeholder has capitals.
     Pattern ANY = Pattern.compile(
             "(?m)(?:`|^  )(?<command>(?:(?:replace|add|promote|remove|move|restart|start) members? |restart"
@@ -45,6 +50,11 @@ sealed interface Instruction {
         if (areHostsComingBack) {
             text = FOR_GOOD.matcher(text).replaceAll("");
         }
+        text = QUOTA_ON_SEVERAL
+                .matcher(text)
+                .replaceAll(advice -> Matcher.quoteReplacement(hostsIn(advice.group(1)).stream()
+                        .map(host -> "On 10.0.1." + host + advice.group(2))
+                        .collect(Collectors.joining(" "))));
         var found = ANY.matcher(text);
         var all = new ArrayList<Instruction>();
         while ((all.isEmpty() || !isLast(all.getLast(), text)) && found.find()) {

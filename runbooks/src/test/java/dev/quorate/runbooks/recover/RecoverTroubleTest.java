@@ -238,7 +238,7 @@ class RecoverTroubleTest {
                             "etcd2.service; systemctl daemon-reload` and `mv -nT /var/lib/etcd2/member"
                                     + " /var/lib/etcd2/member.quorate-20261122T021140Z`. That starts nothing");
             assertThat(bot.answer("bob", "health"))
-                    .startsWith("prod-eu is up, but needs attention: 1 of 1 member")
+                    .startsWith("prod-eu is up, but has too few members: 1 of 1 member")
                     .contains(
                             "my configuration has 3 endpoints, but only 1 member is left.",
                             "Losing 10.0.1.1 stops the cluster.");

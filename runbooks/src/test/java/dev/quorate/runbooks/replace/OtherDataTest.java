@@ -145,8 +145,7 @@ class OtherDataTest {
             bot.cluster.corrupt(3);
             assertThat(bot.refusal("alice", "move member 10.0.1.1 to 10.0.1.4"))
                     .contains(
-                            "Healthy members hold different data: the members hold different data and no majority"
-                                    + " agrees",
+                            "Healthy members hold different data: no majority agrees (10.0.1.1 at",
                             "Do not remove or replace any member yet");
             assertThat(bot.refusal("alice", "remove member 10.0.1.1")).contains("Healthy members hold different data");
         }

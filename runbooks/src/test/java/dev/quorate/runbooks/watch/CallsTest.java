@@ -10,6 +10,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -128,6 +129,26 @@ final class CallsTest {
         bot.cluster().kill(2);
         bot.seconds(20);
         assertThat(calls()).singleElement().asString().contains("on 10.0.1.2 is stopped");
+    }
+
+    @Test
+    void a_resumed_plan_is_not_shown_as_the_repair_of_another_member() throws InterruptedException {
+        bot.site().hosts().before("StopMember", () -> bot.reply("alice", "stop"));
+        bot.runsUntil("restart member 10.0.1.2", RunState.STOPPED);
+        bot.cluster().kill(3);
+        bot.seconds(20);
+        var shown = new CompletableFuture<String>();
+        bot.site().hosts().before("Start", () -> {
+            bot.seconds(60);
+            shown.complete(bot.message().text());
+        });
+        bot.reply("alice", "resume");
+
+        assertThat(shown)
+                .succeedsWithin(Duration.ofSeconds(20))
+                .asString()
+                .contains("on 10.0.1.3 is stopped", "I cannot plan a repair while plan")
+                .doesNotContain("I reported");
     }
 
     @Test

@@ -57,8 +57,11 @@ public record DataLossCures(ObservedHost host) {
     private Finding addCuresWithoutQuorum(Finding finding) {
         if (host.seen().endpoints().size() > 1) {
             var stop = host.unit().filter(unit -> !unit.stopped()).map(unit -> " (`" + unit.stopCommand() + "`)");
+            var risk = finding.code().equals(WipedDataCause.DATA_WIPED)
+                    ? "members without data could form a new, empty cluster."
+                    : "the cluster could lose writes if a member runs with such data.";
             return finding.meaning("This member cannot help restore the quorum. Keep etcd stopped on this host"
-                    + stop.orElse("") + ", because members without data could form a new, empty cluster.");
+                    + stop.orElse("") + ", because " + risk);
         }
         var snapshot = host.seen().catalog().latest();
         return finding.meaning("I know of no other member that has the data, and a restart will not help."

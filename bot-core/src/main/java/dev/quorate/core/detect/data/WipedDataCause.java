@@ -30,7 +30,7 @@ public final class WipedDataCause implements HostCause {
     /// A log that was just bootstrapped has one entry for each member.
     private static final int MAX_BOOTSTRAP_ENTRIES = 9;
 
-    private static final Code DATA_WIPED = new Code(
+    static final Code DATA_WIPED = new Code(
             "data-wiped",
             Layer.DATA,
             Severity.WARNING,

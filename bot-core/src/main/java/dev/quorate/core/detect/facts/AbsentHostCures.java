@@ -45,8 +45,8 @@ public final class AbsentHostCures {
             if (unit != null && !unit.stopped() && hasLostWrites(host, seen)) {
                 var words = "Stop etcd on " + host + " before you bring back " + Amounts.list(hosts)
                         + ". The data on " + host
-                        + " is missing or outdated. If etcd keeps running there, it could help elect a leader that"
-                        + " lacks recent writes.";
+                        + " is missing or outdated. If etcd runs or restarts with that data, it could help elect a"
+                        + " leader that lacks recent writes.";
                 cures.add(new Cure.ByHand(words, unit.stopCommand()));
             }
         }
@@ -99,7 +99,7 @@ public final class AbsentHostCures {
                 .<Cure>map(spare -> new Cure.Command(
                         "Replace " + host + " with the spare host " + spare + ".", BotCommand.replace(host, spare)))
                 .toList();
-        var words = (replacement.isEmpty() ? "Remove " : "If you do not want to replace it, remove ") + host
+        var words = (replacement.isEmpty() ? "Remove " : "To do without a replacement, remove ") + host
                 + ". The cluster then has one member fewer.";
         return Stream.concat(replacement.stream(), Stream.of(new Cure.Command(words, BotCommand.remove(host))))
                 .toList();

@@ -11,7 +11,6 @@ import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Words the cures that several causes on a host share, for the way that etcd is installed there.
@@ -64,7 +63,9 @@ public record HostCures(ObservedHost host) {
         return host.unit()
                 .map(unit -> unit.isPod()
                         ? Container.MANIFEST
-                        : unit.configFile().map(HostView.ConfigFile::path).orElseGet(() -> listUnitFiles(unit)))
+                        : unit.configFile()
+                                .map(HostView.ConfigFile::path)
+                                .orElseGet(() -> String.join(" or ", listUnitFiles(unit))))
                 .orElse("etcd's settings");
     }
 
@@ -75,13 +76,14 @@ public record HostCures(ObservedHost host) {
                 .toArray(String[]::new);
     }
 
-    private static String listUnitFiles(UnitFacts unit) {
+    /// Lists the environment files, the drop-ins and the unit file.
+    public static List<String> listUnitFiles(UnitFacts unit) {
         return Stream.of(
                         unit.environmentFiles().stream(),
                         unit.dropIns().stream().map(HostView.DropIn::path),
                         Stream.of(unit.fragmentPath()))
                 .flatMap(files -> files)
-                .collect(Collectors.joining(" or "));
+                .toList();
     }
 
     private Optional<Cure> adviseStartAfterRepair(boolean stoppedByHand) {

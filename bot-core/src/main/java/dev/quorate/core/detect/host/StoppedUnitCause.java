@@ -101,11 +101,13 @@ public final class StoppedUnitCause implements HostCause {
             case StartVerdict.Safe _, StartVerdict.Unknown _ ->
                 finding.meaning(intact).curedBy(start);
             case StartVerdict.Final last ->
-                finding.meaning(intact + " " + last.why() + " " + last.instead())
-                        .curedBy(start);
+                finding.meaning(intact + " " + last.why())
+                        .curedBy(cures.startMember("WARNING: This start makes the upgrade final. " + last.instead()
+                                + "\nIf you have done that, or if you want the upgrade, start etcd on " + host.address()
+                                + " with its existing data."));
             case StartVerdict.Unsafe(var reason, var why, var remedy) ->
                 switch (reason) {
-                    case DATA -> finding.meaning(why + " Keep etcd stopped there.");
+                    case DATA -> finding.meaning(why + " Keep etcd stopped on " + host.address() + ".");
                     case SETTINGS ->
                         finding.meaning(intact + " " + why)
                                 .curedBy(remedy.cures())

@@ -63,7 +63,7 @@ public final class WrongOwnerCause implements HostCause {
                 .shownBy(host.lastStart().findEvidence(DENIED_LINE))
                 .meaning("Only the owner is wrong, which is no reason to replace the member.");
         if (host.isMember() && host.hasWal()) {
-            var words = "Change the owner back to " + user + ", and start etcd.";
+            var words = "Change the owner back to the user " + user + ", and start the member.";
             return finding.curedBy(new Cure.Command(words, BotCommand.fixOwner(at)));
         }
         var chown = "chown -R " + user + ": " + data.path();

@@ -86,10 +86,14 @@ public final class LearnerDetector implements Detector {
         var promote = Guard.objection(new Change.Promote(url), clear, url)
                 .<Cure>map(found -> new Cure.ByHand("It cannot be promoted now. " + found.why()))
                 .orElseGet(() -> new Cure.Command(
-                        "Promote " + at + " to a voting member. The cluster then has " + voters + " healthy voters:",
+                        "Promote " + at + " to a voting member. The cluster then has " + voters
+                                + " healthy voting members:",
                         BotCommand.promote(at)));
         return finding.curedBy(
                 promote,
-                new Cure.Command("If you do not need this learner, remove it instead:", remove, Cure.Turn.INSTEAD));
+                new Cure.Command(
+                        "If you do not need this learner, remove it instead, by its member id:",
+                        remove,
+                        Cure.Turn.INSTEAD));
     }
 }

@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.facts.AbsentHostCures;
-import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -64,10 +63,7 @@ public final class MissingMembersDetector implements Detector {
                 + " missing from the cluster, because an earlier plan ended before it had added all" + " members back.";
         return leftOut.isEmpty()
                 ? List.of()
-                : List.of(FEW_MEMBERS
-                        .inCluster(summary)
-                        .shownBy(Clue.read(seen.at(), clear.quorum().words()))
-                        .curedBy(adviseAdding(leftOut, clear, seen)));
+                : List.of(FEW_MEMBERS.inCluster(summary).curedBy(adviseAdding(leftOut, clear, seen)));
     }
 
     /// No member is added before all others are healthy voters that it can reach, and their findings say how.
@@ -83,7 +79,8 @@ public final class MissingMembersDetector implements Detector {
                 .toList();
         var otherwise = Spares.in(seen).stream()
                 .findFirst()
-                .<Cure>map(spare -> new Cure.Command("Add another host.", BotCommand.add(spare, seen)))
+                .<Cure>map(spare -> new Cure.Command(
+                        "Add the spare host " + spare + " as a new member.", BotCommand.add(spare, seen)))
                 .orElse(new Cure.ByHand(
                         "Prepare other hosts and add them, or remove the former members from `endpoints` in my"
                                 + " configuration."));
@@ -91,7 +88,8 @@ public final class MissingMembersDetector implements Detector {
         if (ready.isEmpty()) {
             return away.isEmpty()
                     ? List.of(otherwise)
-                    : List.of(AbsentHostCures.adviseBringBackOrElse(away, List.of(otherwise), seen));
+                    : List.of(AbsentHostCures.adviseBringBackOrElse(away, List.of(otherwise), seen)
+                            .withPrefix("I get no answer from " + Amounts.list(away) + ". "));
         }
         var words = ready.size() == 1
                 ? "Add " + ready.getFirst() + " to the cluster again:"

@@ -189,7 +189,8 @@ public final class RestartRiskDetector implements Detector {
             return Optional.empty();
         }
         var at = host.address();
-        var summary = "The files of " + unit.name() + " on " + at + " were changed, and systemd has not read them.";
+        var summary =
+                "The files of " + unit.name() + " on " + at + " were changed, and systemd has not been reloaded since.";
         var cure = "On " + at
                 + ", read the change. If it is right, reload systemd, which restarts nothing. Then ask again.";
         return Optional.of(UNIT_NOT_RELOADED

@@ -19,10 +19,13 @@ import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds a quota of the next start that the member's database already fills. etcd starts with it, and at the next
 /// write raises the alarm NOSPACE, which stops writes on all members.
@@ -45,7 +48,7 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
                 .map(database -> new Lack(
                         StartTrial.Kind.SETTING,
                         describeExcess(database.bytes(), quota),
-                        adviseRaise(database.bytes(), quota) + adviseOnOtherMembers(database.bytes(), start)));
+                        adviseRaiseOnAllMembers(database.bytes(), start)));
     }
 
     /// A member that already runs with a full database raises the alarm as soon as any start brings the quorum back.
@@ -97,6 +100,10 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
     }
 
     private String describeExcess(long bytes, MemberQuota quota) {
+        if (quota.source() == MemberQuota.Source.SETTINGS
+                && Amounts.bytes(bytes).equals(Amounts.bytes(quota.bytes()))) {
+            return "the database has filled its quota of " + Amounts.bytes(bytes);
+        }
         var unread = "I cannot read the quota in its settings. ";
         var source = switch (quota.source()) {
             case SETTINGS -> "the quota in its settings is only ";
@@ -107,27 +114,48 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
         return "the database is " + Amounts.bytes(bytes) + ", but " + source + Amounts.bytes(quota.bytes());
     }
 
-    private String adviseRaise(long bytes, MemberQuota quota) {
-        return "On " + host.address() + ", raise quota-backend-bytes to at least " + 2 * bytes + " in "
-                + new HostCures(host).settingsFiles()
-                + (quota.source() == MemberQuota.Source.SETTINGS
-                        ? ""
-                        : ". Write it there as a plain number, and take it out of any wrapper script")
-                + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`.");
-    }
-
     /// All members hold the same database. Naming them at once saves a refusal for each.
-    private String adviseOnOtherMembers(long bytes, StartRequest start) {
+    private String adviseRaiseOnAllMembers(long bytes, StartRequest start) {
         var voters = host.seen().voterHosts();
-        return ObservedHost.all(host.seen())
+        var others = ObservedHost.all(host.seen())
                 .filter(other ->
                         voters.contains(other.address()) && !other.address().equals(host.address()))
                 .flatMap(other ->
                         other.unit().filter(its -> !its.masked()).map(its -> new StartQuotaCheck(other, its)).stream())
                 .filter(other -> other.quotaAtStart(start).source() == MemberQuota.Source.SETTINGS
-                        && other.quotaAtStart(start).bytes() <= bytes)
-                .map(other -> " " + other.adviseRaise(bytes, other.quotaAtStart(start)))
-                .collect(Collectors.joining());
+                        && other.quotaAtStart(start).bytes() <= bytes);
+        var hostsByAdvice = Stream.concat(Stream.of(this), others)
+                .collect(Collectors.groupingBy(
+                        check -> check.adviseRaise(2 * bytes, check.quotaAtStart(start)),
+                        LinkedHashMap::new,
+                        Collectors.mapping(check -> check.host().address(), Collectors.toCollection(TreeSet::new))));
+        return hostsByAdvice.entrySet().stream()
+                .map(entry -> "On " + Amounts.list(entry.getValue()) + ", " + entry.getKey())
+                .collect(Collectors.joining(" "));
+    }
+
+    private String adviseRaise(long wanted, MemberQuota quota) {
+        return "raise quota-backend-bytes to at least " + wanted + describeWhereToSet(wanted, quota)
+                + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`.");
+    }
+
+    /// An observation has the merged settings of a unit, and does not tell which of its files sets a value.
+    private String describeWhereToSet(long wanted, MemberQuota quota) {
+        var inFiles = " in " + new HostCures(host).settingsFiles();
+        if (quota.source() != MemberQuota.Source.SETTINGS) {
+            return inFiles + ". Write it there as a plain number, and take it out of any wrapper script";
+        }
+        if (unit.container().isPresent() || unit.configFile().isPresent()) {
+            return inFiles;
+        }
+        if (unit.setting(MemberQuota.QUOTA_VARIABLE).isEmpty()) {
+            return ". It is not set yet, so run `systemctl edit " + unit.name() + "` and add `Environment="
+                    + MemberQuota.QUOTA_VARIABLE + "=" + wanted + "` below `[Service]`";
+        }
+        var files = HostCures.listUnitFiles(unit);
+        return files.size() == 1
+                ? inFiles
+                : ". To find the file that sets it, run `grep -i quota.backend " + String.join(" ", files) + "`";
     }
 
     private Optional<Database> databaseAtStart(StartRequest start) {

@@ -38,7 +38,7 @@ final class CertificateExpiryTest {
         assertThat(report.text())
                 .containsPattern("^The next certificate of prod-eu that I can read expires in \\d\\d? days")
                 .containsPattern("10.0.1.2  peer port +\\d\\d? days")
-                .containsPattern("bot +authority .* /etc/quorate/ca.pem")
+                .containsPattern("bot +CA .* /etc/quorate/ca.pem")
                 .containsPattern("bot +bot .* /etc/quorate/bot.pem")
                 .contains("I could not read the certificate of the peer port on 10.0.1.3.");
         assertThat(report.findings()).extracting(found -> found.code().id()).containsExactly("certificate-expiring");

@@ -180,6 +180,27 @@ class StartGateTest {
     }
 
     @Test
+    void the_quota_advice_says_where_to_set_it() {
+        var inTwoFiles = withSmallQuota().host(1, host -> host.environmentFiles.add("/etc/default/etcd"));
+        assertThat(refusal(inTwoFiles))
+                .contains("To find the file that sets it, run `grep -i quota.backend /etc/default/etcd /");
+
+        var unset =
+                besideQuorum().host(1, host -> host.database = host.database.map(stored -> stored.withSize(2L << 30)));
+        assertThat(refusal(unset))
+                .contains(
+                        "the database has filled its quota of 2.0 GiB",
+                        "On 10.0.1.1, 10.0.1.2 and 10.0.1.3, raise",
+                        "`Environment=ETCD_QUOTA_BACKEND_BYTES=4294967296`");
+    }
+
+    @Test
+    void a_refusal_says_how_many_writes_a_member_lacks() {
+        assertThat(refusal(withoutQuorum(StartGateTest::restartsWithoutData, stoppedAt(91))))
+                .startsWith("10.0.1.1 lacks about 50 writes that 10.0.1.3 has. 10.0.1.2 has no data.");
+    }
+
+    @Test
     void a_full_member_starts_while_the_alarm_is_raised_anyway() {
         assertThat(verdict(withSmallQuota().alarm(Scene.id(2), Alarm.Kind.NOSPACE)))
                 .isEqualTo(new StartVerdict.Safe());
