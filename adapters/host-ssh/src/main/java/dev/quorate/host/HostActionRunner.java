@@ -53,8 +53,8 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
         var command = observation.map(alone.get()::thenObserve).orElse(alone.get());
         return switch (connection.run(command.withWalDirectory(walDirectory), deadline)) {
             case ScriptOutcome.NotSent(_, var why, var instead) ->
-                withoutObservation(
-                        new CallOutcome.Refused(action.host() + ": " + why + "; nothing was changed. " + instead));
+                withoutObservation(new CallOutcome.Refused(
+                        action.host() + ": " + why + "; this attempt changed nothing. " + instead));
             case ScriptOutcome.Lost(var obstacle, var why) ->
                 withoutObservation(new CallOutcome.Unknown(
                         action.host() + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " before the answer came")));

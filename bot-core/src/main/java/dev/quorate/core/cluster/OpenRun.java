@@ -11,6 +11,7 @@ import java.util.Set;
 /// - `abort`: what `abort` would do, in whole sentences
 /// - `started`: those of the hosts on which it has started etcd, and expects it to run
 /// - `failure`: why it has halted, which may quote a host; empty if it has not
+/// - `rollsBack`: whether it was aborted, and is undoing its steps
 public record OpenRun(
         String plan,
         String title,
@@ -20,7 +21,8 @@ public record OpenRun(
         Set<Address> hosts,
         String abort,
         Set<Address> started,
-        String failure) {
+        String failure,
+        boolean rollsBack) {
 
     public enum State {
         WAITING,
@@ -55,6 +57,19 @@ public record OpenRun(
             String abort,
             Set<Address> started) {
         this(plan, title, state, where, since, hosts, abort, started, "");
+    }
+
+    public OpenRun(
+            String plan,
+            String title,
+            State state,
+            String where,
+            Instant since,
+            Set<Address> hosts,
+            String abort,
+            Set<Address> started,
+            String failure) {
+        this(plan, title, state, where, since, hosts, abort, started, failure, false);
     }
 
     public boolean isUnderWay() {

@@ -21,9 +21,11 @@ import java.util.stream.Stream;
 ///
 /// - `found`: the other findings that the run does not explain, with all their cures
 record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
+    private static final String ABORT_AGAIN = "To skip what I cannot undo, abort once more.";
+
     List<Cure> advise() {
         if (run.state() == OpenRun.State.STUCK) {
-            return List.of(abortCommand("The plan cannot continue. Abort it."));
+            return List.of(abortCommand(run.rollsBack() ? ABORT_AGAIN : "The plan cannot continue. Abort it."));
         }
         var causes = found.stream().filter(Finding::matters).toList();
         return causes.stream()
@@ -60,12 +62,18 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
 
     private List<Cure> adviseStartAgain(Finding cause) {
         return List.of(
-                continueCommand("Continue the plan. It starts etcd on "
+                continueCommand("Continue the " + nameWork() + ". It starts etcd on "
                         + cause.subject().word() + " again."),
-                abortCommand("Or abort the plan."));
+                offerAbort());
     }
 
     private List<Cure> adviseAbortFirst(Finding cause) {
+        if (run.rollsBack()) {
+            return List.of(
+                    abortCommand(cause.subject().word()
+                            + " needs a repair, which I can plan only after the rollback has ended. " + ABORT_AGAIN),
+                    continueCommand("Or, if you have already fixed what blocks the rollback, try the undo again."));
+        }
         return List.of(
                 abortCommand(cause.subject().word() + " needs a repair that plan " + run.plan()
                         + " does not include. I can plan that repair only after you abort this plan."),
@@ -84,7 +92,7 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
             return Optional.empty();
         }
         var yes = appendContinue(AbsentHostCures.adviseBringBack(away, seen));
-        var no = List.of(abortCommand("Abort the plan."));
+        var no = List.of(abortCommand(run.rollsBack() ? ABORT_AGAIN : "Abort the plan."));
         return Optional.of(List.of(new Cure.Choice(AbsentHostCures.askIfReturning(away), yes, no)));
     }
 
@@ -108,20 +116,31 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
     }
 
     private List<Cure> appendContinue(List<Cure> byHand) {
-        return Stream.concat(byHand.stream(), Stream.of(continueCommand("Then let the run continue.")))
+        return Stream.concat(byHand.stream(), Stream.of(continueCommand("Then continue the " + nameWork() + ".")))
                 .toList();
     }
 
     private List<Cure> adviseWithoutCause() {
+        var attempt = run.rollsBack() ? "undo" : "step";
         return switch (run.state()) {
             case HALTED_AGAIN ->
                 List.of(
-                        abortCommand("The step failed again after a retry. Abort the plan."),
-                        continueCommand("Or, if you have fixed the cause in the meantime, try the step again."));
-            case STOPPED -> List.of(continueCommand("Continue the plan."), abortCommand("Or abort the plan."));
+                        abortCommand("The " + attempt + " failed again after a retry. "
+                                + (run.rollsBack() ? ABORT_AGAIN : "Abort the plan.")),
+                        continueCommand(
+                                "Or, if you have fixed the cause in the meantime, try the " + attempt + " again."));
+            case STOPPED -> List.of(continueCommand("Continue the " + nameWork() + "."), offerAbort());
             case HALTED, STUCK, RUNNING, WAITING ->
-                List.of(continueCommand("Try the step again."), abortCommand("Or abort the plan."));
+                List.of(continueCommand("Try the " + attempt + " again."), offerAbort());
         };
+    }
+
+    private String nameWork() {
+        return run.rollsBack() ? "rollback" : "plan";
+    }
+
+    private Cure offerAbort() {
+        return abortCommand(run.rollsBack() ? "Or abort once more." : "Or abort the plan.");
     }
 
     private Cure continueCommand(String words) {

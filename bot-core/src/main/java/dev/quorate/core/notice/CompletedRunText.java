@@ -34,13 +34,14 @@ public final class CompletedRunText {
                 .toList();
         var quorum = verified.isEmpty() || verified.getLast().seen().isSplit()
                 ? ""
-                : describeFinalHealth(verified.getLast());
+                : " " + HealthText.describeAtEnd(verified.getLast(), plan);
         var took = Duration.between(progress.permitted(), now);
-        var again = " This was only the preparation. To get the plan that you asked for, say `ask again "
+        var again = " This plan only cleaned up, so your own command has not run yet. To get a plan for it, say"
+                + " `ask again "
                 + progress.digest().brief() + "`.";
         return Sentences.joinLines(
                 plan.title() + (took.toSeconds() < 1 ? "" : ", in " + Amounts.duration(took)) + "."
-                        + DefragmentResultText.of(plan, entries) + quorum + describeComparison(plan),
+                        + DefragmentResultText.of(plan, entries) + quorum + describeComparison(progress),
                 SetAsideDataText.of(plan, entries)
                         + SetAsideDataText.describeStrandedWrites(plan)
                         + describeCertificates(plan, verified)
@@ -48,17 +49,19 @@ public final class CompletedRunText {
                         + listFollowUps(plan)
                         + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)
-                        + (plan.onlyClears() ? again : ""));
+                        + (plan.onlyClears() ? again : adviseWithoutQuorum(verified)));
     }
 
-    private static String describeFinalHealth(RunEvent.Verified last) {
-        return last.quorum().holds() ? " Now " + last.quorum().words() + "." : " " + HealthText.describeAfterStep(last);
+    private static String adviseWithoutQuorum(List<RunEvent.Verified> verified) {
+        return verified.isEmpty() || verified.getLast().quorum().holds() ? "" : " Ask `diagnose` for the next step.";
     }
 
     /// Returns a sentence with a leading space, if the finished plan has compared the data after its last change.
-    static String describeComparison(Plan plan) {
+    static String describeComparison(RunProgress progress) {
+        var plan = progress.plan();
+        var areAllUp = progress.quorum().healthy() == progress.quorum().voters();
         return IntStream.rangeClosed(1, plan.steps().size()).anyMatch(plan::isLastComparison)
-                ? " All members hold the same data."
+                ? (areAllUp ? " All members" : " The members that are up") + " hold the same data."
                 : "";
     }
 

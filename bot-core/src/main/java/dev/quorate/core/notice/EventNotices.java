@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.notice.Notice.StepState;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Undo;
@@ -48,7 +49,7 @@ public final class EventNotices {
             case RunEvent.Permitted(var by) -> runNotice(now, "running: approved by " + String.join(", ", by) + ".");
             case RunEvent.Intended(var mark) -> stepNotice(now, mark, StepState.STARTED, stepTitle(now, mark));
             case RunEvent.Acted(var mark, var notes) ->
-                notes.isEmpty() ? List.of() : stepNotice(now, mark, StepState.ACTED, String.join("; ", notes));
+                notes.isEmpty() ? List.of() : stepNotice(now, mark, StepState.ACTED, describeAction(now, mark, notes));
             // The card shows this and is edited in place.
             case RunEvent.Advanced _ -> List.of();
             case RunEvent.Deferred(var mark, var why, var pause) ->
@@ -72,7 +73,10 @@ public final class EventNotices {
                         now,
                         mark,
                         StepState.FAILED,
-                        (acted ? "the action succeeded, but its verification failed: " : "failed: ") + why);
+                        (mark.isUndo() ? "Undoing " : "")
+                                + quoteTitle(now, mark)
+                                + (acted ? " was carried out, but its verification failed: " : " failed: ")
+                                + why);
             case RunEvent.Repeated(var mark, var step) ->
                 stepNotice(
                         now,
@@ -90,8 +94,7 @@ public final class EventNotices {
             case RunEvent.Spilled(var last, var slice) -> List.of(new Notice.HostSpill(hostLines(now, last), slice));
             case RunEvent.StopAsked(var person, var account) ->
                 runNotice(now, describeStop(now, Vote.voterLabel(person, account)));
-            case RunEvent.Stopped(var left) ->
-                runNotice(now, "stopped: " + left + "\nSay `resume` to continue, or `abort` to end the run.");
+            case RunEvent.Stopped(var left) -> runNotice(now, "stopped: " + left);
             case RunEvent.Resumed(var person, var account) ->
                 runNotice(
                         now,
@@ -167,23 +170,49 @@ public final class EventNotices {
     private static List<Notice> verifiedNotices(RunProgress now, RunEvent.Verified event) {
         var notices = new ArrayList<>(stepNotice(now, event.mark(), StepState.VERIFIED, describeProof(now, event)));
         if (event.mark().isUndo() || now.plan().step(event.mark().step()).changes()) {
-            notices.add(new Notice.HealthSeen(now.run().value(), areAllVotersHealthy(event), describeHealth(event)));
+            notices.add(new Notice.HealthSeen(
+                    now.run().value(), areAllVotersHealthy(event), describeHealth(event, now.plan())));
         }
         return notices;
     }
 
+    /// etcd's own answer to a change names members by their ids, so it is left to the audit record.
+    private static String describeAction(RunProgress now, Mark mark, List<String> notes) {
+        var step = now.plan().step(mark.step());
+        var actions = mark.isUndo() && step.undo() instanceof Undo.By by ? by.actions() : List.of(step.action());
+        var details = String.join("; ", notes);
+        if (actions.size() != 1) {
+            return details;
+        }
+        var action = actions.getFirst();
+        var isRepeated = action instanceof Action.OnCluster && !(action instanceof Action.SaveSnapshot);
+        return StepResultText.of(action, now.plan().fingerprint())
+                .map(result -> result + (isRepeated ? ". I am verifying the result." : ". For information: " + details))
+                .orElse(details);
+    }
+
     private static String describeProof(RunProgress now, RunEvent.Verified event) {
         var step = now.plan().step(event.mark().step());
-        if (event.mark().isUndo() && step.undo() instanceof Undo.NotNeeded) {
-            return event.proof();
+        var title = quoteTitle(now, event.mark());
+        if (event.mark().isUndo()) {
+            if (step.undo() instanceof Undo.NotNeeded) {
+                return title + " needs no undo.";
+            }
+            return (event.already()
+                            ? "I had nothing to change to undo " + title + ". Current state: "
+                            : "The step was " + title + ". State after the undo: ")
+                    + event.proof();
         }
         if (event.already()) {
-            return "already done: " + event.proof();
+            return "I had nothing to change for " + title + ". Verified: " + event.proof();
         }
-        return StepResultText.of(step, now.plan().fingerprint())
-                .filter(_ -> !event.mark().isUndo())
+        return StepResultText.of(step.action(), now.plan().fingerprint())
                 .map(result -> result + ". Verified: " + event.proof())
                 .orElse(event.proof());
+    }
+
+    private static String quoteTitle(RunProgress now, Mark mark) {
+        return "\"" + now.plan().step(mark.step()).title() + "\"";
     }
 
     private static boolean areAllVotersHealthy(RunEvent.Verified event) {
@@ -191,7 +220,7 @@ public final class EventNotices {
         return quorum.voters() > 0 && quorum.healthy() == quorum.voters();
     }
 
-    private static String describeHealth(RunEvent.Verified event) {
+    private static String describeHealth(RunEvent.Verified event, Plan plan) {
         var down = event.seen().facts().entrySet().stream()
                 .filter(fact ->
                         fact.getKey().startsWith("health/") && fact.getValue().equals("down"))
@@ -203,7 +232,7 @@ public final class EventNotices {
                 .map(id -> DriftText.hostOfMember(event.seen(), id))
                 .toList();
         if (event.quorum().voters() == 0) {
-            return "health: " + HealthText.describeAfterStep(event);
+            return "health: " + HealthText.describeAfterStep(event, plan);
         }
         return "health: " + event.quorum().words()
                 + "."

@@ -7,10 +7,13 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,8 @@ import java.util.stream.IntStream;
 public final class HaltedRunText {
     private static final int MAX_STEPS_NAMED = 3;
     private static final String ALL_UNDONE_TEXT = "All changes were undone.";
+
+    private static final String ABORT_OF_STOPPED_ROLLBACK_TEXT = " Another `abort` also continues the rollback.";
 
     private HaltedRunText() {}
 
@@ -38,8 +43,18 @@ public final class HaltedRunText {
 
     private static String describeChanges(RunProgress progress) {
         return progress.hasChangedAnything()
-                ? describeDoneSteps(progress) + describePointOfNoReturn(progress)
+                ? describeDoneSteps(progress) + describePointOfNoReturn(progress, true)
                 : "Nothing has been changed.";
+    }
+
+    /// Describes a run that was stopped on request, and ends with what its two commands do.
+    public static String describeStop(RunProgress progress) {
+        var resume = describeContinuation(progress, "resume");
+        var abort = progress.mark().isUndo() ? ABORT_OF_STOPPED_ROLLBACK_TEXT : describeFirstAbort(progress);
+        return Sentences.joinLines(
+                of(progress) + warnOfStoppedKubelets(progress),
+                resume.isEmpty() ? "`resume` finishes the run." : resume,
+                abort.isEmpty() ? "`abort` ends the run." : abort);
     }
 
     /// Says where `resume` or `retry` would go on, or nothing if no step is left.
@@ -47,8 +62,8 @@ public final class HaltedRunText {
         var mark = progress.mark();
         return mark.step() < 1 || mark.step() > progress.stepCount()
                 ? ""
-                : "`" + command + "` continues " + (mark.isUndo() ? "the rollback " : "") + "with " + nameStep(progress)
-                        + ".";
+                : "`" + command + "` continues " + (mark.isUndo() ? "the rollback by undoing " : "with ")
+                        + nameStep(progress) + ".";
     }
 
     /// Returns `step 3 (Remove member 10.0.1.2)` for the step at the mark.
@@ -83,11 +98,39 @@ public final class HaltedRunText {
         return progress.left().stream().mapToInt(Integer::intValue).sorted();
     }
 
+    /// Names steps that do the same on several hosts together.
     private static String listStepTitles(RunProgress progress, IntStream steps) {
         var plan = progress.plan();
-        return steps.mapToObj(
-                        number -> "step " + number + " (" + plan.step(number).title() + ")")
-                .collect(Collectors.collectingAndThen(Collectors.toList(), Amounts::list));
+        var alike = steps.boxed()
+                .collect(Collectors.groupingBy(
+                        number -> titleWithoutHost(plan.step(number)), LinkedHashMap::new, Collectors.toList()));
+        return Amounts.list(alike.values().stream()
+                .map(numbers -> nameAlikeSteps(plan, numbers))
+                .toList());
+    }
+
+    private static String titleWithoutHost(Step step) {
+        var onHost = step.effects()
+                .host()
+                .map(host -> " on " + host)
+                .filter(step.title()::endsWith)
+                .orElse("");
+        return step.title().substring(0, step.title().length() - onHost.length());
+    }
+
+    private static String nameAlikeSteps(Plan plan, List<Integer> numbers) {
+        var first = plan.step(numbers.getFirst());
+        if (numbers.size() == 1) {
+            return "step " + numbers.getFirst() + " (" + first.title() + ")";
+        }
+        var hosts = numbers.stream()
+                .flatMap(number -> plan.step(number).effects().host().stream())
+                .map(Address::value)
+                .distinct()
+                .toList();
+        var title = titleWithoutHost(first);
+        return "steps " + Amounts.list(numbers.stream().map(String::valueOf).toList()) + " (" + title
+                + (title.equals(first.title()) ? "" : " on " + Amounts.list(hosts)) + ")";
     }
 
     /// Warns of what a masked kubelet costs while the run stands, with a leading space.
@@ -105,10 +148,15 @@ public final class HaltedRunText {
         if (!progress.mark().isUndo()) {
             return describeFirstAbort(progress);
         }
+        if (progress.state() == RunState.STOPPED) {
+            return ABORT_OF_STOPPED_ROLLBACK_TEXT;
+        }
         return progress.phase() == RunProgress.StepPhase.UNTOUCHED
                 ? " Another `abort` ends the run and leaves everything as it is."
-                : " Another `abort` leaves step " + progress.mark().step()
-                        + " as it is, and continues the rollback without it.";
+                : " Another `abort` skips the undo of step " + progress.mark().step()
+                        + (progress.mark().step() > 1
+                                ? ", and continues with the rest of the rollback."
+                                : ", and ends the run.");
     }
 
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
@@ -123,7 +171,8 @@ public final class HaltedRunText {
         for (var number = progress.mark().isUndo() ? 0 : progress.firstStepToUndo(); number > 0; number--) {
             switch (progress.plan().step(number).undo()) {
                 case Undo.By by -> {
-                    return " `abort` will " + by.words() + "." + describeRollbackExtent(progress, number);
+                    return " `abort` will " + describeUndo(progress, by) + "."
+                            + describeRollbackExtent(progress, number);
                 }
                 case Undo.Impossible _ -> {
                     return " `abort` ends the run here: the completed steps stay in effect, and the others do not run.";
@@ -132,6 +181,20 @@ public final class HaltedRunText {
             }
         }
         return "";
+    }
+
+    /// An undo that only starts etcd has nothing to do where a later step has started it, unless it is down again.
+    private static String describeUndo(RunProgress progress, Undo.By undo) {
+        return undo.actions().stream()
+                .findFirst()
+                .filter(_ -> undo.actions().size() == 1)
+                .flatMap(action -> action.as(Action.UnmaskAndStart.class))
+                .map(Action.UnmaskAndStart::host)
+                .filter(host -> undo.restarts().contains(host)
+                        && progress.startedHosts().containsKey(host))
+                .map(host ->
+                        "check that etcd runs on " + host + ", and start it only if it is down and a start is safe")
+                .orElse(undo.words());
     }
 
     /// Says how far the rollback goes after its first step. It ends at the first step that has no undo.
@@ -181,8 +244,8 @@ public final class HaltedRunText {
             return "All changes to the cluster were made, and stay in effect.";
         }
         if (DefragmentResultText.appliesTo(progress.plan()) && progress.hasChangedAnything()) {
-            return "Compaction and defragmentation are not undone. If etcd is still defragmenting a member, it will"
-                    + " finish that member.";
+            return "The completed steps stay in effect, and the remaining steps will not run."
+                    + noteRunningDefragment(progress);
         }
         var kept = stepsNotUndone(progress);
         var running = hostsLeftRunning(progress);
@@ -201,6 +264,17 @@ public final class HaltedRunText {
         return kept.isEmpty()
                 ? ALL_UNDONE_TEXT
                 : (AbortedRecoveryText.of(progress) + describeNotUndone(progress) + noteOthersUndone(progress)).strip();
+    }
+
+    private static String noteRunningDefragment(RunProgress progress) {
+        return progress.plan()
+                .step(progress.begun())
+                .action()
+                .as(Action.Defragment.class)
+                .filter(_ -> progress.begun() > progress.verified())
+                .map(one -> " etcd may still be defragmenting " + one.endpoint().host()
+                        + ", and will finish that by itself.")
+                .orElse("");
     }
 
     /// Lists the hosts of a joint start, which has no undo. Other plans start only what they have stopped or added.
@@ -238,9 +312,9 @@ public final class HaltedRunText {
         var last = progress.mark().step();
         if (kept.size() <= MAX_STEPS_NAMED || last < 1 || !progress.isRollbackLimit(last)) {
             return " I did not undo " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + "."
-                    + explainRollbackEnd(progress);
+                    + explainRollbackEnd(progress, false);
         }
-        return " I did not undo steps 1 to " + last + "." + explainRollbackEnd(progress)
+        return " I did not undo steps 1 to " + last + "." + explainRollbackEnd(progress, true)
                 + (progress.left().isEmpty()
                         ? ""
                         : " I could not undo " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".");
@@ -272,22 +346,24 @@ public final class HaltedRunText {
     }
 
     /// Leaves out a step that only ends a rollback, as a comparison may. The text about `abort` covers that.
-    private static String describePointOfNoReturn(RunProgress progress) {
+    private static String describePointOfNoReturn(RunProgress progress, boolean withTitle) {
         var plan = progress.plan();
         return progress.passedPointsOfNoReturn().stream()
                 .filter(plan::isIrreversible)
                 .findFirst()
-                .map(number -> " Step " + number + " cannot be undone: " + whyNoUndo(plan.step(number)) + ".")
+                .map(number -> " Step " + number
+                        + (withTitle ? " (" + plan.step(number).title() + ")" : "") + " cannot be undone: "
+                        + whyNoUndo(plan.step(number)) + ".")
                 .orElse("");
     }
 
     /// Says why an abort has left steps in effect.
-    private static String explainRollbackEnd(RunProgress progress) {
-        var irreversible = describePointOfNoReturn(progress);
+    private static String explainRollbackEnd(RunProgress progress, boolean withTitle) {
+        var irreversible = describePointOfNoReturn(progress, withTitle);
         var passed = progress.passedPointsOfNoReturn();
         return irreversible.isEmpty() && !passed.isEmpty()
-                ? " The rollback ends at step " + passed.getFirst() + ", because "
-                        + whyNoUndo(progress.plan().step(passed.getFirst())) + "."
+                ? " A rollback cannot go back past step " + passed.getLast() + ", because "
+                        + whyNoUndo(progress.plan().step(passed.getLast())) + "."
                 : irreversible;
     }
 
@@ -302,7 +378,8 @@ public final class HaltedRunText {
         return switch (progress.state()) {
             case WAITING ->
                 "The plan is still waiting. It " + progress.request().describeNeededVotes(progress.votes()) + ".";
-            case NEEDS_PERSON, STOPPED ->
+            case STOPPED -> "The run is still stopped. " + describeStop(progress);
+            case NEEDS_PERSON ->
                 Sentences.joinLines(
                         "The run is still halted: " + progress.last(),
                         EventNotices.describeChoices(progress.choices()));
@@ -315,7 +392,7 @@ public final class HaltedRunText {
         return switch (phase) {
             case UNTOUCHED -> "had not begun";
             case INTENDED, UNKNOWN -> "had begun, with an unknown outcome";
-            case ACTED, ACTED_IN_VAIN -> "had run, but was not confirmed";
+            case ACTED, ACTED_IN_VAIN -> "had run, but I had not verified it yet";
             case FAILED -> "had failed";
             case GIVEN_UP -> "was skipped";
         };

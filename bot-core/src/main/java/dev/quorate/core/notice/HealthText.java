@@ -5,12 +5,15 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberFact;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 
 /// Describes the health of a run's cluster in one sentence.
 
 public final class HealthText {
+    private static final String NO_QUORUM_TEXT = "The cluster has no quorum now, so reads and writes fail.";
+
     private HealthText() {}
 
     /// Describes what an observation has just shown.
@@ -19,7 +22,7 @@ public final class HealthText {
             case ClusterHealth.Clear clear ->
                 "Now " + describeQuorum(clear.quorum()) + "."
                         + Quorum.noteLearners(clear.learners().size());
-            case ClusterHealth.NoQuorum _ -> "The cluster has no quorum now, so reads and writes fail.";
+            case ClusterHealth.NoQuorum _ -> NO_QUORUM_TEXT;
             case ClusterHealth.Blind _ -> "I cannot determine the health of the cluster now.";
         };
     }
@@ -43,13 +46,29 @@ public final class HealthText {
     }
 
     /// Describes what the verification of a step has just shown.
-    static String describeAfterStep(RunEvent.Verified step) {
+    static String describeAfterStep(RunEvent.Verified step, Plan plan) {
         if (step.quorum().holds()) {
             return describeQuorum(step.quorum()) + ".";
         }
-        return hasNoQuorum(step.seen())
-                ? "The cluster has no quorum at this point."
-                : "I cannot confirm a quorum at this point.";
+        var isExpected = !step.mark().isUndo()
+                && !plan.membersAfter(step.mark().step()).quorum().holds();
+        if (!hasNoQuorum(step.seen())) {
+            return "I cannot confirm a quorum at this point.";
+        }
+        return isExpected ? "The cluster has no quorum, which is expected at this step of the plan." : NO_QUORUM_TEXT;
+    }
+
+    /// Describes what the last step of a completed plan has shown.
+    static String describeAtEnd(RunEvent.Verified last, Plan plan) {
+        if (last.quorum().holds()) {
+            return "Now " + last.quorum().words() + ".";
+        }
+        if (!hasNoQuorum(last.seen())) {
+            return "I cannot confirm that the cluster has a quorum.";
+        }
+        return plan.start().quorum().holds()
+                ? NO_QUORUM_TEXT
+                : "As before this plan, the cluster has no quorum, so reads and writes still fail.";
     }
 
     private static long countLearners(Fingerprint seen) {

@@ -50,7 +50,7 @@ public record RunSummary(RunProgress run) {
 
     private String describeResult() {
         var result = run.state() == RunState.DONE && !DefragmentResultText.appliesTo(run.plan())
-                ? run.quorum().words() + "." + CompletedRunText.describeComparison(run.plan())
+                ? run.quorum().words() + "." + CompletedRunText.describeComparison(run)
                 : splitLastStatus().getFirst();
         return (result.isEmpty() ? run.stateLabel() : result) + describeSnapshots();
     }

@@ -2,7 +2,6 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Step;
 import java.util.Optional;
 
 /// Says in the past tense what the action of a step has done.
@@ -12,8 +11,8 @@ final class StepResultText {
     /// Returns a sentence without its full stop; empty for a step that only reads.
     ///
     /// - `members`: an observation that lists the members that the step names
-    static Optional<String> of(Step step, Fingerprint members) {
-        return switch (step.action()) {
+    static Optional<String> of(Action action, Fingerprint members) {
+        return switch (action) {
             case Action.Look _ -> Optional.empty();
             case Action.OnCluster call -> Optional.of(describeCall(call, members));
             case Action.OnHost work -> Optional.of(describeWork(work) + " on " + work.host());

@@ -141,7 +141,7 @@ final class StoppedHostsText {
                         + unmask
                         + (hostsWithData.contains(at) ? " and `" + moveAsideCommand(host) + "`" : "")
                         + ". That starts nothing and deletes nothing. Then ask " + BotCommand.add(name, at) + ".")
-                .orElse(held + ".");
+                .orElse(held + ". etcd cannot start on that host. Ask `diagnose` for the next step.");
     }
 
     /// Says what a kubelet that stays stopped costs. Where etcd is no member, kubelet can run without it.

@@ -81,7 +81,7 @@ public final class ThreadNoticeFilter {
         }
         var text = describeVerifiedStep(event, now)
                 + (isIrreversible ? " This step cannot be undone. " : " ")
-                + HealthText.describeAfterStep(event);
+                + HealthText.describeAfterStep(event, now.plan());
         return List.of(new Notice.StepChanged(now.run(), now.digest().brief(), mark, Notice.StepState.VERIFIED, text));
     }
 
@@ -95,7 +95,7 @@ public final class ThreadNoticeFilter {
         if (event.already()) {
             return "Step " + position + " had nothing to change: " + proof;
         }
-        return StepResultText.of(step, now.plan().fingerprint())
+        return StepResultText.of(step.action(), now.plan().fingerprint())
                 .map(result -> result + " (step " + position + ").")
                 .orElse("The check in step " + position + " passed: " + proof);
     }

@@ -227,7 +227,8 @@ public sealed interface ClusterCheck extends Check {
                 var learner = health.withPeerUrl(peerUrl).flatMap(member -> seen.answeringAs(member.id()));
                 var leader = seen.answeringAs(health.leader());
                 if (learner.isEmpty() || leader.isEmpty()) {
-                    return Verdict.not("the learner or the leader does not answer");
+                    return Verdict.not((learner.isEmpty() ? "the learner on " + peerUrl.host() : "the leader")
+                            + " does not answer");
                 }
                 var applied = learner.get().status().appliedIndex();
                 var behind = Math.max(0, leader.get().status().appliedIndex() - applied);

@@ -113,8 +113,7 @@ public sealed interface HostCheck extends Check {
                     seen,
                     host,
                     data -> data.entries().stream().noneMatch(name -> name.endsWith("." + suffix))
-                            ? Verdict.holds(
-                                    "no data that this run moved aside is left in " + dataDirectory + " on " + host)
+                            ? Verdict.holds("no old data is left to move back into " + dataDirectory + " on " + host)
                             : Verdict.not(dataDirectory + " still contains " + String.join(", ", data.entries())));
         }
     }

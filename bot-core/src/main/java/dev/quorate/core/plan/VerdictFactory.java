@@ -19,8 +19,10 @@ final class VerdictFactory {
     static Verdict checkWithQuorum(ClusterState seen, Function<ClusterHealth.Clear, Verdict> question) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> question.apply(clear);
+            // The diagnosis of a halted run explains several members better than a list of their answers.
             case ClusterHealth.NoQuorum(var findings) ->
-                Verdict.not("the cluster has no quorum (" + String.join("; ", findings) + ")");
+                Verdict.not(
+                        "the cluster has no quorum" + (findings.size() == 1 ? " (" + findings.getFirst() + ")" : ""));
             case ClusterHealth.Blind(var reasons) -> Verdict.not(String.join(" ", reasons));
         };
     }

@@ -45,13 +45,13 @@ public final class OpenRuns {
                 run.digest().brief(),
                 plan.title(),
                 state,
-                "step " + run.mark().step() + " of " + run.stepCount()
-                        + (run.mark().isUndo() ? " during its rollback" : ""),
+                "step " + run.mark().step() + " of " + run.stepCount(),
                 run.updated(),
                 hosts,
                 run.choices().isEmpty() ? "" : HaltedRunText.describeAbort(run).strip(),
                 Set.copyOf(run.startedHosts().keySet()),
-                failure);
+                failure,
+                run.mark().isUndo());
     }
 
     /// A halt has its cause in its first line.

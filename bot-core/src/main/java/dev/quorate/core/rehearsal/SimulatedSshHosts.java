@@ -54,7 +54,7 @@ final class SimulatedSshHosts {
         return findReachable(action.host())
                 .map(host -> delivery.apply(() -> applyAction(host, action)))
                 .orElseGet(() -> new CallOutcome.Refused(
-                        action.host() + ": " + NO_ROUTE + "; nothing was changed. " + NO_ROUTE_ADVICE));
+                        action.host() + ": " + NO_ROUTE + "; this attempt changed nothing. " + NO_ROUTE_ADVICE));
     }
 
     private CallOutcome applyAction(SimulatedHost host, Action.OnHost action) {

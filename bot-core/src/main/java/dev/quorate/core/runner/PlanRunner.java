@@ -117,12 +117,7 @@ final class PlanRunner {
                 isRetry ? stepRunner.verifyAfterRetry(mark) : stepRunner.verify(mark);
             case NextRunAction.ResolveUnknown(var mark) -> stepRunner.resolveUnknown(mark);
             case NextRunAction.Stop _ -> {
-                var state = HaltedRunText.of(progress) + HaltedRunText.warnOfStoppedKubelets(progress);
-                var text = Sentences.joinLines(
-                        state,
-                        HaltedRunText.describeContinuation(progress, "resume")
-                                + HaltedRunText.describeFirstAbort(progress));
-                recorder.append(run, new RunEvent.Stopped(text));
+                recorder.append(run, new RunEvent.Stopped(HaltedRunText.describeStop(progress)));
                 yield false;
             }
             case NextRunAction.AskPerson(var mark) when isPlanReasonGone(progress, mark) -> haltHandler.abortRun();

@@ -116,7 +116,7 @@ class EventNoticesTest {
                         "ok  step 2 of 7: Stopped and masked etcd2.service on 10.0.1.2. Verified: proven",
                         "health: 2 of 3 members up, can lose 0. 10.0.1.2 is down. The leader is 10.0.1.1.",
                         "bob asked to stop: I will stop after the current step.",
-                        "stopped: Nothing has been changed.\nSay `resume` to continue, or `abort` to end the run.");
+                        "stopped: Nothing has been changed.");
     }
 
     /// A snapshot may take long, and nothing is half done without it.
@@ -136,11 +136,32 @@ class EventNoticesTest {
     void what_a_stop_leaves_names_the_steps_done_and_the_point_passed() {
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1"))).isEqualTo("Nothing has been changed.");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 did:3")))
-                .isEqualTo(
-                        "I have completed 3 of 7 steps. Step 3 cannot be undone: a removed member can only rejoin as a"
-                                + " new one. Health at my last check: 2 of 3 members up, can lose 0.");
+                .isEqualTo("I have completed 3 of 7 steps. Step 3 (Remove member " + Scene.id(2)
+                        + ") cannot be undone: a removed member can only rejoin as a"
+                        + " new one. Health at my last check: 2 of 3 members up, can lose 0.");
         assertThat(HaltedRunText.describeContinuation(SampleRuns.progress("permitted did:1 did:2 did:3"), "resume"))
                 .isEqualTo("`resume` continues with step 4 (Set the data aside).");
+    }
+
+    @Test
+    void a_stop_says_once_what_each_command_does() {
+        assertThat(HaltedRunText.describeStop(SampleRuns.progress("permitted did:1")))
+                .isEqualTo("""
+                    Nothing has been changed.
+                    `resume` continues with step 2 (Stop and mask etcd2.service).
+                    `abort` ends the run.\
+                    """);
+        var back = SampleRuns.progress("permitted did:1 did:2 stop stopped abort stop stopped");
+        assertThat(List.of(HaltedRunText.describeStop(back), HaltedRunText.describeAbort(back)))
+                .allMatch(text -> text.endsWith("Another `abort` also continues the rollback."));
+    }
+
+    @Test
+    void the_result_of_an_undo_is_told_apart_from_its_step() {
+        var entries = SampleRuns.entries("permitted did:1 did:2 stop stopped abort did:-2");
+        assertThat(told(entries, entries.size()).getFirst().text())
+                .isEqualTo("ok  undo of step 2 of 7: The step was \"Stop and mask etcd2.service\"."
+                        + " State after the undo: proven");
     }
 
     /// An abort may have a cost, so the bot reports that before somebody orders one.
@@ -163,7 +184,7 @@ class EventNoticesTest {
         assertThat(HaltedRunText.of(SampleRuns.progress(back)))
                 .startsWith("The rollback is not finished: 4 of 7 steps are still in effect.");
         assertThat(HaltedRunText.describeContinuation(SampleRuns.progress(back), "retry"))
-                .isEqualTo("`retry` continues the rollback with step 4 (Set the data aside).");
+                .isEqualTo("`retry` continues the rollback by undoing step 4 (Set the data aside).");
         assertThat(EventNotices.statusLine(SampleRuns.progress(back))).contains(", undo of step 4 of 7: refused");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
                 .isEqualTo("All steps are undone. Health at my last check: 2 of 3 members up, can lose 0.");

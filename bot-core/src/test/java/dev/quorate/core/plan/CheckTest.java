@@ -560,7 +560,7 @@ class CheckTest {
                         "still contains proxy"),
                 row("another directory", noData, host(host -> host.dataPath = "/data"), "never", "directory is /data"),
                 row("data unknown", noData, host(host -> host.dataKnown = false), "not", "10.0.1.2"),
-                row("nothing aside", aside, host(host -> {}), "holds", "no data that this run moved aside"),
+                row("nothing aside", aside, host(host -> {}), "holds", "no old data is left to move back"),
                 row(
                         "something aside",
                         aside,

@@ -165,6 +165,19 @@ class SpaceRunsTest {
         bot.awaits(RunState.DONE);
     }
 
+    @Test
+    void an_abort_between_two_members_does_not_say_that_one_is_still_blocked() throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.interceptor.before("Defragment", () -> bot.stops("bob"));
+        bot.runs("defragment cluster");
+        bot.awaits(RunState.STOPPED);
+        bot.says("bob", "abort");
+
+        assertThat(bot.awaits(RunState.FAILED).text())
+                .contains("The completed steps stay in effect")
+                .doesNotContain("still be defragmenting");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"defragment cluster", "defragment member 10.0.1.3", "free space"})
     void after_an_abort_no_new_plan_is_made_while_the_member_is_still_blocked(String ask) throws InterruptedException {
@@ -174,7 +187,7 @@ class SpaceRunsTest {
         bot.awaits(RunState.NEEDS_PERSON);
         bot.says("bob", "abort");
 
-        assertThat(bot.awaits(RunState.FAILED).text()).contains("it will finish that member");
+        assertThat(bot.awaits(RunState.FAILED).text()).contains("etcd may still be defragmenting 10.0.1.2");
         assertThat(bot.refusal("alice", ask)).contains("10.0.1.2 is being defragmented");
     }
 

@@ -91,8 +91,7 @@ class GrowTroubleTest {
             bot.says("bob", "abort");
             var text = bot.outcomeAfter(told).text();
             while (text.startsWith("needs a person: ") && left++ < 6) {
-                assertThat(text)
-                        .contains("I could not undo step ", " as it is, and continues the rollback without it.");
+                assertThat(text).contains("I could not undo step ", "Another `abort` skips the undo of step ");
                 told = bot.told();
                 bot.says("bob", "abort");
                 text = bot.outcomeAfter(told).text();

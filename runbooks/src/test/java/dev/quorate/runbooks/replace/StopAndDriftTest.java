@@ -27,8 +27,10 @@ class StopAndDriftTest {
             assertThat(bot.awaits(AT_REST).text())
                     .startsWith("stopped: I have completed 3 of")
                     .contains(
-                            "Step 3 cannot be undone: a removed member can only rejoin as a new member.",
-                            "Say `resume` to continue, or `abort` to end the run.");
+                            "Step 3 (Remove member 10.0.1.2) cannot be undone: a removed member can only rejoin as a"
+                                    + " new member.",
+                            "\n`resume` continues with step ",
+                            "\n`abort` ");
             assertThat(acts(bot)).isEqualTo("Fence RemoveMember");
             bot.says("bob", "resume");
             bot.awaits(RunState.DONE);

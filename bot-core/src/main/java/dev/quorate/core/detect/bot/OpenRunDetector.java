@@ -72,29 +72,29 @@ public final class OpenRunDetector implements Detector {
 
     private static Optional<Finding> toFinding(OpenRun run) {
         var plan = "My plan " + run.plan() + ", \"" + run.title() + "\",";
+        var subject = run.rollsBack() ? plan + " was aborted, and its rollback" : plan;
         return switch (run.state()) {
             case WAITING -> Optional.empty();
             case RUNNING ->
                 Optional.of(RUN_UNDER_WAY
-                        .at(new Subject.Bot(), plan + " is running and has reached " + run.where() + ".")
+                        .at(new Subject.Bot(), subject + " is running and has reached " + run.where() + ".")
                         .as(run.hosts().isEmpty() ? Severity.NOTE : Severity.WARNING));
-            case STOPPED -> Optional.of(haltedFinding(run, plan + " was stopped"));
-            case HALTED, HALTED_AGAIN, STUCK -> Optional.of(haltedFinding(run, plan + " has halted"));
+            case STOPPED -> Optional.of(haltedFinding(run, subject + " was stopped"));
+            case HALTED, HALTED_AGAIN, STUCK -> Optional.of(haltedFinding(run, subject + " has halted"));
         };
     }
 
     /// Its cures depend on the other findings, so `HaltedRunCures` adds them.
     private static Finding haltedFinding(OpenRun run, String what) {
         var hosts = run.hosts().stream().map(Address::value).sorted().toList();
+        var changes = (run.rollsBack() ? "Before the abort, the plan made" : "So far, the plan has made")
+                + " changes on " + Amounts.list(hosts) + ".";
+        var end = run.rollsBack() ? "the rollback has ended" : "this one is finished or aborted";
         return RUN_HALTED
                 .at(new Subject.Bot(), what + " at " + run.where() + ".")
                 .as(hosts.isEmpty() ? Severity.WARNING : Severity.CRITICAL)
                 .shownBy(run.failure().isEmpty() ? List.of() : List.of(new Clue(run.since(), run.failure(), true)))
-                .shownBy(Clue.read(
-                        run.since(),
-                        hosts.isEmpty()
-                                ? "The plan has not changed any host."
-                                : "So far, the plan has made changes on " + Amounts.list(hosts) + "."))
-                .meaning(("No other plan can run until this one is finished or aborted. " + run.abort()).strip());
+                .shownBy(hosts.isEmpty() ? List.of() : List.of(Clue.read(run.since(), changes)))
+                .meaning(("No other plan can run until " + end + ". " + run.abort()).strip());
     }
 }
