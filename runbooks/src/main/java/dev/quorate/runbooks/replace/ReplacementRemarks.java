@@ -45,7 +45,7 @@ final class ReplacementRemarks {
     private static Remarks describeDivergentData(PlanContext now, Member divergent) {
         var remarks = new Remarks.Builder();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
-            remarks.add("The members hold different data: " + different.words() + ".");
+            remarks.add("The members hold different data: " + different.describeDetails() + ".");
             if (different
                     .furthest()
                     .filter(most -> most.members().contains(divergent))
