@@ -30,7 +30,7 @@ fault close-peer-port peer-port-blocked before=shorten_logs after=fall_behind
 fault remove-member data-of-removed-member advice='add member node2 at 10.0.1.2'
 
 on_lab 1 --flavor kubeadm --tls
-fault break-manifest manifest-broken host=1
+fault break-manifest 'majority-unreachable manifest-broken' host=1
 fault break-kubelet kubelet-down host=1
 fault damage-database 'majority-lost database-damaged' host=1 before=save_snapshot advice='restore cluster from latest'
 

@@ -212,7 +212,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         if (away.isEmpty()) {
             return finding.curedBy(cures);
         }
-        return finding.curedBy(new Cure.Choice(AbsentHostCures.askIfReturning(away), adviseBringBack(away), cures));
+        var question = away.stream().anyMatch(host -> AbsentHostCures.isUnreachable(host, seen))
+                ? AbsentHostCures.askIfReturning(away)
+                : "Can etcd on " + Amounts.list(away) + " be brought back online?";
+        return finding.curedBy(new Cure.Choice(question, adviseBringBack(away), cures));
     }
 
     private List<Cure> adviseBringBack(List<Address> away) {

@@ -11,7 +11,9 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
@@ -51,6 +53,23 @@ final class DataCausesTest {
         var finding = BrokenHost.failingWith(line).finding(code);
         assertThat(finding.evidence()).isNotEmpty();
         assertThat(commands(finding)).containsExactly("replace member 10.0.1.2");
+    }
+
+    /// etcd 3.4 creates an empty database before it panics over the missing one.
+    @Test
+    void an_empty_database_beside_the_old_log_is_a_missing_database() {
+        var host = BrokenHost.failingWith("panic: failed to find database snapshot file")
+                .where(one -> one.holds(1, 0, Shared.UNKNOWN));
+        assertThat(commands(host.finding("database-missing"))).containsExactly("replace member 10.0.1.2");
+    }
+
+    @Test
+    void the_empty_data_of_another_cluster_is_named_as_foreign() {
+        var host = BrokenHost.ofThree().where(one -> {
+            one.end = Optional.of(new LogEnd(1, 2, 2, 1, false));
+            one.wal = Optional.of(new HostView.WalIdentity(new MemberId(7), new ClusterId(0xabc)));
+        });
+        assertThat(commands(host.finding("cluster-id-mismatch"))).endsWith("replace member 10.0.1.2");
     }
 
     @Test

@@ -24,6 +24,7 @@ import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.host.ClockSkewDetector;
 import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import java.time.Duration;
 import java.util.List;
@@ -266,6 +267,18 @@ final class HostCausesTest {
                         List.of(),
                         List.of()));
         assertThat(host.finding("manifest-broken").summary()).endsWith("its manifest is not valid.");
+    }
+
+    @Test
+    void a_host_that_answers_is_not_asked_to_come_back_but_its_etcd_is() {
+        var host = new BrokenHost(Scene.of(1), 1)
+                .where(one -> one.loadState = "not-found")
+                .where(one -> one.owner = Optional.of(new HostView.Nobody("no unit")));
+        assertThat(Findings.detect(host.seen()).getFirst().cures())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Cure.Choice.class,
+                        choice -> assertThat(choice.words()).isEqualTo("Can etcd on 10.0.1.1 be brought back online?"));
     }
 
     @ParameterizedTest

@@ -63,6 +63,12 @@ public final class ForeignDataCause implements HostCause {
                 : detectWithoutQuorum(host).or(() -> detectForkedRaftLog(host));
     }
 
+    static boolean hasDataOfAnotherCluster(ObservedHost host) {
+        return detectWithQuorum(host)
+                .filter(found -> found.code().equals(CLUSTER_ID_MISMATCH))
+                .isPresent();
+    }
+
     /// Either history may be the one to keep. `QuorumLoss` compares them.
     private static Optional<Finding> detectForkedRaftLog(ObservedHost host) {
         var summary = "etcd is down on " + host.address()

@@ -123,11 +123,16 @@ public final class WipedDataCause implements HostCause {
         return host.findDataDefect()
                 .filter(_ -> host.compareDataToQuorum().filter(Copies::isUnique).isEmpty())
                 .flatMap(defect -> switch (defect) {
-                    case EMPTY -> Optional.of(DATA_WIPED.on(at, empty));
+                    case EMPTY -> Optional.of(DATA_WIPED.on(at, empty)).filter(_ -> !hasMoreExactCause(host));
                     case COPIED -> Optional.of(DATA_ROLLED_BACK.on(at, copied));
                     case REMOVED -> Optional.empty();
                 })
                 .map(finding ->
                         finding.shownBy(data).shownBy(host.lastStart().findEvidence(ForeignDataCause.REMOVED_LINE)));
+    }
+
+    /// A new database beside the old log has no keys either, and neither has the data of a cluster that never served.
+    private static boolean hasMoreExactCause(ObservedHost host) {
+        return DamagedDataCause.isDamaged(host) || ForeignDataCause.hasDataOfAnotherCluster(host);
     }
 }
