@@ -104,7 +104,7 @@ class DataRiskRemarksTest {
         assertThat(risksOf(new RecoverCluster(), line + " lost 10.0.1.3", withThirdHostAway(survivorAt(100))))
                 .singleElement()
                 .asString()
-                .contains("10.0.1.3 is only cut off by the network", "Never start etcd there");
+                .contains("10.0.1.3 is only cut off by the network", "Never start etcd on a lost host");
     }
 
     @Test

@@ -69,7 +69,7 @@ final class SlowSudoTest {
         assertThat(setAside(SHORT))
                 .isInstanceOfSatisfying(
                         CallOutcome.Refused.class,
-                        refused -> assertThat(refused.why()).contains("nothing was changed"));
+                        refused -> assertThat(refused.why()).contains("this attempt changed nothing"));
         Await.latch("sudo is asked", asked);
         letThrough();
         nothingHappened();

@@ -304,7 +304,7 @@ final class SshHostsTest {
         assertThat(fence())
                 .isInstanceOfSatisfying(
                         CallOutcome.Refused.class,
-                        refused -> assertThat(refused.why()).contains("nothing was changed"));
+                        refused -> assertThat(refused.why()).contains("this attempt changed nothing"));
     }
 
     @Test

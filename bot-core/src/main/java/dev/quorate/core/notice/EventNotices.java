@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.notice.Notice.StepState;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Undo;
@@ -185,7 +184,8 @@ public final class EventNotices {
             return details;
         }
         var action = actions.getFirst();
-        var isRepeated = action instanceof Action.OnCluster && !(action instanceof Action.SaveSnapshot);
+        // What etcd answers to a call only repeats the action. A host or a download has more to tell.
+        var isRepeated = action.effects().host().isEmpty() && action.effects().pace() != Effects.Pace.DOWNLOADS_DATA;
         return StepResultText.of(action, now.plan().fingerprint())
                 .map(result -> result + (isRepeated ? ". I am verifying the result." : ". For information: " + details))
                 .orElse(details);
