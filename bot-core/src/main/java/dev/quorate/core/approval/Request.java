@@ -35,9 +35,17 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
 
     /// What is still missing after these votes: `needs 1 more approval from etcd-oncall (not alice)`.
     public String describeNeededVotes(List<Vote> votes) {
+        return "needs " + describeMissingVotes(votes) + " from " + approverGroups() + " (not " + asker() + ")";
+    }
+
+    /// `1 approval`, or `1 more approval`.
+    public String describeMissingVotes(List<Vote> votes) {
         var given = Vote.approvals(votes).stream().map(Vote::person).distinct().count();
-        var missing = Amounts.count(Math.max(1, rule.approvals() - given), given > 0 ? "more approval" : "approval");
-        return "needs " + missing + " from " + String.join(" or ", new TreeSet<>(rule.from())) + " (not " + asker()
-                + ")";
+        return Amounts.count(Math.max(1, rule.approvals() - given), given > 0 ? "more approval" : "approval");
+    }
+
+    /// `etcd-oncall or platform-leads`.
+    public String approverGroups() {
+        return String.join(" or ", new TreeSet<>(rule.from()));
     }
 }

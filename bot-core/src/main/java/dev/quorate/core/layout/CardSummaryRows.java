@@ -1,7 +1,6 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
@@ -39,7 +38,7 @@ record CardSummaryRows(Card card) {
     /// Returns the line below the title: what the plan waits for, or how far it is.
     Line statusLine() {
         if (card.state() == RunState.WAITING) {
-            return Line.of("Needs " + describeMissingVotes() + ", until ")
+            return Line.of("Needs " + card.request().describeMissingVotes(card.votes()) + ", until ")
                     .andTime(card.request().expires());
         }
         var steps = plan().steps().size();
@@ -66,22 +65,6 @@ record CardSummaryRows(Card card) {
                     case VOID -> "The plan is no longer valid. Nothing was changed.";
                     case WAITING, RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DENIED -> "Nothing was changed.";
                 });
-    }
-
-    /// `1 approval`, or `1 more approval`.
-    String describeMissingVotes() {
-        var given = Vote.approvals(card.votes()).stream()
-                .map(Vote::person)
-                .distinct()
-                .count();
-        var missing = Math.max(1, card.request().rule().approvals() - given);
-        return Amounts.count(missing, given > 0 ? "more approval" : "approval");
-    }
-
-    /// `etcd-oncall or platform-leads`.
-    String approverGroups() {
-        return String.join(
-                " or ", card.request().rule().from().stream().sorted().toList());
     }
 
     /// Returns what can be lost and the members now and after, as a form repeats them before a vote.
@@ -213,7 +196,7 @@ record CardSummaryRows(Card card) {
         if (card.state() == RunState.WAITING) {
             return Optional.of(new CardRow(
                     WHO_LABEL,
-                    Line.of("Anybody in " + approverGroups() + " may approve, except " + request.asker() + "."
+                    Line.of("Anybody in " + request.approverGroups() + " may approve, except " + request.asker() + "."
                             + (CardButtons.needsReason(card) ? " The approver must give a reason." : "")
                             + (request.rule().typeClusterName()
                                     ? " The approver must type the cluster's name."
@@ -225,8 +208,8 @@ record CardSummaryRows(Card card) {
         }
         var goesOn = card.state() == RunState.RUNNING || card.state() == RunState.PAUSED;
         var power = goesOn ? " can stop the run." : " can continue or abort the run.";
-        return Optional.of(
-                new CardRow(WHO_LABEL, Line.of(request.asker() + " and anybody in " + approverGroups() + power)));
+        return Optional.of(new CardRow(
+                WHO_LABEL, Line.of(request.asker() + " and anybody in " + request.approverGroups() + power)));
     }
 
     /// From here on an abort does not bring back what the plan gives up.
