@@ -42,8 +42,7 @@ class SecondGenerationTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text())
-                    .contains("I did not undo steps 1 to 18", "check the cluster with `health`");
+            assertThat(bot.outcomeAfter(told).text()).contains("Steps 1 to 18 are still in effect", "ask `diagnose`");
             bot.cluster.repairEtcd(2);
             assertThat(bot.answer("bob", "health")).contains("2 of 2 members");
         }

@@ -221,8 +221,12 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         var startsLast = !isRejoin() && isMajority(others.size());
         return isOlder && !startsLast
                 ? refuseStart(
-                        "All other started members created their data directories after the last write on " + own.host()
-                                + ". They may have started empty, and could overwrite the data on " + own.host() + ".",
+                        "The data on "
+                                + Amounts.list(others.stream()
+                                        .map(other -> other.host().value())
+                                        .toList()) + " was created after the last write on " + own.host()
+                                + ". etcd may have started empty there, and could overwrite the data on " + own.host()
+                                + ".",
                         Remedy.diagnose().withCaution("Keep etcd stopped on " + own.host() + ", and delete nothing."))
                 : Optional.empty();
     }

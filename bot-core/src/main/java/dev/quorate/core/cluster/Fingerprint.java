@@ -109,6 +109,11 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return data.contains(" of ");
     }
 
+    /// Whether etcd's unit on this host was seen, and was masked or not running.
+    public boolean isDownOn(Address host) {
+        return !facts.getOrDefault("run/" + host, "up").equals("up");
+    }
+
     public boolean isRaised(Alarm.Kind kind) {
         return facts.keySet().stream().anyMatch(key -> key.startsWith("alarm/") && key.endsWith("/" + kind));
     }

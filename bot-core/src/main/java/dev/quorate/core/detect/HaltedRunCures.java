@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 ///
 /// - `found`: the other findings that the run does not explain, with all their cures
 record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
-    private static final String ABORT_AGAIN = "To skip what I cannot undo, abort once more.";
+    private static final String ABORT_AGAIN = "Abort again to skip the undo that fails.";
 
     List<Cure> advise() {
         if (run.state() == OpenRun.State.STUCK) {
@@ -70,13 +70,13 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
     private List<Cure> adviseAbortFirst(Finding cause) {
         if (run.rollsBack()) {
             return List.of(
-                    abortCommand(cause.subject().word()
-                            + " needs a repair, which I can plan only after the rollback has ended. " + ABORT_AGAIN),
+                    abortCommand(cause.summary() + " I can plan a repair for that only after the rollback has ended. "
+                            + ABORT_AGAIN),
                     continueCommand("Or, if you have already fixed what blocks the rollback, try the undo again."));
         }
         return List.of(
-                abortCommand(cause.subject().word() + " needs a repair that plan " + run.plan()
-                        + " does not include. I can plan that repair only after you abort this plan."),
+                abortCommand(cause.summary() + " Plan " + run.plan()
+                        + " does not repair that. Abort the plan, so that I can propose one that does."),
                 continueCommand("Or, if you have already repaired "
                         + cause.subject().word() + " yourself, continue the plan instead."));
     }

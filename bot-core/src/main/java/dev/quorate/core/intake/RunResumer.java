@@ -64,7 +64,7 @@ public record RunResumer(
             queue.findAbandonedRun()
                     .ifPresent(found -> permitOrCloseRun(found)
                             .ifPresent(permit ->
-                                    queue.execute(permit, found.run(), recoveredEvent(found, WRITE_FAILED_TEXT))));
+                                    queue.execute(permit, found.run(), continuedEvent(found, WRITE_FAILED_TEXT))));
         }
     }
 
@@ -85,7 +85,7 @@ public record RunResumer(
         }
         if (queue.isPresent() && resumable) {
             return permitOrCloseRun(found).map(permit -> {
-                recorder.append(found.run(), recoveredEvent(found, AFTER_RESTART_TEXT));
+                recorder.append(found.run(), continuedEvent(found, AFTER_RESTART_TEXT));
                 return () -> queue.get().execute(permit, found.run());
             });
         }
@@ -105,6 +105,11 @@ public record RunResumer(
 
     private static RunEvent recoveredEvent(RunProgress found, String why) {
         return new RunEvent.Recovered(why + HaltedRunText.describeOpenRun(found));
+    }
+
+    private static RunEvent continuedEvent(RunProgress found, String why) {
+        return new RunEvent.Recovered(why + HaltedRunText.describeOpenRun(found)
+                + "\nI am checking the cluster, and will continue the run if that is safe.");
     }
 
     /// Closes a run that its votes do not permit. Nobody could act on it, so it must not hold the cluster.

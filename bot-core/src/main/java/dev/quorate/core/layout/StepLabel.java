@@ -70,9 +70,6 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case Action.Defragment one ->
                 withoutHost("Defragment " + hostOfMember(plan, one.member()), StepRole.DEFRAGMENT);
             case Action.Fence on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
-            case Action.StopMember on
-            when step.before() instanceof RestartCheck.ComesBack ->
-                onHost(on, "Stop " + programName(on.unit()) + " if it can start again", StepRole.STOP);
             case Action.StopMember on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
             case Action.Disable on -> onHost(on, "Disable at boot", StepRole.STOP);
             case Action.SetAside on -> onHost(on, "Move its data aside", StepRole.STOP);

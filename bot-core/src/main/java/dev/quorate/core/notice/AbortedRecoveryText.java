@@ -1,8 +1,10 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.run.RunProgress;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Says what an aborted recovery has done with the member that it started alone.
@@ -16,8 +18,8 @@ final class AbortedRecoveryText {
     }
 
     /// Returns sentences with a leading space each, or an empty string unless the rollback has ended at the lone
-    /// start.
-    static String of(RunProgress progress) {
+    /// start. `stopped` are the hosts on which the rollback could not start etcd again.
+    static String of(RunProgress progress, Set<Address> stopped) {
         var number = progress.mark().step();
         if (number < 1
                 || !progress.isRollbackLimit(number)
@@ -30,7 +32,10 @@ final class AbortedRecoveryText {
                         + " keeps its data, but force-new-cluster may still be set there. Do not add a member until"
                         + " that setting is removed. To find the drop-in that sets it, run `systemctl cat "
                         + start.unit() + "` there."
-                : " " + start.host() + " keeps running alone with all its data, without force-new-cluster.";
+                : " " + start.host()
+                        + (stopped.contains(start.host())
+                                ? " keeps all its data. It is the only member, and force-new-cluster is no longer set."
+                                : " keeps running alone with all its data, without force-new-cluster.");
     }
 
     private static Optional<Action.StartAlone> startAloneActionAt(RunProgress progress, int number) {

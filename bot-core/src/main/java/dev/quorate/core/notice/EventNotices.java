@@ -10,6 +10,7 @@ import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.notice.Notice.StepState;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.AuditCheckpoint;
 import dev.quorate.core.run.Mark;
@@ -195,20 +196,27 @@ public final class EventNotices {
         var step = now.plan().step(event.mark().step());
         var title = quoteTitle(now, event.mark());
         if (event.mark().isUndo()) {
-            if (step.undo() instanceof Undo.NotNeeded) {
-                return title + " needs no undo.";
-            }
-            return (event.already()
-                            ? "I had nothing to change to undo " + title + ". Current state: "
-                            : "The step was " + title + ". State after the undo: ")
-                    + event.proof();
+            return describeUndo(step, title, event);
         }
         if (event.already()) {
-            return "I had nothing to change for " + title + ". Verified: " + event.proof();
+            return title + " was already done, so I changed nothing. Verified: " + event.proof();
         }
         return StepResultText.of(step.action(), now.plan().fingerprint())
                 .map(result -> result + ". Verified: " + event.proof())
-                .orElse(event.proof());
+                .orElse("Verified: " + event.proof());
+    }
+
+    private static String describeUndo(Step step, String title, RunEvent.Verified event) {
+        if (step.undo() instanceof Undo.NotNeeded) {
+            return step.changes()
+                    ? "The rollback leaves " + title + " as it is, because that step needs no undo."
+                    : title + " changed nothing, so it needs no undo.";
+        }
+        // The start may have been refused, or etcd may still be starting. The proof says which.
+        if (step.undo().restarts().stream().anyMatch(event.seen()::isDownOn)) {
+            return "I undid " + title + " as far as I could. Result: " + event.proof();
+        }
+        return (event.already() ? title + " is already undone" : "Undid " + title) + ". Verified: " + event.proof();
     }
 
     private static String quoteTitle(RunProgress now, Mark mark) {

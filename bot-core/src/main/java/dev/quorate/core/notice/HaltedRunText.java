@@ -26,7 +26,7 @@ public final class HaltedRunText {
     private static final int MAX_STEPS_NAMED = 3;
     private static final String ALL_UNDONE_TEXT = "All changes were undone.";
 
-    private static final String ABORT_OF_STOPPED_ROLLBACK_TEXT = " Another `abort` also continues the rollback.";
+    private static final String ABORT_OF_STOPPED_ROLLBACK_TEXT = " Saying `abort` again also continues the rollback.";
 
     private HaltedRunText() {}
 
@@ -74,7 +74,8 @@ public final class HaltedRunText {
     /// Says that the step at the mark, or its undo, has failed, and why.
     public static String describeFailure(RunProgress progress) {
         var what = progress.mark().isUndo()
-                ? "I could not undo " + nameStep(progress) + ". Reason: "
+                ? "I could not undo " + nameStep(progress) + ". To undo it, I must "
+                        + progress.plan().step(progress.mark().step()).undo().words() + ". That failed: "
                 : nameStep(progress) + " failed: ";
         return what + Sentences.withFullStop(progress.last());
     }
@@ -91,7 +92,8 @@ public final class HaltedRunText {
                 : standing == 0 ? "No step is complete yet." : "I have completed " + count + ".";
         return progress.left().isEmpty()
                 ? done
-                : done + " I could not undo " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".";
+                : done + " Earlier, I skipped the undo of " + listStepTitles(progress, stepsLeftInPlace(progress))
+                        + ".";
     }
 
     private static IntStream stepsLeftInPlace(RunProgress progress) {
@@ -152,10 +154,10 @@ public final class HaltedRunText {
             return ABORT_OF_STOPPED_ROLLBACK_TEXT;
         }
         return progress.phase() == RunProgress.StepPhase.UNTOUCHED
-                ? " Another `abort` ends the run and leaves everything as it is."
-                : " Another `abort` skips the undo of step " + progress.mark().step()
+                ? " Saying `abort` again ends the run and leaves everything as it is."
+                : " Saying `abort` again leaves step " + progress.mark().step() + " in effect"
                         + (progress.mark().step() > 1
-                                ? ", and continues with the rest of the rollback."
+                                ? ", and continues the rollback with the earlier steps."
                                 : ", and ends the run.");
     }
 
@@ -171,8 +173,7 @@ public final class HaltedRunText {
         for (var number = progress.mark().isUndo() ? 0 : progress.firstStepToUndo(); number > 0; number--) {
             switch (progress.plan().step(number).undo()) {
                 case Undo.By by -> {
-                    return " `abort` will " + describeUndo(progress, by) + "."
-                            + describeRollbackExtent(progress, number);
+                    return describeRollback(progress, number, describeUndo(progress, by));
                 }
                 case Undo.Impossible _ -> {
                     return " `abort` ends the run here: the completed steps stay in effect, and the others do not run.";
@@ -197,18 +198,22 @@ public final class HaltedRunText {
                 .orElse(undo.words());
     }
 
-    /// Says how far the rollback goes after its first step. It ends at the first step that has no undo.
-    private static String describeRollbackExtent(RunProgress progress, int first) {
+    /// Says how far the rollback goes, and what it does first. It ends at the first step that has no undo.
+    private static String describeRollback(RunProgress progress, int first, String firstUndo) {
         var plan = progress.plan();
-        var stays = IntStream.range(1, first).filter(progress::isRollbackLimit).max();
-        var undoesMore = IntStream.range(stays.orElse(0) + 1, first)
+        var kept = IntStream.range(1, first)
+                .filter(progress::isRollbackLimit)
+                .max()
+                .orElse(0);
+        var undoesMore = IntStream.range(kept + 1, first)
                 .anyMatch(number -> plan.step(number).undo() instanceof Undo.By);
-        if (stays.isEmpty()) {
-            return undoesMore ? " Then it will undo the earlier steps." : "";
-        }
-        var last = stays.getAsInt();
-        return (undoesMore ? " Then it will undo the other steps that came after step " + last + "." : "")
-                + (last == 1 ? " Step 1 stays" : " Steps 1 to " + last + " stay") + " in effect.";
+        var steps = kept == 0 ? "this run's changes" : "the changes after step " + kept;
+        var rollback = undoesMore
+                ? " `abort` undoes " + steps + ", the latest first. It will first " + firstUndo + "."
+                : " `abort` will " + firstUndo + ". That undoes step " + first + " and ends the run.";
+        return kept == 0
+                ? rollback
+                : rollback + (kept == 1 ? " Step 1 stays" : " Steps 1 to " + kept + " stay") + " in effect.";
     }
 
     /// Returns what is left to do after an abort, in sentences with a leading space each.
@@ -219,8 +224,7 @@ public final class HaltedRunText {
         return StoppedHostsText.describeStoppedKubelets(progress)
                 + (stepsNotUndone(progress).isEmpty()
                         ? ""
-                        : " Before you change anything, check the cluster with `health`."
-                                + StoppedHostsText.describe(progress));
+                        : " Before you change anything, ask `diagnose`." + StoppedHostsText.describe(progress));
     }
 
     /// Like `describeAfterAbort`, where the undo could not start etcd again on these hosts.
@@ -229,13 +233,17 @@ public final class HaltedRunText {
             return describeAfterAbort(progress);
         }
         var hosts = stopped.stream().map(Address::value).collect(Collectors.joining(" and "));
-        var rest = describeAfterAbort(progress);
+        var rest = describeKeptSteps(progress, stopped);
         return "etcd stays stopped on " + hosts + ". "
                 + (rest.equals(ALL_UNDONE_TEXT) ? "The other changes were undone." : rest);
     }
 
     /// Describes the state after every reversible step was either undone or deliberately left in place.
     public static String describeAfterAbort(RunProgress progress) {
+        return describeKeptSteps(progress, Set.of());
+    }
+
+    private static String describeKeptSteps(RunProgress progress, Set<Address> stopped) {
         if (progress.plan().isLastComparison(progress.mark().step())) {
             return "All changes of this plan stay in effect. I could not confirm that the members hold the same"
                     + " data.";
@@ -263,7 +271,8 @@ public final class HaltedRunText {
         }
         return kept.isEmpty()
                 ? ALL_UNDONE_TEXT
-                : (AbortedRecoveryText.of(progress) + describeNotUndone(progress) + noteOthersUndone(progress)).strip();
+                : (AbortedRecoveryText.of(progress, stopped) + describeNotUndone(progress) + noteOthersUndone(progress))
+                        .strip();
     }
 
     private static String noteRunningDefragment(RunProgress progress) {
@@ -311,10 +320,10 @@ public final class HaltedRunText {
         var kept = stepsNotUndone(progress);
         var last = progress.mark().step();
         if (kept.size() <= MAX_STEPS_NAMED || last < 1 || !progress.isRollbackLimit(last)) {
-            return " I did not undo " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + "."
+            return " Still in effect: " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + "."
                     + explainRollbackEnd(progress, false);
         }
-        return " I did not undo steps 1 to " + last + "." + explainRollbackEnd(progress, true)
+        return " Steps 1 to " + last + " are still in effect." + explainRollbackEnd(progress, true)
                 + (progress.left().isEmpty()
                         ? ""
                         : " I could not undo " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".");

@@ -75,7 +75,7 @@ public final class SetAsideDataText {
         var text = new StringBuilder();
         for (var number : proven) {
             var extent = extents.containsKey(number)
-                    ? "That backup ends at " + extents.get(number)
+                    ? "That backup contains the writes up to " + extents.get(number)
                     : "I could not read the last revision of that backup";
             plan.step(number)
                     .action()

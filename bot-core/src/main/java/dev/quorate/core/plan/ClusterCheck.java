@@ -233,9 +233,9 @@ public sealed interface ClusterCheck extends Check {
                 var applied = learner.get().status().appliedIndex();
                 var behind = Math.max(0, leader.get().status().appliedIndex() - applied);
                 var state = behind == 0
-                        ? "the learner has caught up with the leader"
-                        : "the learner is " + behind + Amounts.plural(behind, " log entry", " log entries")
-                                + " behind the leader";
+                        ? "the learner on " + peerUrl.host() + " has caught up with the leader"
+                        : "the learner on " + peerUrl.host() + " is " + behind
+                                + Amounts.plural(behind, " log entry", " log entries") + " behind the leader";
                 return VerdictFactory.holdsIf(behind < entriesBehind, state);
             });
         }

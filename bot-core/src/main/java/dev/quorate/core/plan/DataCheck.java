@@ -178,7 +178,8 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             return VerdictFactory.checkWithQuorum(seen, health -> {
                 if (health.quorum().healthy() < atLeast) {
-                    return Verdict.not(health.quorum().words());
+                    return Verdict.not("I need " + atLeast + " healthy members to compare the data, but only "
+                            + health.quorum().tally());
                 }
                 return switch (DataComparison.of(seen, health)) {
                     case DataComparison.Equal equal -> Verdict.holds(equal.words());

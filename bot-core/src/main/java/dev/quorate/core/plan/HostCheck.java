@@ -182,7 +182,7 @@ public sealed interface HostCheck extends Check {
                                 && found.arguments().equals(arguments)
                                 && found.loadedDropIns().equals(loadedDropIns)
                                 && settingsOf(found).equals(fileSettings)
-                        ? Verdict.holds("the settings are as planned")
+                        ? Verdict.holds(unit + " on " + host + " has the planned settings")
                         : Verdict.not("the settings are not as planned: " + describeDifference(found));
             });
         }
@@ -249,7 +249,7 @@ public sealed interface HostCheck extends Check {
         private Verdict checkRejoin(ClusterState seen, HostView.DataDirectory data, Member member) {
             var wal = data.wal();
             if (wal.isEmpty()) {
-                return Verdict.not(data.path() + " has no write-ahead log yet");
+                return Verdict.not(data.path() + " on " + host + " has no write-ahead log yet");
             }
             if (!wal.get().equals(new HostView.WalIdentity(member.id(), cluster))) {
                 return Verdict.never(data.path() + " has the data of member "
@@ -257,8 +257,8 @@ public sealed interface HostCheck extends Check {
             }
             return switch (settings.on(seen)) {
                 case Verdict.Holds _ ->
-                    Verdict.holds("after a restart, etcd will rejoin with the data in " + data.path()
-                            + "; no temporary drop-in is left");
+                    Verdict.holds("no temporary settings are left on " + host
+                            + ", so after a restart etcd will rejoin with its data in " + data.path());
                 case Verdict.Not not -> not;
             };
         }

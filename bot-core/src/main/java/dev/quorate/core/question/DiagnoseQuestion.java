@@ -5,7 +5,6 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.bot.SlowBotDetector;
@@ -21,7 +20,6 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -36,9 +34,6 @@ import java.util.stream.Stream;
 public record DiagnoseQuestion() implements Question {
     /// More causes than these are only named. The attached file has all of them.
     private static final int MAX_CAUSES_EXPLAINED = 3;
-
-    private static final Duration RECENT_EVENTS_WINDOW = Duration.ofMinutes(30);
-    private static final int MAX_EVENTS = 6;
 
     /// The answer for those findings of an observation that are `shown`, with nothing to follow.
     public static Report reportOn(ClusterState seen, List<Finding> all, Advice shown) {
@@ -131,7 +126,7 @@ public record DiagnoseQuestion() implements Question {
                 findings.stream().anyMatch(Findings::affectsHealth)
                         ? explainFaults(findings)
                         : explainWithoutFault(findings, advice));
-        rows.addAll(listRecentEvents(seen));
+        rows.addAll(RecentEventsText.of(seen));
         if (advice.first().isPresent()) {
             rows.add(Report.Row.GAP);
             rows.addAll(advice.rows());
@@ -204,19 +199,6 @@ public record DiagnoseQuestion() implements Question {
                 rows.addAll(isNew ? FindingText.whole(finding) : List.of(Report.Row.text(finding.summary())));
             }
         }
-        return rows;
-    }
-
-    /// What the watch has seen change lately.
-    private static List<Report.Row> listRecentEvents(ClusterState seen) {
-        var events = seen.exam().past().since(seen.at().minus(RECENT_EVENTS_WINDOW));
-        if (events.isEmpty()) {
-            return List.of();
-        }
-        var rows = new ArrayList<>(List.of(Report.Row.GAP, Report.Row.text("Recent events:")));
-        events.stream()
-                .skip(Math.max(0, events.size() - MAX_EVENTS))
-                .forEach(event -> rows.add(Report.Row.columns(Utc.clock(event.at()) + "  " + event.text())));
         return rows;
     }
 

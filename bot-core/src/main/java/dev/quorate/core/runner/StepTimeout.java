@@ -86,6 +86,6 @@ final class StepTimeout {
         return receivedBytes() > 0
                 ? "; " + transfer.describe(totalBytes)
                         + ". `retry` continues to wait, and keeps the data received so far"
-                : ", and that did not change within " + Amounts.inWords(timeout);
+                : ". I waited " + Amounts.inWords(timeout) + " for that to change";
     }
 }

@@ -153,15 +153,18 @@ class EventNoticesTest {
                     """);
         var back = SampleRuns.progress("permitted did:1 did:2 stop stopped abort stop stopped");
         assertThat(List.of(HaltedRunText.describeStop(back), HaltedRunText.describeAbort(back)))
-                .allMatch(text -> text.endsWith("Another `abort` also continues the rollback."));
+                .allMatch(text -> text.endsWith("Saying `abort` again also continues the rollback."));
     }
 
     @Test
     void the_result_of_an_undo_is_told_apart_from_its_step() {
         var entries = SampleRuns.entries("permitted did:1 did:2 stop stopped abort did:-2");
         assertThat(told(entries, entries.size()).getFirst().text())
-                .isEqualTo("ok  undo of step 2 of 7: The step was \"Stop and mask etcd2.service\"."
-                        + " State after the undo: proven");
+                .isEqualTo("ok  undo of step 2 of 7: I undid \"Stop and mask etcd2.service\" as far as I could. Result:"
+                        + " proven");
+        var further = SampleRuns.entries("permitted did:1 did:2 did:3 did:4 stop stopped abort did:-4");
+        assertThat(told(further, further.size()).getFirst().text())
+                .isEqualTo("ok  undo of step 4 of 7: Undid \"Set the data aside\". Verified: proven");
     }
 
     /// An abort may have a cost, so the bot reports that before somebody orders one.
@@ -170,7 +173,7 @@ class EventNoticesTest {
         assertThat(HaltedRunText.describeAbort(SampleRuns.progress("permitted did:1")))
                 .isEmpty();
         assertThat(HaltedRunText.describeAbort(SampleRuns.progress("permitted did:1 did:2 intended:3 failed:3")))
-                .isEqualTo(" `abort` will start etcd on 10.0.1.2 again.");
+                .isEqualTo(" `abort` will start etcd on 10.0.1.2 again. That undoes step 2 and ends the run.");
         assertThat(HaltedRunText.describeAbort(SampleRuns.progress("permitted did:1 did:2 did:3")))
                 .isEqualTo(
                         " `abort` ends the run here: the completed steps stay in effect, and the others do not run.");
@@ -190,8 +193,9 @@ class EventNoticesTest {
                 .isEqualTo("All steps are undone. Health at my last check: 2 of 3 members up, can lose 0.");
         assertThat(HaltedRunText.of(SampleRuns.progress(
                         "permitted did:1 did:2 stop stopped abort intended:-2 failed:-2 needsperson" + " abort")))
-                .startsWith("The rollback is not finished: 1 of 7 steps is still in effect. I could not undo"
-                        + " step 2 (Stop and mask etcd2.service).");
+                .startsWith(
+                        "The rollback is not finished: 1 of 7 steps is still in effect. Earlier, I skipped the undo of"
+                                + " step 2 (Stop and mask etcd2.service).");
     }
 
     @Test
@@ -202,7 +206,7 @@ class EventNoticesTest {
         assertThat(HaltedRunText.describeAfterAbort(
                         SampleRuns.progress("permitted did:1 did:2 did:3 did:4 stop stopped abort did:-4")))
                 .isEqualTo(
-                        "I did not undo step 2 (Stop and mask etcd2.service) and step 3 (Remove member " + Scene.id(2)
+                        "Still in effect: step 2 (Stop and mask etcd2.service) and step 3 (Remove member " + Scene.id(2)
                                 + "). Step 3 cannot be undone: a removed member can only rejoin as a new one. The"
                                 + " other steps were undone.");
     }

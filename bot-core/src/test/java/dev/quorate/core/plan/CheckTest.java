@@ -734,7 +734,7 @@ class CheckTest {
         var computed = computed();
         var restarts = new HostCheck.RestartsFromLog(HOST, PEER, Scene.CLUSTER, computed);
         return Stream.of(
-                row("as planned", computed, host(host -> {}), "holds", "as planned"),
+                row("as planned", computed, host(host -> {}), "holds", "has the planned settings"),
                 row(
                         "a variable more",
                         computed,

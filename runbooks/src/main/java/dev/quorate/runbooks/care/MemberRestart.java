@@ -83,7 +83,7 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
         var unit = place.unit().name();
         var version = versionChange().map(known -> known.to().toString()).orElse("");
         var stop = new Step(
-                "Stop and mask " + unit + " on " + at + ", if it can start again",
+                "Stop and mask " + unit + " on " + at,
                 Risk.CHANGING,
                 at.value(),
                 new RestartCheck.ComesBack(at, version, now.health().quorum().healthy()),

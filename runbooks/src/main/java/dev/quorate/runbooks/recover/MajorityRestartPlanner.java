@@ -22,6 +22,7 @@ import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The plan for a majority that still has its data and was only stopped. It starts all members before it waits for
@@ -131,8 +132,8 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
         var remarks = new Remarks.Builder();
         remarks.add(describeOutcome(survivors));
         if (!cluster.isMajority(survivors.stream().filter(this::hasOriginalData).toList())) {
-            survivors.forEach(one -> remarks.add(
-                    one.describe() + "." + (hasOriginalData(one) ? "" : " I do not count that as its original data.")));
+            survivors.forEach(one -> remarks.add(one.describe() + "."
+                    + findDefect(one).map(MajorityRestartPlanner::explainDefect).orElse("")));
         }
         findLaggingMembers(survivors)
                 .forEach(one -> remarks.add(one.address() + " has older data than the others, so "
@@ -168,13 +169,29 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
                                 + " again. Nothing is lost.")
                 : Remark.of(
                         Remark.Kind.DATA_RISK,
-                        "I found the original data on only " + intact.size() + ofAll + ". That is not a majority, so"
-                                + " recent writes may be missing from the cluster after the start.");
+                        (intact.isEmpty()
+                                        ? "No member has its original data"
+                                        : "Only " + intact.size() + ofAll
+                                                + Amounts.plural(intact.size(), " has its", " have their")
+                                                + " original data, which is not a majority")
+                                + ". Recent writes may be missing from the cluster after the start.");
+    }
+
+    private static String explainDefect(StartSafety.Defect defect) {
+        return switch (defect) {
+            case EMPTY -> " Its etcd started with an empty data directory, so earlier writes may be missing.";
+            case REMOVED -> " That data belongs to a member that was removed.";
+            case COPIED -> " That data was copied there, so it may be out of date.";
+        };
     }
 
     private boolean hasOriginalData(SurvivingMember one) {
+        return findDefect(one).isEmpty();
+    }
+
+    private Optional<StartSafety.Defect> findDefect(SurvivingMember one) {
         var start = StartRequest.toRejoin(one.address(), one.log().cluster(), cluster.voterCount());
-        return new StartSafety(cluster.seen(), start).defect().isEmpty();
+        return new StartSafety(cluster.seen(), start).defect();
     }
 
     private Version version(List<SurvivingMember> survivors) {

@@ -91,10 +91,11 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
     }
 
     public String remark() {
-        return place.address() + " joins with its quota turned off. Otherwise its database could grow past "
-                + Amounts.bytes(quota) + " while it replays the Raft log, and raise the alarm NOSPACE."
-                + " Before it is promoted, I restart it twice: once to defragment it, and once to turn the"
-                + " quota back on.";
+        return "While " + place.address() + " catches up, its database could grow past the quota of "
+                + Amounts.bytes(quota)
+                + " and raise the NOSPACE alarm, which blocks all writes. So it joins with its quota turned off."
+                + " Before I promote it, I restart it twice: once to defragment it, and once to turn the quota back"
+                + " on.";
     }
 
     private boolean defragmentsItself() {

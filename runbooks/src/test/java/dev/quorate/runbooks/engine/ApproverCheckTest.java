@@ -148,9 +148,9 @@ final class ApproverCheckTest {
             var acts = room.cluster.acts().size();
             room.groups.remove("bob");
             room.reply("carol", "abort");
-            assertThat(room.awaits(RunState.NEEDS_PERSON).text()).contains("Another `abort` ends the run");
+            assertThat(room.awaits(RunState.NEEDS_PERSON).text()).contains("Saying `abort` again ends the run");
             room.reply("carol", "abort");
-            assertThat(room.awaits(RunState.FAILED).text()).contains("I did not undo step 2");
+            assertThat(room.awaits(RunState.FAILED).text()).contains("Still in effect: step 2");
             assertThat(room.cluster.acts()).hasSize(acts);
         }
     }

@@ -197,7 +197,8 @@ class NextStepTest {
                 bot.cluster.kill(1);
             });
 
-            assertThat(follows(bot, "recover cluster from 10.0.1.1")).contains("10.0.1.1 needs a repair that plan ");
+            assertThat(follows(bot, "recover cluster from 10.0.1.1"))
+                    .contains("etcd is down on 10.0.1.1 because its data is gone. Plan ", " does not repair that.");
 
             var told = bot.told();
             bot.says("bob", "retry");

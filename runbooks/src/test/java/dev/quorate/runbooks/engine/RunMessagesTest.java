@@ -35,7 +35,10 @@ class RunMessagesTest {
         bot.awaits(RunState.NEEDS_PERSON);
 
         assertThat(bot.answer("alice", "diagnose"))
-                .contains("was aborted, and its rollback has halted", "Then continue the rollback.", "abort once more")
+                .contains(
+                        "was aborted, and its rollback has halted",
+                        "Then continue the rollback.",
+                        "Abort again to skip")
                 .doesNotContain("continue the plan", "Abort the plan");
     }
 

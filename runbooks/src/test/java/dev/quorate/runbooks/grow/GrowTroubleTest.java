@@ -31,7 +31,7 @@ class GrowTroubleTest {
             assertThat(bot.outcome().text())
                     .contains(
                             "does not answer yet; etcd2.service is activating (auto-restart), restarted ",
-                            " times, and that did not change within 2 minutes",
+                            " times. I waited 2 minutes for that to change",
                             "say `retry`.");
             assertThat(bot.answer("bob", "members")).contains("learner");
             bot.cluster.repairEtcd(4);
@@ -91,13 +91,13 @@ class GrowTroubleTest {
             bot.says("bob", "abort");
             var text = bot.outcomeAfter(told).text();
             while (text.startsWith("needs a person: ") && left++ < 6) {
-                assertThat(text).contains("I could not undo step ", "Another `abort` skips the undo of step ");
+                assertThat(text).contains("I could not undo step ", "Saying `abort` again leaves step ");
                 told = bot.told();
                 bot.says("bob", "abort");
                 text = bot.outcomeAfter(told).text();
             }
             assertThat(text)
-                    .startsWith("aborted: I did not undo step ")
+                    .startsWith("aborted: Still in effect: step ")
                     .contains("2 (Stop and mask etcd2.service on 10.0.1.4)");
             assertThat(bot.answer("bob", "members")).doesNotContain("learner");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunMessagesInNightsTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        3226 | the same step stays in effect on several hosts | I did not undo steps 1, 2
+        3226 | the same step stays in effect on several hosts | Still in effect: steps 1, 2
         5800 | a plan works without a quorum                  | no quorum, which is expected at this step
         5810 | the data is compared while a member is down    | The members that are up hold the same data
         """)

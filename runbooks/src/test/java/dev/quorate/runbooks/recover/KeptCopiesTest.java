@@ -100,7 +100,7 @@ class KeptCopiesTest {
             assertThat(bot.outcome().text())
                     .containsPattern(
                             "The old data of 10.0.1.2 is kept as a backup in /var/lib/etcd2/member.quorate-\\w+. That"
-                                    + " backup ends at revision \\d+");
+                                    + " backup contains the writes up to revision \\d+");
         }
     }
 

@@ -181,7 +181,7 @@ class RecoverTroubleTest {
         try (var bot = loneSurvivor()) {
             bot.interceptor.before("StartAlone", () -> bot.cluster.breakEtcd(1));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("within 2 minutes", "say `retry`.");
+            assertThat(bot.outcome().text()).contains("I waited 2 minutes", "say `retry`.");
             isTakenBack(bot);
         }
     }

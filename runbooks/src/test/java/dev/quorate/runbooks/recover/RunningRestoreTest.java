@@ -106,7 +106,7 @@ class RunningRestoreTest {
 
         var end = restores(RESTORE).text();
 
-        assertThat(end).startsWith("done: ").contains("3 of 3 members", "ends at revision " + acknowledged);
+        assertThat(end).startsWith("done: ").contains("3 of 3 members", "writes up to revision " + acknowledged);
         assertThat(id()).isNotEqualTo(old);
         assertThat(serving(1).orElseThrow().revision()).isGreaterThan(acknowledged + 999_999_000);
         assertThat(bot.cluster.listSnapshots()).extracting(Snapshot::revision).containsExactly(44L, 41L);

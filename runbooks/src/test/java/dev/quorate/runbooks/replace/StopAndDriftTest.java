@@ -219,9 +219,9 @@ class StopAndDriftTest {
             bot.cluster.addExternally(new Url("http", "10.0.1.9", 2380));
             bot.says("bob", "abort");
             assertThat(bot.awaits(RunState.NEEDS_PERSON).text())
-                    .contains("The cluster changed after the plan was made", "Another `abort` ends the run");
+                    .contains("The cluster changed after the plan was made", "Saying `abort` again ends the run");
             bot.says("bob", "abort");
-            assertThat(bot.awaits(RunState.FAILED, RunState.VOID).text()).contains("I did not undo step 2");
+            assertThat(bot.awaits(RunState.FAILED, RunState.VOID).text()).contains("Still in effect: step 2");
             assertThat(acts(bot)).isEqualTo("Fence");
             assertThat(bot.answer("bob", "status")).contains("Nothing is open");
         }

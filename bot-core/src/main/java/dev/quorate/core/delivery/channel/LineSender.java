@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 final class LineSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(LineSender.class);
 
-    /// A file is recognized by its title, and two answers in a thread may share a second.
-    private static final DateTimeFormatter FILE_TIME_FORMAT =
+    /// A file is recognized by its title, and two files in a thread may share a second.
+    static final DateTimeFormatter FILE_TIME_FORMAT =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final ChatCaller<M> chatCaller;

@@ -1,6 +1,5 @@
 package dev.quorate.core.delivery.channel;
 
-import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
 import dev.quorate.core.delivery.chat.ChatClient.Upload;
 import dev.quorate.core.delivery.chat.ChatRenderer;
@@ -196,7 +195,8 @@ final class LogFileUploader<M> {
         }
         var name = file.document().fileName();
         var first = file.extent().first();
-        var title = file.document().title() + ", from " + Utc.clock(file.first().firstEntryTime());
+        var title = file.document().title() + ", from "
+                + LineSender.FILE_TIME_FORMAT.format(file.first().firstEntryTime());
         var upload = new Upload(chatCaller.channel(), channelMetadata.threadRoot(file.run()), name, title, "", "");
         var key = MessageKey.of(first, "log");
         return switch (chatCaller.upload(upload, file.body(), key, file.first().firstEntryTime())) {

@@ -77,15 +77,16 @@ public final class UnreachableHostDetector implements Detector {
         var extent = ofPeers.isEmpty()
                 ? "The host may be down, or the network between it and me may be broken."
                 : "The other members cannot reach it either.";
+        var willCatchUp = seen.health() instanceof ClusterHealth.Clear
+                && seen.exam().underWay().isEmpty();
         return CODE.on(at, at + " cannot be reached: neither SSH nor etcd answers there.")
                 .as(seen.health() instanceof ClusterHealth.NoQuorum ? Severity.CRITICAL : Severity.WARNING)
                 .shownBy(
                         Clue.read(seen.at(), "SSH: " + host.why() + "."),
                         Clue.read(seen.at(), "etcd: " + silent.why() + "."))
                 .shownBy(ofPeers)
-                .meaning(
-                        extent + " Its data is probably intact, and the member will catch up by itself when the host is"
-                                + " back.")
+                .meaning(extent + " Its data is probably intact."
+                        + (willCatchUp ? " The member will catch up by itself when the host is back." : ""))
                 .curedBy(AbsentHostCures.advise(at, seen));
     }
 

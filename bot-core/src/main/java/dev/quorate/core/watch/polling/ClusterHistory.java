@@ -15,10 +15,12 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.ReachabilityText;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -139,6 +141,7 @@ public final class ClusterHistory {
                 .map(view -> toDialedUrl.apply(view.endpoint()))
                 .toList();
         byEndpoint.keySet().retainAll(asked);
+        var changed = new ArrayList<EndpointView>();
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();
             var series = byEndpoint.computeIfAbsent(
@@ -147,8 +150,14 @@ public final class ClusterHistory {
             if (sampled) {
                 seen.exam().of(view.endpoint()).ifPresent(vitals -> addMetrics(series, vitals, seen.at()));
             }
-            addPoint(series, toPoint(view, series, seen.at()), view);
+            var point = toPoint(view, series, seen.at());
+            if (!series.recent.isEmpty() && series.recent.getLast().up() != point.up()) {
+                changed.add(view);
+            }
+            addPoint(series, point);
         }
+        ReachabilityText.describeChanges(changed)
+                .forEach(text -> addEvent(seen.at().truncatedTo(ChronoUnit.SECONDS), text));
         restoredSeries.clear();
     }
 
@@ -168,25 +177,8 @@ public final class ClusterHistory {
                 : new Past.Point(at.getEpochSecond(), false, false, none, none, none, none);
     }
 
-    private static String describeTransition(EndpointView view) {
-        return switch (view) {
-            case EndpointView.Answered _ -> " answered again.";
-            case EndpointView.Silent silent ->
-                switch (silent.kind()) {
-                    case DENIED -> " denied me access.";
-                    case TLS -> " could not be checked, because the TLS handshake failed.";
-                    case TUNNEL -> " could not be checked, because my SSH tunnel failed.";
-                    case BOT_LATE -> " could not be checked, because my own machine was too slow.";
-                    case REFUSED, TIMEOUT, OTHER -> " stopped answering.";
-                };
-        };
-    }
-
-    private void addPoint(MemberSeries series, Past.Point point, EndpointView view) {
+    private void addPoint(MemberSeries series, Past.Point point) {
         var before = series.recent.isEmpty() ? point : series.recent.getLast();
-        if (before.up() != point.up()) {
-            addEvent(point.at(), series.host + describeTransition(view));
-        }
         if (series.recent.isEmpty()
                 || before.up() != point.up()
                 || before.serves() != point.serves()
