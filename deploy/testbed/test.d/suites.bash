@@ -21,7 +21,8 @@ rows() { sed -n "s/^$1  *$2\( \+\|$\)//p" "$suite_table"; } # SUITE KIND
 stories_named() { # SUITE KIND [NAME]
   rows "$1" "$2" | awk -v name="${3:-}" -v own="$story_arguments" '
     { script = $1; sub(".*/", "", script) }
-    name == "" || script == name { print (own == "" ? $0 : $1 " " own) }'
+    { row = own == "" ? $0 : $1 " " own }
+    (name == "" || script == name) && !printed[row]++ { print row }'
 }
 
 # Prints the test sources with the suite's tag, or only those of this class.

@@ -52,8 +52,8 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
         return finding.subject() instanceof Subject.Host(var host)
                         && others.anyMatch(other -> !other.cures().equals(finding.cures()))
                 ? FindingText.alsoNeededOn(finding, findings)
-                        .or(() -> Optional.of("There is more than one problem. Fix " + host
-                                + " first, as follows, and then ask `diagnose` for the next step."))
+                        .or(() -> Optional.of("There is more than one problem. The steps below deal with " + host
+                                + " first. When they are done, ask `diagnose` for the next step."))
                 : Optional.empty();
     }
 }

@@ -28,11 +28,13 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
             return List.of(abortCommand(run.rollsBack() ? ABORT_AGAIN : "The plan cannot continue. Abort it."));
         }
         var causes = found.stream().filter(Finding::matters).toList();
+        var forAbsentHosts = adviseOnAbsentHosts(causes);
         return causes.stream()
                 .filter(cause -> needsPlan(cause) && !isRestartedByRun(cause))
+                .filter(cause -> forAbsentHosts.isEmpty() || !canWait(cause))
                 .findFirst()
                 .map(this::adviseAbortFirst)
-                .or(() -> adviseOnAbsentHosts(causes))
+                .or(() -> forAbsentHosts)
                 .or(() -> causes.stream()
                         .flatMap(cause -> adviseManualFix(cause).stream())
                         .findFirst())
@@ -50,6 +52,13 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
             case HOST -> !cause.cures().isEmpty() && cause.cures().getFirst() instanceof Cure.Command;
             case BOT, CLUSTER, LOAD, UNKNOWN -> false;
         };
+    }
+
+    /// A fault in the settings of a member that still serves does no harm before its next start.
+    private boolean canWait(Finding cause) {
+        return cause.layer() == Layer.PROCESS
+                && cause.subject() instanceof Subject.Host(var host)
+                && seen.isServingAt(host);
     }
 
     /// `resume` and `retry` start a member again that the run had started, if that is all it needs.
@@ -75,8 +84,8 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
                     continueCommand("Or, if you have already fixed what blocks the rollback, try the undo again."));
         }
         return List.of(
-                abortCommand(cause.summary() + " Plan " + run.plan()
-                        + " does not repair that. Abort the plan, so that I can propose one that does."),
+                abortCommand(cause.summary() + " I cannot plan a repair for that while plan " + run.plan()
+                        + " is open, so abort it first."),
                 continueCommand("Or, if you have already repaired "
                         + cause.subject().word() + " yourself, continue the plan instead."));
     }

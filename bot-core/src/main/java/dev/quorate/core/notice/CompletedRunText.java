@@ -49,11 +49,22 @@ public final class CompletedRunText {
                         + listFollowUps(plan)
                         + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)
-                        + (plan.onlyClears() ? again : adviseWithoutQuorum(verified)));
+                        + (plan.onlyClears() ? again : adviseIfMembersAreDown(verified)));
     }
 
-    private static String adviseWithoutQuorum(List<RunEvent.Verified> verified) {
-        return verified.isEmpty() || verified.getLast().quorum().holds() ? "" : " Ask `diagnose` for the next step.";
+    private static String adviseIfMembersAreDown(List<RunEvent.Verified> verified) {
+        if (verified.isEmpty()) {
+            return "";
+        }
+        var quorum = verified.getLast().quorum();
+        if (!quorum.holds()) {
+            return " Ask `diagnose` for the next step.";
+        }
+        var down = quorum.voters() - quorum.healthy();
+        return down == 0
+                ? ""
+                : " " + Amounts.count(down, "member") + Amounts.plural(down, " is", " are")
+                        + " still down. Ask `diagnose` for the next step.";
     }
 
     /// Returns a sentence with a leading space, if the finished plan has compared the data after its last change.
@@ -68,8 +79,8 @@ public final class CompletedRunText {
     private static String listFollowUps(Plan plan) {
         return plan.typedRemarks()
                 .wordsOfKind(Remark.Kind.AFTERWARDS)
-                .map(words -> " " + words)
-                .collect(Collectors.joining("\n"));
+                .collect(Collectors.collectingAndThen(
+                        Collectors.joining("\n"), text -> text.isEmpty() ? "" : " " + text));
     }
 
     /// Only the run knows when the certificates end that a program has made.

@@ -69,20 +69,14 @@ public final class EventNotices {
                 stepNotice(now, mark, StepState.NOT_DONE, "the action had no effect: " + proof);
             case RunEvent.Verified verified -> verifiedNotices(now, verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
-                stepNotice(
-                        now,
-                        mark,
-                        StepState.FAILED,
-                        (mark.isUndo() ? "Undoing " : "")
-                                + quoteTitle(now, mark)
-                                + (acted ? " was carried out, but its verification failed: " : " failed: ")
-                                + why);
+                stepNotice(now, mark, StepState.FAILED, introduceFailure(now, mark, acted) + why);
             case RunEvent.Repeated(var mark, var step) ->
                 stepNotice(
                         now,
                         mark,
                         StepState.WAITING,
-                        "step " + step + " has lost its effect and runs again: " + stepTitle(now, Mark.forward(step)));
+                        "Before this step, step " + step + " runs again, because its result no longer holds: "
+                                + stepTitle(now, Mark.forward(step)));
             case RunEvent.Diagnosed(var findings) ->
                 List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
             case RunEvent.Rebooted(_, var host, _) ->
@@ -121,6 +115,16 @@ public final class EventNotices {
             case RunEvent.Closed(_, var summary) ->
                 runNotice(now, now.stateLabel() + ": " + withCheckpoint(summary, checkpoint));
         };
+    }
+
+    private static String introduceFailure(RunProgress now, Mark mark, boolean acted) {
+        var title = quoteTitle(now, mark);
+        if (acted) {
+            return (mark.isUndo() ? "The undo of " : "") + title + " was carried out, but its verification failed: ";
+        }
+        return mark.isUndo()
+                ? HaltedRunText.introduceFailedUndo(title, now.plan().step(mark.step()))
+                : title + " failed: ";
     }
 
     private static String describeStop(RunProgress now, String who) {

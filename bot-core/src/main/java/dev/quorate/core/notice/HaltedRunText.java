@@ -74,10 +74,16 @@ public final class HaltedRunText {
     /// Says that the step at the mark, or its undo, has failed, and why.
     public static String describeFailure(RunProgress progress) {
         var what = progress.mark().isUndo()
-                ? "I could not undo " + nameStep(progress) + ". To undo it, I must "
-                        + progress.plan().step(progress.mark().step()).undo().words() + ". That failed: "
+                ? introduceFailedUndo(
+                        nameStep(progress), progress.plan().step(progress.mark().step()))
                 : nameStep(progress) + " failed: ";
         return what + Sentences.withFullStop(progress.last());
+    }
+
+    /// Says what the undo of the step with this name had to do. The reason for its failure follows.
+    static String introduceFailedUndo(String name, Step step) {
+        return "I could not undo " + name + ". To undo it, I must "
+                + step.undo().words() + ". That failed: ";
     }
 
     private static String describeDoneSteps(RunProgress progress) {
@@ -221,10 +227,13 @@ public final class HaltedRunText {
         if (progress.plan().isLastComparison(progress.mark().step())) {
             return " Ask `health` to compare the data again.";
         }
+        var hosts = StoppedHostsText.describe(progress);
+        // The way back for each host needs a quorum.
+        var work = hosts.isEmpty() || !progress.quorum().holds()
+                ? " Before you change anything, ask `diagnose`." + hosts
+                : hosts;
         return StoppedHostsText.describeStoppedKubelets(progress)
-                + (stepsNotUndone(progress).isEmpty()
-                        ? ""
-                        : " Before you change anything, ask `diagnose`." + StoppedHostsText.describe(progress));
+                + (stepsNotUndone(progress).isEmpty() ? "" : work);
     }
 
     /// Like `describeAfterAbort`, where the undo could not start etcd again on these hosts.

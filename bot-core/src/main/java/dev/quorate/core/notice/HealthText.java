@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberFact;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
@@ -50,12 +51,19 @@ public final class HealthText {
         if (step.quorum().holds()) {
             return describeQuorum(step.quorum()) + ".";
         }
-        var isExpected = !step.mark().isUndo()
-                && !plan.membersAfter(step.mark().step()).quorum().holds();
+        var isExpected =
+                !step.mark().isUndo() && plansNoQuorum(plan, step.mark().step());
         if (!hasNoQuorum(step.seen())) {
             return "I cannot confirm a quorum at this point.";
         }
         return isExpected ? "The cluster has no quorum, which is expected at this step of the plan." : NO_QUORUM_TEXT;
+    }
+
+    /// The plan's arithmetic does not count the short stop of a lone member that is restarted.
+    private static boolean plansNoQuorum(Plan plan, int step) {
+        var quorum = plan.membersAfter(step).quorum();
+        return !quorum.holds()
+                || (quorum.voters() == 1 && plan.step(step).effects().etcd() instanceof Effects.Lifecycle.Stopped);
     }
 
     /// Describes what the last step of a completed plan has shown.
@@ -86,7 +94,10 @@ public final class HealthText {
     /// Warns explicitly if one more failure would stop the cluster.
     private static String describeQuorum(Quorum quorum) {
         return quorum.failureTolerance() == 0
-                ? quorum.tally() + ", and one more failure stops the cluster"
+                ? quorum.tally()
+                        + (quorum.healthy() == quorum.voters()
+                                ? ", but one failure would stop the cluster"
+                                : ", and one more failure stops the cluster")
                 : quorum.words();
     }
 }

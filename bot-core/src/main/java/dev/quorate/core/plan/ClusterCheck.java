@@ -54,8 +54,8 @@ public sealed interface ClusterCheck extends Check {
                     .filter(one -> !one.at().isBefore(since) && !one.isDatedAfter(seen.at()))
                     .filter(one -> one.provenance().maker() == Provenance.Maker.PLAN)
                     .findFirst()
-                    .map(one -> Verdict.holds("saved a snapshot of " + Amounts.bytes(one.bytes()) + " at revision "
-                            + one.revision() + " as " + one.path()))
+                    .map(one -> Verdict.holds("the snapshot has " + Amounts.bytes(one.bytes()) + " and revision "
+                            + one.revision() + ", and is stored as " + one.path()))
                     .orElse(Verdict.not("there is no verified snapshot for this plan yet"));
         }
     }

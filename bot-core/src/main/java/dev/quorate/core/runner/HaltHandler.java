@@ -146,8 +146,10 @@ record HaltHandler(
             return halt(progress, why);
         }
         var retryCanWork = !StateDrift.isPermanent(unexplained) && !hasFallenBack;
-        var text = Sentences.joinLines(why, HaltedRunText.of(progress, seen));
-        return askPerson(text, retryCanWork, diagnose(progress, seen, retryCanWork));
+        var advice = diagnose(progress, seen, retryCanWork);
+        var condition =
+                retryCanWork && advice.isEmpty() ? " The run can continue only if that change is reversed." : "";
+        return askPerson(Sentences.joinLines(why + condition, HaltedRunText.of(progress, seen)), retryCanWork, advice);
     }
 
     /// Whether the bot has been away since the run last acted.

@@ -265,6 +265,11 @@ public final class DeliveryLoopTest {
         assertThat(texts().stream().filter(text -> text.startsWith("file")))
                 .containsExactly("file run-1-late.log", "file run-1-4.log");
         assertThat(texts()).containsOnlyOnce("late 3 journals");
+        assertThat(post.chat.standing())
+                .filteredOn(message -> message.text().equals("file run-1-4.log"))
+                .as("the title tells apart files that begin in the same second")
+                .singleElement()
+                .matches(message -> message.title.matches(".*:\\d\\d\\.\\d{3} UTC"));
     }
 
     @Test

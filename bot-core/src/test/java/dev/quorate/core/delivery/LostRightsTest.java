@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.delivery.chat.Result;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// In the middle of a run the bot's token is revoked, or somebody removes the bot from the channel.
@@ -30,6 +31,18 @@ final class LostRightsTest {
         post.run(Duration.ofHours(3).plusMinutes(5));
         DeliveryAudit.of(post, "a new token");
         assertThat(texts()).anyMatch(text -> text.matches("I could not post to Chat from 02:11:.. UTC to 05:1.*"));
+    }
+
+    @Test
+    void a_note_of_late_messages_in_the_older_form_is_still_reported() {
+        var note = "2026-11-22T01:00:00Z 2026-11-22T01:30:00Z 12 7 -";
+        post.outbox.markDelivered("chat", List.of(), Map.of("late/" + here.channel(), note));
+        post.restart();
+        here.whole(0, 2);
+        post.run(Duration.ofMinutes(10));
+        assertThat(texts())
+                .filteredOn(text -> text.startsWith("I could not post to Chat from 01:00:00 UTC to 01:30:00 UTC"))
+                .hasSize(1);
     }
 
     @Test

@@ -61,7 +61,7 @@ public final class FixOwner extends BuiltInRunbook {
                         + " `abort` does not change the owner back."));
         if (host.startVerdict() instanceof StartVerdict.Unsafe unsafe) {
             steps.add(host.unmaskStep());
-            remarks.add(unsafe.why() + " " + unsafe.instead() + " This plan leaves etcd stopped.");
+            remarks.add("This plan leaves etcd stopped. " + unsafe.why() + " " + unsafe.instead());
         } else {
             steps.addAll(host.compareAndStartSteps());
         }

@@ -198,7 +198,8 @@ class NextStepTest {
             });
 
             assertThat(follows(bot, "recover cluster from 10.0.1.1"))
-                    .contains("etcd is down on 10.0.1.1 because its data is gone. Plan ", " does not repair that.");
+                    .contains("etcd is down on 10.0.1.1 because its data is gone. I cannot plan a repair for that while"
+                            + " plan ");
 
             var told = bot.told();
             bot.says("bob", "retry");

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +41,43 @@ class RunMessagesTest {
                         "Then continue the rollback.",
                         "Abort again to skip")
                 .doesNotContain("continue the plan", "Abort the plan");
+    }
+
+    @Test
+    void a_repair_that_leaves_another_member_down_ends_with_the_next_step() throws InterruptedException {
+        try (var five = new TestBot(5)) {
+            five.cluster.kill(2);
+            five.cluster.kill(3);
+            five.runs("start member 10.0.1.2");
+            assertThat(five.awaits(RunState.DONE).text())
+                    .endsWith("1 member is still down. Ask `diagnose` for the next step.");
+            var told = five.told();
+            five.runs("start member 10.0.1.3");
+            assertThat(five.awaitsAfter(told, RunState.DONE).text()).doesNotContain("diagnose");
+        }
+    }
+
+    @Test
+    void a_host_that_the_run_needs_comes_before_the_settings_of_a_member_that_serves() throws InterruptedException {
+        var machines = new SimulatedMachines(bot.cluster, bot.clock);
+        var _ = stopAt("StopMember", "restart member 10.0.1.2");
+        machines.setQuota(1, 1000);
+        bot.cluster.powerOff(2);
+        assertThat(bot.answer("alice", "diagnose"))
+                .contains("A restart of etcd on 10.0.1.1 would stop all writes", "Can 10.0.1.2 be brought back")
+                .doesNotContain("abort it first");
+    }
+
+    @Test
+    void the_planned_stop_of_the_only_member_is_called_expected() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        bot.cluster.wipeMemberData(3);
+        bot.runs("recover cluster from 10.0.1.1");
+        bot.awaits(RunState.DONE);
+        assertThat(bot.told("console"))
+                .map(posted -> posted.notice().text())
+                .anyMatch(text -> text.contains("which is expected at this step"))
+                .noneMatch(text -> text.startsWith("health: The cluster has no quorum now"));
     }
 
     private String stopAt(String action, String command) throws InterruptedException {

@@ -61,7 +61,7 @@ class ScriptedNightsTest {
                         Optional.empty(),
                         "retry",
                         true),
-                "has lost its effect and runs again");
+                "runs again, because its result no longer holds");
     }
 
     @Test
@@ -91,7 +91,7 @@ class ScriptedNightsTest {
                         Optional.of(new Stop(51, "resume")),
                         "abort",
                         false),
-                "has lost its effect and runs again");
+                "runs again, because its result no longer holds");
     }
 
     @Test

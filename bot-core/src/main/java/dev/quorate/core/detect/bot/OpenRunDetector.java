@@ -78,7 +78,8 @@ public final class OpenRunDetector implements Detector {
             case RUNNING ->
                 Optional.of(RUN_UNDER_WAY
                         .at(new Subject.Bot(), subject + " is running and has reached " + run.where() + ".")
-                        .as(run.hosts().isEmpty() ? Severity.NOTE : Severity.WARNING));
+                        .as(run.hosts().isEmpty() ? Severity.NOTE : Severity.WARNING)
+                        .meaning("If it cannot continue safely, it will halt and tell you so in its thread."));
             case STOPPED -> Optional.of(haltedFinding(run, subject + " was stopped"));
             case HALTED, HALTED_AGAIN, STUCK -> Optional.of(haltedFinding(run, subject + " has halted"));
         };

@@ -63,6 +63,9 @@ public final class QuotaDetector implements Detector {
     /// Writes stop at the quota, so a database this far beyond it has not grown there.
     private static final double LOWERED_QUOTA_RATIO = 1.5;
 
+    /// A write that would pass the quota raises the alarm, so a database may be somewhat below it and still be full.
+    private static final double SHRUNK_RATIO = 0.5;
+
     private static final long MIN_FREE_BYTES = 100L << 20;
 
     /// With this many revisions for each key, the history takes more room than the data.
@@ -137,8 +140,13 @@ public final class QuotaDetector implements Detector {
     }
 
     private static Finding quotaExceededFinding(Database fullest) {
+        var hasShrunk = fullest.shareOfQuota() > 0 && fullest.shareOfQuota() < SHRUNK_RATIO;
         return QUOTA_EXCEEDED
-                .inCluster("A database has reached its quota (alarm NOSPACE).")
+                .inCluster(
+                        hasShrunk
+                                ? "The alarm NOSPACE is still raised, although the databases that I can see are below"
+                                        + " their quota. etcd keeps that alarm until it is disarmed."
+                                : "A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.toEvidence())
                 .meaning("etcd refuses writes. Reads and deletes still work. Replacing a member would not help.")
                 .curedBy(

@@ -85,7 +85,7 @@ public final class UnreachableHostDetector implements Detector {
                         Clue.read(seen.at(), "SSH: " + host.why() + "."),
                         Clue.read(seen.at(), "etcd: " + silent.why() + "."))
                 .shownBy(ofPeers)
-                .meaning(extent + " Its data is probably intact."
+                .meaning(extent + " The data on that host is probably intact."
                         + (willCatchUp ? " The member will catch up by itself when the host is back." : ""))
                 .curedBy(AbsentHostCures.advise(at, seen));
     }

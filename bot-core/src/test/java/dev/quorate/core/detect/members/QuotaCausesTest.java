@@ -29,6 +29,18 @@ final class QuotaCausesTest {
     }
 
     @Test
+    void an_alarm_that_outlasts_its_cause_does_not_call_the_database_full() {
+        assertThat(summarizeAlarm(20)).startsWith("The alarm NOSPACE is still raised, although");
+        assertThat(summarizeAlarm(2040)).startsWith("A database has reached its quota");
+    }
+
+    private static String summarizeAlarm(long mebibytes) {
+        var ward = compacted(mebibytes, mebibytes);
+        ward.scene.alarm(Scene.id(2), Alarm.Kind.NOSPACE);
+        return ward.only("quota-exceeded cluster").summary();
+    }
+
+    @Test
     void a_member_that_compacts_by_itself_is_not_told_to() {
         var ward = new Ward().database(1000 * MIB, 990 * MIB).everywhere(Metric.REVISION, 900_000);
         assertThat(ward.only("never-compacted cluster").matters()).isFalse();

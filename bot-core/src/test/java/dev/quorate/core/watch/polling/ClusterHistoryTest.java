@@ -35,6 +35,17 @@ final class ClusterHistoryTest {
                                 .containsExactly(true, false));
     }
 
+    @Test
+    void members_that_change_in_the_same_check_are_one_event() {
+        observe();
+        cluster.kill(1);
+        cluster.kill(2);
+        observe();
+        assertThat(history.past().events())
+                .map(Past.Event::text)
+                .containsExactly("10.0.1.1 and 10.0.1.2 stopped answering.");
+    }
+
     private void observe() {
         clock.advance(Duration.ofSeconds(5));
         var endpoints = cluster.inventory(List.of()).endpoints().stream()
