@@ -99,7 +99,7 @@ public final class AbsentHostCures {
                 .<Cure>map(spare -> new Cure.Command(
                         "Replace " + host + " with the spare host " + spare + ".", BotCommand.replace(host, spare)))
                 .toList();
-        var words = (replacement.isEmpty() ? "Remove " + host : "Or remove " + host + " without replacing it")
+        var words = (replacement.isEmpty() ? "Remove " + host : "To continue without a replacement, remove " + host)
                 + ". The cluster then has one member fewer.";
         return Stream.concat(replacement.stream(), Stream.of(new Cure.Command(words, BotCommand.remove(host))))
                 .toList();
