@@ -127,6 +127,10 @@ public record DiagnoseQuestion() implements Question {
                         ? explainFaults(findings)
                         : explainWithoutFault(findings, advice));
         rows.addAll(RecentEventsText.of(seen));
+        advice.findings().stream()
+                .filter(SlowBotDetector::isSlownessNote)
+                .forEach(note -> rows.addAll(
+                        List.of(Report.Row.GAP, Report.Row.text(note.summary() + " " + SlowBotDetector.CURE))));
         if (advice.first().isPresent()) {
             rows.add(Report.Row.GAP);
             rows.addAll(advice.rows());
@@ -212,11 +216,7 @@ public record DiagnoseQuestion() implements Question {
 
     private static Report buildReport(List<Report.Row> rows, ClusterState seen, List<Finding> all, Advice advice) {
         var shown = advice.findings();
-        var slowness = shown.stream()
-                .filter(SlowBotDetector::isSlownessNote)
-                .flatMap(note ->
-                        Stream.of(Report.Row.GAP, Report.Row.text(note.summary() + " " + SlowBotDetector.CURE)));
-        var report = Report.of(Stream.concat(rows.stream(), slowness).toList())
+        var report = Report.of(rows)
                 .judging(Findings.areHealthy(seen, all))
                 .about(all)
                 .offering(Stream.concat(advice.commands().stream(), renewalCommands(shown))

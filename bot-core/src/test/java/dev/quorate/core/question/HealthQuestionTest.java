@@ -116,7 +116,20 @@ class HealthQuestionTest {
     }
 
     @Test
-    void the_note_on_the_bots_own_slowness_comes_last() {
+    void a_slow_bots_diagnosis_still_ends_with_the_next_step() {
+        var look = Plans.scene().silent(2).host(2, SceneHost::crashLoops).state();
+        var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
+
+        var report = new DiagnoseQuestion().answer(Optional.empty(), seen, Planner.NONE);
+
+        assertThat(report.text()).containsOnlyOnce("short of CPU");
+        assertThat(report.text().substring(report.text().lastIndexOf("\n\n")))
+                .doesNotContain("short of CPU")
+                .contains("10.0.1.2");
+    }
+
+    @Test
+    void the_note_on_the_bots_own_slowness_follows_the_clusters_findings() {
         var look = Plans.scene().state();
         var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
 
@@ -124,7 +137,7 @@ class HealthQuestionTest {
                 .allSatisfy(question -> {
                     var report = question.answer(Optional.empty(), seen, Planner.NONE);
                     assertThat(report.text()).containsOnlyOnce("short of CPU");
-                    assertThat(report.rows().getLast().text()).contains("short of CPU");
+                    assertThat(report.rows().getFirst().text()).doesNotContain("short of CPU");
                     assertThat(report.findings().getLast().code().id()).isEqualTo("bot-slow");
                 });
     }

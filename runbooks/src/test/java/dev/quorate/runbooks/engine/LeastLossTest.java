@@ -3,10 +3,17 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +42,47 @@ class LeastLossTest {
         }
     }
 
+    @Test
+    void the_last_copy_on_a_host_that_never_became_a_voter_can_be_recovered_as_advised() throws InterruptedException {
+        var spare = new Address("10.0.1.4");
+        try (var bot = new TestBot(new SimulatedCluster.Size(3, 0, 1))) {
+            var plan = bot.plan("add member node4 at 10.0.1.4");
+            bot.interceptor.before("Start", () -> {
+                IntStream.range(0, 10).forEach(_ -> bot.cluster.write());
+                bot.stops("bob");
+            });
+            bot.approve(plan);
+            bot.awaits(RunState.STOPPED);
+            bot.says("bob", "abort");
+            bot.awaits(RunState.FAILED);
+            IntStream.rangeClosed(1, 3).forEach(bot.cluster::kill);
+            IntStream.rangeClosed(1, 3).forEach(bot.cluster::wipeMemberData);
+
+            var answer = bot.answer("alice", "diagnose");
+            assertThat(answer)
+                    .containsSubsequence(
+                            "move it back into place",
+                            "Add it to the cluster's `endpoints`",
+                            "recover cluster from 10.0.1.4");
+
+            var suffix = answer.replaceFirst("(?s).*?/member\\.(\\S+-joined) .*", "$1");
+            var _ = bot.cluster.execute(new Action.PutBack(spare, "/var/lib/etcd2", suffix), Duration.ZERO);
+            bot.entries = ports -> List.of(
+                    withEndpoint(ports, Url.parse("http://10.0.1.4:2379").orElseThrow()));
+            bot.dieAndReturn();
+            bot.runs("recover cluster from 10.0.1.4");
+            assertThat(bot.awaits(RunState.DONE).text()).contains("4 of 4 members up", "hold the same data");
+        }
+    }
+
+    private static ClusterPorts withEndpoint(ClusterPorts ports, Url endpoint) {
+        var old = ports.inventory();
+        var endpoints =
+                Stream.concat(old.endpoints().stream(), Stream.of(endpoint)).toList();
+        return new ClusterPorts(
+                new Inventory(old.name(), endpoints, List.of(), old.rooms()), ports.etcd(), ports.hosts());
+    }
+
     @ParameterizedTest
     @CsvSource({"quorate-20261122T020000Z, 10, true", "quorate-20261122T020000Z, 0, false", "second, 10, false"})
     void only_further_data_that_a_plan_set_aside_is_put_back(String suffix, int writes, boolean isAdvised)
@@ -50,7 +98,9 @@ class LeastLossTest {
             var answer = bot.answer("alice", "diagnose");
 
             assertThat(answer.contains("move it back into place")).as(answer).isEqualTo(isAdvised);
-            assertThat(answer).contains("recover cluster from " + (isAdvised ? "10.0.1.2" : "10.0.1.1"));
+            assertThat(answer)
+                    .contains("recover cluster from " + (isAdvised ? "10.0.1.2" : "10.0.1.1"))
+                    .doesNotContain("`endpoints`");
         }
     }
 }

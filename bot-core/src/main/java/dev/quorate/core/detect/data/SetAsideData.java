@@ -74,11 +74,17 @@ public record SetAsideData(ClusterState seen) {
         var putBack = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
                 + ", which is newer than any member or snapshot. On " + host
                 + ", move it back into place, but do not start etcd. This deletes nothing.";
-        var recover = new RebuildSource(seen).recoverCommand(host);
-        return List.of(
-                new Cure.ByHand(putBack, lines),
-                new Cure.Command(
-                        "Then rebuild the cluster from that data. Writes that are not in it will be lost.", recover));
+        var cures = new ArrayList<Cure>(List.of(new Cure.ByHand(putBack, lines)));
+        if (seen.isRetired(host)) {
+            cures.add(new Cure.ByHand(host
+                    + " is not a member, so I would ignore its data. Add it to the cluster's"
+                    + " `endpoints` in my configuration, and run `systemctl reload quorate` on my"
+                    + " host."));
+        }
+        cures.add(new Cure.Command(
+                "Then rebuild the cluster from that data. Writes that are not in it will be lost.",
+                new RebuildSource(seen).recoverCommand(host)));
+        return cures;
     }
 
     private static String suffixOf(AsideCopy aside) {
