@@ -469,7 +469,7 @@ class CheckTest {
                         new ClusterCheck.SnapshotSince(Scene.AT),
                         Scene.of(3).snapshot(snapshot("2026-11-22T02:11:40Z")),
                         "holds",
-                        "20 KiB at revision 41"),
+                        "20 KiB and revision 41"),
                 row(
                         "old snapshot",
                         new ClusterCheck.SnapshotSince(Scene.AT),
