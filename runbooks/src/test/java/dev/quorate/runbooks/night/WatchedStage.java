@@ -13,7 +13,7 @@ final class WatchedStage extends MemoryStage {
     private static final Duration MORNING = Duration.ofMinutes(3);
 
     /// A recovery that only starts members announces a loss with these words.
-    private static final String LOSS_WARNING = "recent writes may be missing";
+    private static final String LOSS_WARNING = "Recent writes may be missing";
 
     private final CallJudge judge = new CallJudge();
     private final int members;
