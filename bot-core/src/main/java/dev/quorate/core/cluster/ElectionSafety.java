@@ -278,8 +278,9 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         }
         Predicate<Copy> isMissed =
                 copy -> voting.stream().allMatch(voter -> voter.copy().lacksCommittedOf(copy));
-        var doubt = ". I cannot reach " + unobserved.getFirst() + ". If it runs without its data, it could elect "
-                + own.host() + " as leader, and the newer writes would be lost.";
+        var doubt = ". I cannot reach " + unobserved.getFirst() + ". If " + unobserved.getFirst()
+                + " has lost its data and is running, it could elect " + own.host()
+                + " as leader, and the newer writes would be lost.";
         return all.stream()
                 .filter(further -> isMissed.test(further.copy()))
                 .findFirst()

@@ -101,6 +101,11 @@ public final class EventNotices {
                                 Vote.voterLabel(person, account),
                                 "I am trying " + (now.mark().isUndo() ? "the " : "") + now.mark() + " again.",
                                 "retry"));
+            case RunEvent.AbortAsked abort
+            when abort.equals(RunEvent.AbortAsked.BY_QUORATE) ->
+                runNotice(
+                        now,
+                        "running: This plan no longer fits the cluster, so I am aborting it and undoing its steps.");
             case RunEvent.AbortAsked(var person, var account) ->
                 runNotice(
                         now,

@@ -121,6 +121,9 @@ public sealed interface RunEvent {
     }
 
     record AbortAsked(String person, String account) implements RunEvent {
+        /// How the audit record shows that a run has aborted itself.
+        public static final AbortAsked BY_QUORATE = new AbortAsked("Quorate");
+
         public AbortAsked(String person) {
             this(person, "");
         }

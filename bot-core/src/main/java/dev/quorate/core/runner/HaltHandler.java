@@ -53,9 +53,6 @@ record HaltHandler(
         Clock clock) {
     private static final int MAX_FINDINGS = 2;
 
-    /// How the audit record shows that a run has taken itself back.
-    static final RunEvent SELF_ABORT = new RunEvent.AbortAsked("Quorate");
-
     /// The step at the mark has failed. `isPermanent` is the verdict of its check that waiting will not help.
     /// `isAbortAdvised` keeps a failure that says to abort from ending with `retry`.
     boolean onStepFailed(RunProgress progress, ClusterState seen, boolean isPermanent, boolean isAbortAdvised)
@@ -197,7 +194,7 @@ record HaltHandler(
 
     /// Undoes the steps of a plan whose reason is gone.
     boolean abortRun() {
-        recorder.append(run, SELF_ABORT);
+        recorder.append(run, RunEvent.AbortAsked.BY_QUORATE);
         return true;
     }
 

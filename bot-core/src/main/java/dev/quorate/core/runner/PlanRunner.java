@@ -153,7 +153,7 @@ final class PlanRunner {
         for (var entry : recorder.entries(run)) {
             if (entry.event() instanceof RunEvent.Failed failed) {
                 why = failed.why();
-            } else if (entry.event().equals(HaltHandler.SELF_ABORT)) {
+            } else if (entry.event().equals(RunEvent.AbortAsked.BY_QUORATE)) {
                 return " I aborted the run myself: " + Sentences.withFullStop(why);
             }
         }

@@ -85,6 +85,9 @@ class ForceNewClusterStepsTest {
             bot.runs(ASK);
 
             assertThat(bot.outcome().text()).contains("I aborted the run myself: 10.0.1.1 no longer shows data");
+            assertThat(bot.told("console"))
+                    .anyMatch(told -> told.notice().text().contains("so I am aborting it"))
+                    .noneMatch(told -> told.notice().text().contains("Quorate said"));
             assertThat(bot.cluster.acts()).containsExactly("Fence 10.0.1.1", "UnmaskAndReload 10.0.1.1");
         }
     }

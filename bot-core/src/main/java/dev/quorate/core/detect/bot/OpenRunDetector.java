@@ -64,9 +64,8 @@ public final class OpenRunDetector implements Detector {
                         host.address(),
                         "etcd on " + host.address()
                                 + " is stopped and masked, because an earlier plan left it that way.")
-                .meaning("`status` shows whether that plan is still open.")
                 .curedBy(new Cure.Command(
-                        "If that plan has ended, unmask and start etcd. I check its data before the start:",
+                        "If `status` shows no open plan, let me check the data, unmask the unit and start etcd:",
                         BotCommand.start(host.address())));
     }
 
