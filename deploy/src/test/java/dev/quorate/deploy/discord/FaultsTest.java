@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("chats")
 final class FaultsTest {
-    private static final Pattern STEP = Pattern.compile("step ([0-9]+) of \\d+: .* Now ");
+    private static final Pattern STEP = Pattern.compile("\\(step ([0-9]+) of \\d+\\)\\..* members (are )?up");
     private static final Pattern KEY = Pattern.compile("([\\x{e0020}-\\x{e007e}]+)");
 
     private DiscordFixture trial;
