@@ -55,7 +55,7 @@ final class SlackDecisionsLabTest {
         var before = Etcd.members(1);
         var card = room.asks(SlackRoom.ALICE, "replace member 10.0.1.2 because its disk is gone");
         room.fillsIn(SlackRoom.BOB, card, "deny", Map.of("reason", "first save\nwhat is left of the disk"));
-        room.reads(card, "bob denied");
+        room.reads(card, "bob voted against the plan");
         Await.until("a card without buttons", () -> !room.card(card).contains("action_id"));
         assertThat(room.card(card)).contains("Denied");
         assertThat(room.thread(card)).contains("bob voted against the plan: first save what is left of the disk");
