@@ -128,7 +128,7 @@ final class ByHandLabTest {
         /// A command that edits settings is typed twice, as by somebody who is not sure that it has worked.
         private String command(String step) {
             var first = all("`([^`]+)`", step).getFirst();
-            if (step.contains("Repeat it")) {
+            if (step.contains("run it again")) {
                 return "for try in $(seq 20); do " + first + " && exit; sleep 1; done; false";
             }
             if (kubeadm || !step.contains("With a unit")) {
