@@ -2,29 +2,20 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Describes in a sentence or two the state that a halted run leaves behind.
 public final class HaltedRunText {
-    private static final int MAX_STEPS_NAMED = 3;
-    private static final String ALL_UNDONE_TEXT = "All changes were undone.";
 
     private static final String ABORT_OF_STOPPED_ROLLBACK_TEXT = " Saying `abort` again also continues the rollback.";
 
@@ -102,12 +93,12 @@ public final class HaltedRunText {
                         + ".";
     }
 
-    private static IntStream stepsLeftInPlace(RunProgress progress) {
+    static IntStream stepsLeftInPlace(RunProgress progress) {
         return progress.left().stream().mapToInt(Integer::intValue).sorted();
     }
 
     /// Names steps that do the same on several hosts together.
-    private static String listStepTitles(RunProgress progress, IntStream steps) {
+    static String listStepTitles(RunProgress progress, IntStream steps) {
         var plan = progress.plan();
         var alike = steps.boxed()
                 .collect(Collectors.groupingBy(
@@ -222,149 +213,8 @@ public final class HaltedRunText {
                 : rollback + (kept == 1 ? " Step 1 stays" : " Steps 1 to " + kept + " stay") + " in effect.";
     }
 
-    /// Returns what is left to do after an abort, in sentences with a leading space each.
-    public static String describeWorkAfterAbort(RunProgress progress) {
-        if (progress.plan().isLastComparison(progress.mark().step())) {
-            return " Ask `health` to compare the data again.";
-        }
-        var hosts = StoppedHostsText.describe(progress);
-        // The way back for each host needs a quorum.
-        var work = hosts.isEmpty() || !progress.quorum().holds()
-                ? " Before you change anything, ask `diagnose`." + hosts
-                : hosts;
-        return StoppedHostsText.describeStoppedKubelets(progress)
-                + (stepsNotUndone(progress).isEmpty() ? "" : work);
-    }
-
-    /// Like `describeAfterAbort`, where the undo could not start etcd again on these hosts.
-    public static String describeAfterAbort(RunProgress progress, Set<Address> stopped) {
-        if (stopped.isEmpty()) {
-            return describeAfterAbort(progress);
-        }
-        var hosts = stopped.stream().map(Address::value).collect(Collectors.joining(" and "));
-        var rest = describeKeptSteps(progress, stopped);
-        return "etcd stays stopped on " + hosts + ". "
-                + (rest.equals(ALL_UNDONE_TEXT) ? "The other changes were undone." : rest);
-    }
-
-    /// Describes the state after every reversible step was either undone or deliberately left in place.
-    public static String describeAfterAbort(RunProgress progress) {
-        return describeKeptSteps(progress, Set.of());
-    }
-
-    private static String describeKeptSteps(RunProgress progress, Set<Address> stopped) {
-        if (progress.plan().isLastComparison(progress.mark().step())) {
-            return "All changes of this plan stay in effect. I could not confirm that the members hold the same"
-                    + " data.";
-        }
-        if (progress.plan().isAfterLastChange(progress.mark().step())) {
-            return "All changes to the cluster were made, and stay in effect.";
-        }
-        if (DefragmentResultText.appliesTo(progress.plan()) && progress.hasChangedAnything()) {
-            return "The completed steps stay in effect, and the remaining steps will not run."
-                    + noteRunningDefragment(progress);
-        }
-        var kept = stepsNotUndone(progress);
-        var running = hostsLeftRunning(progress);
-        if (kept.isEmpty() && !running.isEmpty() && !AbortedRecoveryText.wasStartedAlone(progress)) {
-            return "etcd keeps running on " + running + ", with all writes made since its start. The rest was undone.";
-        }
-        var renewed = hostsLeftRenewed(progress);
-        if (kept.isEmpty() && !renewed.isEmpty()) {
-            return "The new certificates stay on " + renewed
-                    + ", because the old ones have expired. The rest was undone.";
-        }
-        if (kept.isEmpty() && AbortedRecoveryText.wasStartedAlone(progress)) {
-            return "The member's data was restored from its backup. That backup lacks any writes made while the member"
-                    + " ran alone.";
-        }
-        return kept.isEmpty()
-                ? ALL_UNDONE_TEXT
-                : (AbortedRecoveryText.of(progress, stopped) + describeNotUndone(progress) + noteOthersUndone(progress))
-                        .strip();
-    }
-
-    private static String noteRunningDefragment(RunProgress progress) {
-        return progress.plan()
-                .step(progress.begun())
-                .action()
-                .as(Action.Defragment.class)
-                .filter(_ -> progress.begun() > progress.verified())
-                .map(one -> " etcd may still be defragmenting " + one.endpoint().host()
-                        + ", and will finish that by itself.")
-                .orElse("");
-    }
-
-    /// Lists the hosts of a joint start, which has no undo. Other plans start only what they have stopped or added.
-    private static String hostsLeftRunning(RunProgress progress) {
-        var plan = progress.plan();
-        return plan.steps().stream()
-                .limit(plan.makesItAnew() ? 0 : progress.verified())
-                .filter(step -> step.risk() == Risk.DISASTER && step.undo() instanceof Undo.NotNeeded)
-                .filter(step -> step.effects().starts().isPresent())
-                .map(Step::target)
-                .collect(Collectors.joining(", "));
-    }
-
-    private static String hostsLeftRenewed(RunProgress progress) {
-        return progress.plan().steps().stream()
-                .limit(progress.verified())
-                .filter(step -> step.undo() instanceof Undo.NotNeeded)
-                .flatMap(step -> step.action().as(Action.InstallCertificates.class).stream())
-                .map(install -> install.host().value())
-                .collect(Collectors.joining(", "));
-    }
-
-    private static List<Integer> stepsNotUndone(RunProgress progress) {
-        var plan = progress.plan();
-        return IntStream.concat(
-                        IntStream.rangeClosed(1, Math.max(0, progress.mark().step())), stepsLeftInPlace(progress))
-                .filter(number -> !(plan.step(number).undo() instanceof Undo.NotNeeded))
-                .boxed()
-                .toList();
-    }
-
-    /// Names each step, except for a long run of steps that the plan meant to stay.
-    private static String describeNotUndone(RunProgress progress) {
-        var kept = stepsNotUndone(progress);
-        var last = progress.mark().step();
-        if (kept.size() <= MAX_STEPS_NAMED || last < 1 || !progress.isRollbackLimit(last)) {
-            return " Still in effect: " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + "."
-                    + explainRollbackEnd(progress, false);
-        }
-        return " Steps 1 to " + last + " are still in effect." + explainRollbackEnd(progress, true)
-                + (progress.left().isEmpty()
-                        ? ""
-                        : " I could not undo " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".");
-    }
-
-    /// Describes data that hosts have and the cluster lacks, and why etcd stays `stopped` on others, in whole
-    /// sentences with a leading space each.
-    public static String describeHostOnlyData(ClusterState seen, Map<Address, StartVerdict> stopped) {
-        var copies = seen.health() instanceof ClusterHealth.Clear health
-                ? Optional.of(new Copies(seen, health))
-                : Optional.<Copies>empty();
-        var unique = copies.map(Copies::unique).orElse(List.of());
-        return stopped.entrySet().stream()
-                        .filter(host -> !unique.contains(host.getKey()))
-                        .map(host -> RefusedStartText.describeAfterAbort(host.getKey(), host.getValue()))
-                        .collect(Collectors.joining())
-                + copies.map(HaltedRunText::describeHostOnlyData).orElse("");
-    }
-
-    private static String describeHostOnlyData(Copies copies) {
-        return copies.unique().stream()
-                .map(host -> " " + host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there, and ask " + copies.rescueCommand(host) + ".")
-                .collect(Collectors.joining());
-    }
-
-    private static String noteOthersUndone(RunProgress progress) {
-        return progress.begun() > progress.mark().step() ? " The other steps were undone." : "";
-    }
-
     /// Leaves out a step that only ends a rollback, as a comparison may. The text about `abort` covers that.
-    private static String describePointOfNoReturn(RunProgress progress, boolean withTitle) {
+    static String describePointOfNoReturn(RunProgress progress, boolean withTitle) {
         var plan = progress.plan();
         return progress.passedPointsOfNoReturn().stream()
                 .filter(plan::isIrreversible)
@@ -375,17 +225,7 @@ public final class HaltedRunText {
                 .orElse("");
     }
 
-    /// Says why an abort has left steps in effect.
-    private static String explainRollbackEnd(RunProgress progress, boolean withTitle) {
-        var irreversible = describePointOfNoReturn(progress, withTitle);
-        var passed = progress.passedPointsOfNoReturn();
-        return irreversible.isEmpty() && !passed.isEmpty()
-                ? " A rollback cannot go back past step " + passed.getLast() + ", because "
-                        + whyNoUndo(progress.plan().step(passed.getLast())) + "."
-                : irreversible;
-    }
-
-    private static String whyNoUndo(Step step) {
+    static String whyNoUndo(Step step) {
         return step.undo() instanceof Undo.Impossible(var why)
                 ? why
                 : step.undo().words();

@@ -2,6 +2,7 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.notice.AbortedRunText;
 import dev.quorate.core.notice.CompletedRunText;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.HealthText;
@@ -178,11 +179,11 @@ final class PlanRunner {
         return closeRun(
                 isFullySelfAborted(progress) ? RunState.VOID : RunState.FAILED,
                 Sentences.joinLines(
-                        HaltedRunText.describeAfterAbort(progress, stopped.keySet()) + " "
+                        AbortedRunText.describeAfterAbort(progress, stopped.keySet()) + " "
                                 + HealthText.describeNow(seen) + describeSelfAbort() + dependents,
                         SetAsideDataText.of(permit.plan(), recorder.entries(run))
-                                + HaltedRunText.describeWorkAfterAbort(progress)
-                                + HaltedRunText.describeHostOnlyData(seen, stopped)
+                                + AbortedRunText.describeWorkAfterAbort(progress)
+                                + AbortedRunText.describeHostOnlyData(seen, stopped)
                                 + SetAsideDataText.describeStrandedWrites(seen)));
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.notice.AbortedRunText;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.HaltedRunText;
@@ -57,7 +58,7 @@ public final class ScenesOfRun {
                 closed(
                         undone,
                         RunState.FAILED,
-                        HaltedRunText.describeAfterAbort(undone) + HaltedRunText.describeWorkAfterAbort(undone)));
+                        AbortedRunText.describeAfterAbort(undone) + AbortedRunText.describeWorkAfterAbort(undone)));
         cards.put(
                 "denied",
                 closed(

@@ -200,10 +200,10 @@ class EventNoticesTest {
 
     @Test
     void what_an_abort_leaves_is_said_in_whole_sentences() {
-        assertThat(HaltedRunText.describeAfterAbort(
+        assertThat(AbortedRunText.describeAfterAbort(
                         SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
                 .isEqualTo("All changes were undone.");
-        assertThat(HaltedRunText.describeAfterAbort(
+        assertThat(AbortedRunText.describeAfterAbort(
                         SampleRuns.progress("permitted did:1 did:2 did:3 did:4 stop stopped abort did:-4")))
                 .isEqualTo(
                         "Still in effect: step 2 (Stop and mask etcd2.service) and step 3 (Remove member " + Scene.id(2)

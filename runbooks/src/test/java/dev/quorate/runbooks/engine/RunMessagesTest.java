@@ -80,6 +80,15 @@ class RunMessagesTest {
                 .noneMatch(text -> text.startsWith("health: The cluster has no quorum now"));
     }
 
+    @Test
+    void an_abort_that_has_nothing_to_undo_does_not_claim_to_have_undone_a_change() throws InterruptedException {
+        bot.leads(2);
+        var _ = stopAt("MoveLeader", "restart member 10.0.1.2");
+        bot.says("bob", "abort");
+
+        assertThat(bot.awaits(RunState.FAILED).text()).startsWith("aborted: The completed steps stay in effect");
+    }
+
     private String stopAt(String action, String command) throws InterruptedException {
         var plan = bot.plan(command);
         bot.interceptor.before(action, () -> bot.stops("bob"));
