@@ -62,7 +62,7 @@ public final class AbortedRunText {
         if (progress.plan().isAfterLastChange(progress.mark().step())) {
             return "All changes to the cluster were made, and stay in effect.";
         }
-        if ((DefragmentResultText.appliesTo(progress.plan()) || needsNoUndo(progress))
+        if ((DefragmentResultText.appliesTo(progress.plan()) || hasOnlyLastingCalls(progress))
                 && progress.hasChangedAnything()) {
             return "The completed steps stay in effect, and the remaining steps will not run."
                     + noteRunningDefragment(progress);
@@ -87,10 +87,14 @@ public final class AbortedRunText {
                         .strip();
     }
 
-    private static boolean needsNoUndo(RunProgress progress) {
-        return progress.plan().steps().stream()
-                .limit(progress.begun())
-                .allMatch(step -> step.undo() instanceof Undo.NotNeeded);
+    /// Whether there was nothing to undo, although the run has changed etcd itself, as by disarming an alarm.
+    private static boolean hasOnlyLastingCalls(RunProgress progress) {
+        var begun = progress.plan().steps().stream().limit(progress.begun()).toList();
+        return begun.stream().allMatch(step -> step.undo() instanceof Undo.NotNeeded)
+                && begun.stream()
+                        .anyMatch(step -> step.changes()
+                                && step.risk() != Risk.READ_ONLY
+                                && step.effects().host().isEmpty());
     }
 
     private static String noteRunningDefragment(RunProgress progress) {
