@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
@@ -9,6 +10,7 @@ import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
+import java.util.Optional;
 
 /// Describes the health of a run's cluster in one sentence.
 
@@ -61,9 +63,14 @@ public final class HealthText {
 
     /// The plan's arithmetic does not count the short stop of a lone member that is restarted.
     private static boolean plansNoQuorum(Plan plan, int step) {
-        var quorum = plan.membersAfter(step).quorum();
-        return !quorum.holds()
-                || (quorum.voters() == 1 && plan.step(step).effects().etcd() instanceof Effects.Lifecycle.Stopped);
+        var members = plan.membersAfter(step);
+        var effects = plan.step(step).effects();
+        var stopsEveryVoter = effects.etcd() instanceof Effects.Lifecycle.Stopped
+                && members.seats().stream()
+                        .filter(Arithmetic.Seat::voter)
+                        .allMatch(seat ->
+                                effects.host().equals(Optional.of(seat.peerUrl().address())));
+        return !members.quorum().holds() || stopsEveryVoter;
     }
 
     /// Describes what the last step of a completed plan has shown.

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
@@ -78,6 +79,21 @@ class RunMessagesTest {
                 .map(posted -> posted.notice().text())
                 .anyMatch(text -> text.contains("which is expected at this step"))
                 .noneMatch(text -> text.startsWith("health: The cluster has no quorum now"));
+    }
+
+    @Test
+    void the_death_of_the_only_member_while_another_host_is_stopped_is_not_called_expected()
+            throws InterruptedException {
+        try (var lone = new TestBot(new SimulatedCluster.Size(1, 0, 1))) {
+            var plan = lone.plan("add member node2 at 10.0.1.2");
+            lone.interceptor.before("Fence", () -> lone.cluster.kill(1));
+            lone.approve(plan);
+            lone.awaits(RunState.NEEDS_PERSON);
+            assertThat(lone.told("console"))
+                    .map(posted -> posted.notice().text())
+                    .anyMatch(text -> text.startsWith("health: The cluster has no quorum now"))
+                    .noneMatch(text -> text.contains("which is expected"));
+        }
     }
 
     @Test

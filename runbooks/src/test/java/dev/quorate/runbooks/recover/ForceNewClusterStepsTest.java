@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.rehearsal.SimulatedMachines;
+import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +50,21 @@ class ForceNewClusterStepsTest {
                     .doesNotContain("PutBack")
                     .endsWith("Fence RemoveDropIn UnmaskAndReload UnmaskAndStart");
             assertThat(bot.answer("bob", "health")).contains("1 of 1 member", revision);
+        }
+    }
+
+    @Test
+    void a_lone_member_that_the_rollback_cannot_start_is_not_said_to_run() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            var machines = new SimulatedMachines(bot.cluster, bot.clock);
+            bot.interceptor.before("StartAlone", () -> bot.stops("bob"));
+            bot.runs(ASK);
+            bot.awaits(RunState.STOPPED);
+            machines.setQuota(1, 1000);
+
+            assertThat(aborts(bot))
+                    .contains("etcd stays stopped on 10.0.1.1", "10.0.1.1 keeps all its data")
+                    .doesNotContain("keeps running");
         }
     }
 
