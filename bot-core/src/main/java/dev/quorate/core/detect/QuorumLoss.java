@@ -249,9 +249,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             var inTheWay = source.rankSurvivors().stream()
                     .takeWhile(isUnfit)
                     .flatMap(host -> adviseSetAside(host, second.contains(host)).stream());
-            var words = "Rebuild the cluster from " + survivor.get()
-                    + ", which has the newest intact data that I could read. Writes that never reached "
-                    + survivor.get() + " will be lost.";
+            var choice = lacksData(survivor.get())
+                    ? ". Its data may be outdated, but I could read no newer copy. Writes that its data lacks"
+                    : ", which has the newest intact data that I could read. Writes that never reached "
+                            + survivor.get();
+            var words = "Rebuild the cluster from " + survivor.get() + choice + " will be lost.";
             var recovery = offerRebuild(words, source.recoverCommand(survivor.get()));
             var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
             var best = Copy.on(survivor.get(), seen);

@@ -38,20 +38,16 @@ public final class AbortedRunText {
                 + (stepsNotUndone(progress).isEmpty() ? "" : work);
     }
 
-    /// Like `describeAfterAbort`, where the undo could not start etcd again on these hosts.
+    /// Describes the state after every reversible step was either undone or deliberately left in place. `stopped` are
+    /// the hosts where the undo could not start etcd again.
     public static String describeAfterAbort(RunProgress progress, Set<Address> stopped) {
+        var rest = describeKeptSteps(progress, stopped);
         if (stopped.isEmpty()) {
-            return describeAfterAbort(progress);
+            return rest;
         }
         var hosts = stopped.stream().map(Address::value).collect(Collectors.joining(" and "));
-        var rest = describeKeptSteps(progress, stopped);
         return "etcd stays stopped on " + hosts + ". "
                 + (rest.equals(ALL_UNDONE_TEXT) ? "The other changes were undone." : rest);
-    }
-
-    /// Describes the state after every reversible step was either undone or deliberately left in place.
-    public static String describeAfterAbort(RunProgress progress) {
-        return describeKeptSteps(progress, Set.of());
     }
 
     private static String describeKeptSteps(RunProgress progress, Set<Address> stopped) {
@@ -150,7 +146,7 @@ public final class AbortedRunText {
         return " Steps 1 to " + last + " are still in effect." + explainRollbackEnd(progress, true)
                 + (progress.left().isEmpty()
                         ? ""
-                        : " I could not undo "
+                        : " These later steps also stay in effect, because I could not undo them: "
                                 + HaltedRunText.listStepTitles(progress, HaltedRunText.stepsLeftInPlace(progress))
                                 + ".");
     }

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.notice.Notice.StepState;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
@@ -78,7 +77,8 @@ public final class EventNotices {
                         "Before this step, step " + step + " runs again, because its result no longer holds: "
                                 + stepTitle(now, Mark.forward(step)));
             case RunEvent.Diagnosed(var findings) ->
-                List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
+                List.of(new Notice.Reported(
+                        now.run().value(), HaltedRunText.reportCauses(findings), Notice.Audience.ROOM));
             case RunEvent.Rebooted(_, var host, _) ->
                 runNotice(
                         now, "running: " + host + " rebooted. Its state still matches the plan, so the run continues.");

@@ -3,6 +3,9 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
@@ -13,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Describes in a sentence or two the state that a halted run leaves behind.
 public final class HaltedRunText {
@@ -46,6 +50,16 @@ public final class HaltedRunText {
                 of(progress) + warnOfStoppedKubelets(progress),
                 resume.isEmpty() ? "`resume` finishes the run." : resume,
                 abort.isEmpty() ? "`abort` ends the run." : abort);
+    }
+
+    /// Returns the findings that a run posts before it halts.
+    static Report reportCauses(List<Finding> findings) {
+        var lead = Stream.of(
+                Report.Row.text("I looked for the reason why this run cannot continue, and found this:"),
+                Report.Row.GAP);
+        return Report.of(Stream.concat(lead, FindingText.report(findings).rows().stream())
+                        .toList())
+                .about(findings);
     }
 
     /// Says where `resume` or `retry` would go on, or nothing if no step is left.

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.BlockedPort;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
@@ -345,6 +346,15 @@ final class HostCausesTest {
         assertThat(commands(host.finding("host-unreachable"))).isEmpty();
         assertThat(codes(host.scene.silent(1).silent(3).host(1, away).host(3, away)))
                 .doesNotContain("host-unreachable");
+    }
+
+    @Test
+    void an_unreachable_member_is_said_to_catch_up_only_while_the_others_have_a_quorum() {
+        var host = BrokenHost.ofThree()
+                .where(one -> one.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Bring it up."));
+        assertThat(host.finding("host-unreachable").meaning()).contains("will catch up by itself");
+        host.scene.silent(3).reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"));
+        assertThat(host.finding("host-unreachable").meaning()).doesNotContain("catch up");
     }
 
     @Test

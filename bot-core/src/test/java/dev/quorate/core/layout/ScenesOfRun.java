@@ -19,6 +19,7 @@ import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The card of `Scenes.replace()` in each state. Each is folded from a run's events, and a halted run is described by
@@ -58,7 +59,8 @@ public final class ScenesOfRun {
                 closed(
                         undone,
                         RunState.FAILED,
-                        AbortedRunText.describeAfterAbort(undone) + AbortedRunText.describeWorkAfterAbort(undone)));
+                        AbortedRunText.describeAfterAbort(undone, Set.of())
+                                + AbortedRunText.describeWorkAfterAbort(undone)));
         cards.put(
                 "denied",
                 closed(

@@ -11,6 +11,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.run.SampleRuns;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -167,6 +168,14 @@ class EventNoticesTest {
                 .isEqualTo("ok  undo of step 4 of 7: Undid \"Set the data aside\". Verified: proven");
     }
 
+    @Test
+    void findings_of_a_halt_say_why_they_are_posted() {
+        var entries = SampleRuns.entries("permitted did:1 did:2 rebooted");
+        assertThat(told(entries, entries.size()).getFirst().text())
+                .isEqualTo("I looked for the reason why this run cannot continue, and found this:\n\n"
+                        + "10.0.1.2 is unwell.");
+    }
+
     /// An abort may have a cost, so the bot reports that before somebody orders one.
     @Test
     void what_an_abort_would_begin_with_is_told() {
@@ -201,10 +210,10 @@ class EventNoticesTest {
     @Test
     void what_an_abort_leaves_is_said_in_whole_sentences() {
         assertThat(AbortedRunText.describeAfterAbort(
-                        SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
+                        SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1"), Set.of()))
                 .isEqualTo("All changes were undone.");
         assertThat(AbortedRunText.describeAfterAbort(
-                        SampleRuns.progress("permitted did:1 did:2 did:3 did:4 stop stopped abort did:-4")))
+                        SampleRuns.progress("permitted did:1 did:2 did:3 did:4 stop stopped abort did:-4"), Set.of()))
                 .isEqualTo(
                         "Still in effect: step 2 (Stop and mask etcd2.service) and step 3 (Remove member " + Scene.id(2)
                                 + "). Step 3 cannot be undone: a removed member can only rejoin as a new one. The"

@@ -71,6 +71,20 @@ final class StopsTest {
         }
     }
 
+    @Test
+    void a_restarted_bot_says_that_it_continues_a_paused_run_and_finishes_it() throws Exception {
+        try (var room = new OutboxBot()) {
+            parked(room);
+            room.returns();
+            room.awaits(RunState.DONE);
+            assertThat(room.texts())
+                    .filteredOn(text -> text.contains("Quorate was restarted."))
+                    .singleElement()
+                    .asString()
+                    .endsWith("\nI am checking the cluster, and will continue the run if that is safe.");
+        }
+    }
+
     /// Earlier messages may take long to answer.
     @Test
     void a_stop_that_was_said_while_no_bot_was_there_is_handled_before_anything_runs() throws Exception {

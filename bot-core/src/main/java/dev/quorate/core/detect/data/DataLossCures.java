@@ -60,8 +60,9 @@ public record DataLossCures(ObservedHost host) {
             var risk = finding.code().equals(WipedDataCause.DATA_WIPED)
                     ? "members without data could form a new, empty cluster."
                     : "the cluster could lose writes if a member runs with such data.";
-            return finding.meaning("This member cannot help restore the quorum. Keep etcd stopped on this host"
-                    + stop.orElse("") + ", because " + risk);
+            return finding.meaning(
+                    "Starting this member would not restore the quorum safely. Keep etcd stopped on this host"
+                            + stop.orElse("") + ", because " + risk);
         }
         var snapshot = host.seen().catalog().latest();
         return finding.meaning("I know of no other member that has the data, and a restart will not help."
