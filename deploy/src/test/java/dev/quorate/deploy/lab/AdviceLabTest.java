@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AdviceLabTest {
     private static final Pattern ADVICE = Pattern.compile(
             "(?m)(?:(?:On 10\\.0\\.1\\.(\\d): |, then |\\. Then |^)(?:first )?`([^`]+)`)|(?:Ask|Then ask)"
-                    + " (?:`([^`]+)`|again)");
+                    + " (?:(?:me:\\n)?`([^`]+)`|again)");
 
     @AfterAll
     static void shut() throws InterruptedException {
@@ -201,9 +201,7 @@ final class AdviceLabTest {
         var host = "1";
         for (var line : ADVICE.matcher(refusal).results().toList()) {
             host = Objects.requireNonNullElse(line.group(1), host);
-            if (line.group(2) != null && line.group(2).matches("(fix owner|mount disk) on .*")) {
-                refused.append(follows(bot, line.group(2)));
-            } else if (line.group(2) != null) {
+            if (line.group(2) != null) {
                 types(Integer.parseInt(host), line.group(2));
             } else {
                 Await.until(
