@@ -424,11 +424,13 @@ public final class StepRunner implements AutoCloseable {
             case CallOutcome.Refused(var why) -> {
                 journal.finishStep(mark);
                 var after = observer.observeAgain();
-                yield attempt.verify(after) instanceof Verdict.Holds
-                        ? recordAndContinue(new RunEvent.Acted(mark, List.of(why)))
-                        : pauseIfHostAway(after)
-                                ? retryOrFail(mark, why)
-                                : recordAndContinue(new RunEvent.Failed(mark, why, false));
+                if (attempt.verify(after) instanceof Verdict.Holds) {
+                    yield recordAndContinue(new RunEvent.Acted(mark, List.of(why)));
+                }
+                // A member that is away after a failed defragmentation may have crashed because of it.
+                yield !attempt.blocksMember() && pauseIfHostAway(after)
+                        ? retryOrFail(mark, why)
+                        : recordAndContinue(new RunEvent.Failed(mark, why, false));
             }
         };
     }

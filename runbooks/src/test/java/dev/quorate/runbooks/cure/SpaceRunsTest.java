@@ -148,6 +148,29 @@ class SpaceRunsTest {
         assertThat(defragmented()).containsExactly("2");
     }
 
+    /// Releases before 3.4.35 and 3.5.17 report the full disk, and then panic.
+    @Test
+    void a_defragmentation_that_was_refused_before_its_member_crashed_is_not_repeated_unasked()
+            throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.interceptor.before("Defragment", () -> {
+            bot.cluster.databases().leaveOnDisk(2, MIB);
+            bot.interceptor.afterLooks(1, () -> {
+                bot.cluster.kill(2);
+                bot.interceptor.afterLooks(12, () -> {
+                    bot.cluster.databases().leaveOnDisk(2, 800 * MIB);
+                    bot.cluster.revive(2);
+                });
+            });
+        });
+        bot.runs("defragment cluster");
+
+        assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
+                .startsWith("needs a person: ")
+                .contains("The data disk of 10.0.1.2 is full");
+        assertThat(defragmented()).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"defragment cluster", "defragment member 10.0.1.2", "free space"})
     void a_disk_that_fills_up_refuses_the_plan_or_halts_the_run(String ask) throws InterruptedException {
