@@ -99,15 +99,18 @@ leading_host() {
 }
 
 break_by_huge_reads() {
-  local key readers=()
+  local key readers
   for key in {10..39}; do put_large "$1" "/registry/pods/$key" 1000000 || fail "etcd on $(name_of "$1") takes no write"; done
-  # etcd logs only reads that are slow, and side by side they are.
-  for _ in {1..6}; do
-    etcdctl_in_host "$1" --command-timeout=15s get --prefix /registry/pods/ >/dev/null 2>&1 &
-    readers+=($!)
+  # etcd logs only reads that take over 100 ms. On a fast machine, only some of those that run side by side do.
+  for _ in {1..3}; do
+    readers=()
+    for _ in {1..10}; do
+      etcdctl_in_host "$1" --command-timeout=15s get --prefix /registry/pods/ >/dev/null 2>&1 &
+      readers+=($!)
+    done
+    wait "${readers[@]}" || true
   done
-  wait "${readers[@]}" || true
-  say "a client has read 30 MB under /registry/pods/ from $(name_of "$1"), six times"
+  say "a client has read 30 MB under /registry/pods/ from $(name_of "$1"), 30 times"
 }
 
 put_large() { # HOST KEY BYTES [TIMES]
