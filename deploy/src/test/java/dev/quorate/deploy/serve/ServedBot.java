@@ -101,7 +101,7 @@ final class ServedBot implements AutoCloseable {
     /// Returns whether the bot is waiting for its work in progress to finish.
     boolean isParking() {
         return Arrays.stream(serving.getStackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("park")
+                .anyMatch(frame -> frame.getMethodName().equals("parkRunsForShutdown")
                         && frame.getClassName().equals(Engine.class.getName()));
     }
 
