@@ -428,7 +428,7 @@ public final class StepRunner implements AutoCloseable {
                     yield recordAndContinue(new RunEvent.Acted(mark, List.of(why)));
                 }
                 // A member that is away after a failed defragmentation may have crashed because of it.
-                yield !attempt.blocksMember() && pauseIfHostAway(after)
+                yield (!attempt.blocksMember() && pauseIfHostAway(after))
                         ? retryOrFail(mark, why)
                         : recordAndContinue(new RunEvent.Failed(mark, why, false));
             }
