@@ -508,7 +508,7 @@ public final class StepRunner implements AutoCloseable {
     private ClusterState awaitNoDrift(RunProgress progress, Mark mark) throws InterruptedException {
         var wait = new PollTimer(clock, DRIFT_GRACE);
         var seen = observer.observeBefore(mark);
-        while (!StateDrift.findBlocking(progress, seen.fingerprint()).isEmpty()
+        while ((!StateDrift.findBlocking(progress, seen.fingerprint()).isEmpty() || isRestartHostAway(mark, seen))
                 && !RebootHandler.hasReboot(progress, seen)
                 && !isStopRequested()
                 && (absenceWait.shouldWait(progress, seen) || wait.hasTimeLeft())) {
@@ -516,6 +516,17 @@ public final class StepRunner implements AutoCloseable {
             seen = observer.observeWithLostHosts();
         }
         return seen;
+    }
+
+    /// An absent host is no drift for the second half of a restart, but that half cannot be done without it.
+    private boolean isRestartHostAway(Mark mark, ClusterState seen) {
+        return !mark.isUndo()
+                && plan.bringsBack(mark.step())
+                && plan.step(mark.step())
+                        .effects()
+                        .host()
+                        .filter(host -> seen.facts(host).isEmpty())
+                        .isPresent();
     }
 
     @Override

@@ -55,6 +55,8 @@ class RebootsTest {
     private static final Operation REPLACE =
             Operation.onThree("replace member 10.0.1.2", bot -> bot.cluster.wipeMemberData(2));
 
+    private static final Operation RESTART = Operation.onThree("restart member 10.0.1.2", _ -> {});
+
     private static final Operation RECOVER_WITHOUT_RESTART = Operation.onThree("recover cluster from 10.0.1.1", bot -> {
         Story.RECOVER_LONE_SURVIVOR.inject(bot.cluster);
         bot.interceptor.logsAreWhole = true;
@@ -76,7 +78,7 @@ class RebootsTest {
                 Stream.of(
                         REPLACE,
                         RECOVER_WITHOUT_RESTART,
-                        Operation.onThree("restart member 10.0.1.2", _ -> {}),
+                        RESTART,
                         Operation.onThree("restore cluster from latest", bot -> {
                             bot.runs("save snapshot");
                             var _ = bot.outcome();
@@ -154,6 +156,18 @@ class RebootsTest {
             var end = operation.run(bot);
             return bot.cluster.members().stream().allMatch(Member::voter) ? end : "a learner is left: " + end;
         }
+    }
+
+    @Test
+    void a_restart_waits_for_its_host_that_goes_away_while_etcd_is_stopped() throws InterruptedException {
+        assertThat(withPowerCut(RESTART, 2, 2, 40)).startsWith("done");
+    }
+
+    @Test
+    void a_restart_whose_host_stays_away_halts_in_the_end() throws InterruptedException {
+        assertThat(withPowerCut(RESTART, 2, 2, Integer.MAX_VALUE))
+                .startsWith("needs a person: step 3 ")
+                .contains("no route to the host");
     }
 
     @Test
