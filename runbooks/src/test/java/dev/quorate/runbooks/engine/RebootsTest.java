@@ -164,6 +164,19 @@ class RebootsTest {
     }
 
     @Test
+    void a_restart_brings_the_quorum_back_if_another_member_died_while_its_host_was_away() throws InterruptedException {
+        try (var bot = RESTART.begin()) {
+            bot.interceptor.beforeAct(bot.interceptor.acts() + 2, () -> {
+                bot.cluster.powerOff(2);
+                bot.cluster.kill(3);
+                bot.interceptor.afterLooks(40, () -> bot.cluster.powerOn(2));
+            });
+
+            assertThat(RESTART.run(bot)).contains("2 of 3 members");
+        }
+    }
+
+    @Test
     void a_restart_whose_host_stays_away_halts_in_the_end() throws InterruptedException {
         assertThat(withPowerCut(RESTART, 2, 2, Integer.MAX_VALUE))
                 .startsWith("needs a person: step 3 ")

@@ -42,6 +42,7 @@ class HardNightsTest {
         811443 | the quorum returns while a learner is over its quota | the next write can raise the alarm NOSPACE
         812301 | a majority of the hosts is off, with empty disks     | turn on one host at a time
         950030 | a member gets another version during a run           | can continue only if that change is reversed
+        950075 | an abort cannot undo the steps after a removal       | These later steps also stay in effect
         950872 | the only readable copy is an outdated one            | Its data may be outdated, but I could read no
         """)
     void it_ends_with_a_whole_cluster_and_without_harm(long seed, String what, String words) {
