@@ -8,6 +8,7 @@ import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -43,7 +44,7 @@ import java.util.zip.GZIPInputStream;
 /// The store that a bot of a released version left, and a current bot that resumes it with the same configuration.
 final class ReleasedStore {
     static final Instant SOON_AFTER = Instant.parse("2026-11-22T02:15:00Z");
-    private static final List<String> CLUSTERS = List.of("prod-eu", "prod-us", "prod-ap");
+    static final List<String> CLUSTERS = List.of("prod-eu", "prod-us", "prod-ap");
 
     private ReleasedStore() {}
 
@@ -84,6 +85,14 @@ final class ReleasedStore {
         }
     }
 
+    /// Puts the release's `seen-NAME` into the bot's own folder as `seen/NAME`, where `OpenStore.store()` reads it.
+    static void copyRevisionFiles(String release, Path folder, List<String> names) throws IOException {
+        var seen = Files.createDirectories(folder.resolve("seen"));
+        for (var name : names) {
+            Files.write(seen.resolve(name), bytes(release, "seen-" + name));
+        }
+    }
+
     static void isDone(SqlAuditRecord journal, String cluster) {
         Await.until("the run on " + cluster, () -> newest(journal, cluster).state() == RunState.DONE);
     }
@@ -105,12 +114,17 @@ final class ReleasedStore {
 
     static Engine served(String release, Path folder, SqlAuditRecord journal, WatchSettings watch, Clock clock)
             throws IOException {
+        return served(release, folder, journal.store(), watch, clock);
+    }
+
+    static Engine served(String release, Path folder, Store store, WatchSettings watch, Clock clock)
+            throws IOException {
         var watched = new ArrayList<ClusterPorts>();
         for (var name : CLUSTERS) {
             watched.add(watched(release, folder, name, clock));
         }
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
-        var engine = TestBot.builder(clock, journal.store())
+        var engine = TestBot.builder(clock, store)
                 .clusters(watched)
                 .rule(two)
                 .people(people())
