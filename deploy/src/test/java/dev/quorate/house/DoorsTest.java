@@ -28,6 +28,7 @@ final class DoorsTest {
             "settings",
             "cluster",
             "database",
+            "history",
             "plan",
             "finding",
             "detect",

@@ -17,6 +17,7 @@ import dev.quorate.runbooks.grow.AddMembers;
 import dev.quorate.runbooks.grow.PromoteMember;
 import dev.quorate.runbooks.grow.PromoteProxy;
 import dev.quorate.runbooks.move.MoveMember;
+import dev.quorate.runbooks.recover.AcceptDataLoss;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.recover.RestoreCluster;
 import dev.quorate.runbooks.renew.RenewCertificates;
@@ -52,6 +53,7 @@ public final class Runbooks {
                 new MountDisk(),
                 new FixOwner(),
                 new FixPeerUrl(),
-                new MoveLeader());
+                new MoveLeader(),
+                new AcceptDataLoss());
     }
 }

@@ -4,12 +4,12 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
@@ -112,9 +112,14 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
         var time = GrpcDeadlines.after(deadline);
-        return clientFor(findGeneration(endpoint, deadline)).hasChange(change, endpoint, GrpcDeadlines.remaining(time));
+        return clientFor(findGeneration(endpoint, deadline)).readKeys(endpoint, GrpcDeadlines.remaining(time), reading);
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return grpc.readLastChange(snapshot);
     }
 
     @Override

@@ -2,12 +2,12 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
@@ -22,11 +22,13 @@ import dev.quorate.etcd.snapshot.SnapshotChecksum;
 import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.etcd.snapshot.SnapshotLoginVerifier;
 import dev.quorate.etcd.snapshot.SnapshotSaver;
+import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every observation and call has a connection of its
 /// own. Only polls reuse theirs.
@@ -86,11 +88,21 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return executor.runWithin(
-                        deadline,
-                        () -> new SharedChangeFinder(authTokens).checkMemberHasChange(change, endpoint, deadline))
-                .orElse(Shared.UNKNOWN);
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return executor.runWithin(deadline, () -> {
+                    try {
+                        return Optional.of(authTokens.callMember(
+                                endpoint, deadline, (channel, end) -> reading.apply(new GrpcKeySpace(channel, end))));
+                    } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException _) {
+                        return Optional.<T>empty();
+                    }
+                })
+                .flatMap(read -> read);
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return snapshotDirectory.lastChange(snapshot);
     }
 
     @Override

@@ -2,12 +2,12 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /// One cluster's etcd, over the v2 API, whatever version its members say they run. Every observation and call has a
 /// connection of its own.
@@ -80,10 +81,15 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
                         new DataHash.Failed(NoAnswerCause.timeout(deadline).clause()));
     }
 
-    /// Always unknown, because only etcd 3 has a database.
+    /// etcd 2 keeps no history of its keys.
     @Override
-    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return Shared.UNKNOWN;
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return Optional.of(reading.apply(KeySpace.NONE));
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return Optional.empty();
     }
 
     @Override

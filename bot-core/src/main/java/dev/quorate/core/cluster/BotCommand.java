@@ -33,6 +33,7 @@ public record BotCommand(Verb verb, String object, String clause) {
         FIX_PEER_URL("fix peer url of"),
         MOVE_LEADER("move leader to"),
         RENEW_CERTIFICATES("renew certificates"),
+        ACCEPT_DATA_LOSS("accept data loss"),
         DIAGNOSE("diagnose"),
         HEALTH("health"),
         LOGS("logs"),
@@ -63,6 +64,7 @@ public record BotCommand(Verb verb, String object, String clause) {
     public static final BotCommand FREE_SPACE = of(Verb.FREE_SPACE, "");
     public static final BotCommand RENEW_CERTIFICATES = of(Verb.RENEW_CERTIFICATES, "");
     public static final BotCommand RESTORE_LATEST = of(Verb.RESTORE_CLUSTER, "latest");
+    public static final BotCommand ACCEPT_DATA_LOSS = of(Verb.ACCEPT_DATA_LOSS, "");
     public static final BotCommand DIAGNOSE = of(Verb.DIAGNOSE, "");
     public static final BotCommand HEALTH = of(Verb.HEALTH, "");
     public static final BotCommand SPACE = of(Verb.SPACE, "");

@@ -66,11 +66,14 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 : standing;
     }
 
-    /// Another change at the same revision stays another one, whenever either was read.
+    /// Another change at the same revision stays another one, whenever either was read. So does a lost one.
     private boolean hasConflictingWrite(Address host) {
         return seen.database(host)
-                .filter(stored -> stored.shared() == Shared.NO)
-                .isPresent();
+                        .filter(stored -> stored.shared() == Shared.NO)
+                        .isPresent()
+                || Copy.on(host, seen)
+                        .filter(copy -> copy.timeline() == Copy.Timeline.LOST)
+                        .isPresent();
     }
 
     /// Whether some copy is ahead of what the cluster answered, whenever that was. Only a later answer can confirm it.
@@ -142,8 +145,17 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 : Remedy.ofCommand("A recovery rebuilds the cluster from that data.", rescueCommand(host));
     }
 
-    /// Returns an earlier observation of this cluster if its revision was higher, or its id a later one.
+    /// Returns the last sighting of a history that the cluster has left. If the cluster was not checked against the
+    /// evidence, as during a recovery, only a lower revision or an earlier id shows that.
     public Optional<Sighting> lost() {
+        return switch (seen.lineage().continuity()) {
+            case Continuity.Same _ -> Optional.empty();
+            case Continuity.Broken(var open) -> Optional.of(open.lost());
+            case Continuity.Unknown _ -> findHigherSighting();
+        };
+    }
+
+    private Optional<Sighting> findHigherSighting() {
         return seen.before()
                 .filter(then -> !then.at().isAfter(seen.at()))
                 .filter(new ClusterIdComparison(seen, cluster)::hasLostDataSince);
@@ -175,6 +187,12 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
             return new Covered();
         }
         var id = data.wal().get().cluster();
+        var side = Copy.of(data, seen.lineage()).map(Copy::timeline).orElse(Copy.Timeline.UNKNOWN);
+        if (side == Copy.Timeline.LOST) {
+            return id.equals(cluster.id()) && hasHigherRevision(data)
+                    ? new Further()
+                    : new Apart("that data is from before the cluster lost its own");
+        }
         if (!id.equals(cluster.id())) {
             return new ClusterIdComparison(seen, cluster).compareData(host, data, id);
         }
@@ -186,11 +204,12 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         }
         return findDivergence(data)
                 .<Standing>map(Apart::new)
-                .orElseGet(() -> mayPredateCluster(data) ? new Unsure() : new Covered());
+                .orElseGet(() -> mayPredateCluster(data) || mayPredateBreak(data, side) ? new Unsure() : new Covered());
     }
 
     private boolean isAheadOfCluster(DataDirectory data) {
         return Copy.of(data, seen.lineage())
+                .filter(copy -> copy.timeline() != Copy.Timeline.LOST)
                 .filter(Copy.of(cluster, seen)::lacksCommittedOf)
                 .isPresent();
     }
@@ -223,6 +242,12 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 && creationTimes().stream()
                         .flatMap(Optional::stream)
                         .allMatch(created -> wasWrittenBefore(data, created));
+    }
+
+    private boolean mayPredateBreak(DataDirectory data, Copy.Timeline side) {
+        return seen.lineage().continuity() instanceof Continuity.Broken
+                && side == Copy.Timeline.UNKNOWN
+                && hasAnyWrites(data);
     }
 
     private static boolean wasWrittenBefore(DataDirectory data, Instant created) {

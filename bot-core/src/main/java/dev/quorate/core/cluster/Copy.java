@@ -13,10 +13,32 @@ import java.util.stream.IntStream;
 /// one id, revisions decide where they certainly differ, because even an empty cluster's log grows. Often they do not
 /// differ for certain, since a database lags behind its log. Then the log decides, as in a Raft election.
 ///
+/// Across a break in the history no number counts. The copy with the lost writes comes first, because the other one
+/// may lack everything that was ever stored. Each side then lacks writes of the other.
+///
 /// - `cluster`: the id that the data belongs to, if that is known
 /// - `end`: where its log ends, if the log was read
 public record Copy(
-        Source source, Optional<ClusterId> cluster, DataExtent extent, Optional<LogEnd> end, Lineage lineage) {
+        Source source,
+        Optional<ClusterId> cluster,
+        DataExtent extent,
+        Optional<LogEnd> end,
+        Lineage lineage,
+        Timeline timeline) {
+
+    public Copy(Source source, Optional<ClusterId> cluster, DataExtent extent, Optional<LogEnd> end, Lineage lineage) {
+        this(source, cluster, extent, end, lineage, Timeline.UNKNOWN);
+    }
+
+    /// On which side of an open [HistoryBreak] a copy is.
+    public enum Timeline {
+        /// It has writes that the cluster has lost.
+        LOST,
+        /// It is of the history that the cluster has served since.
+        CURRENT,
+        /// No break is open, or the copy cannot be placed.
+        UNKNOWN
+    }
 
     /// What the copy was read from, which decides the numbers that can be trusted.
     public enum Source {
@@ -49,12 +71,15 @@ public record Copy(
     public static Optional<Copy> of(HostView.DataDirectory data, Lineage lineage) {
         var source = data.end().isPresent() ? Source.LOG : Source.DATABASE;
         var cluster = data.wal().map(HostView.WalIdentity::cluster);
-        return DataExtent.of(data).map(extent -> new Copy(source, cluster, extent, data.end(), lineage));
+        return DataExtent.of(data)
+                .map(extent ->
+                        new Copy(source, cluster, extent, data.end(), lineage).placed(open -> open.locate(data)));
     }
 
     public static Copy of(EndpointView.Status status, Lineage lineage) {
         var cluster = Optional.of(status.clusterId());
-        return new Copy(Source.STATUS, cluster, DataExtent.of(status), Optional.empty(), lineage);
+        return new Copy(Source.STATUS, cluster, DataExtent.of(status), Optional.empty(), lineage)
+                .placed(open -> open.locate(status));
     }
 
     /// Returns what the quorum serves. etcd 2 has no revisions, and some of its releases report no index.
@@ -65,11 +90,13 @@ public record Copy(
                 .orElse(0);
         var source = committed > 0 ? Source.STATUS : Source.REVISION;
         var extent = new DataExtent(health.revision(), health.revision(), 0, committed);
-        return new Copy(source, Optional.of(health.id()), extent, Optional.empty(), seen.lineage());
+        return new Copy(source, Optional.of(health.id()), extent, Optional.empty(), seen.lineage())
+                .placed(_ -> Timeline.CURRENT);
     }
 
     public static Copy of(Snapshot snapshot, Lineage lineage) {
-        return atRevision(snapshot.provenance().cluster(), snapshot.revision(), lineage);
+        return atRevision(snapshot.provenance().cluster(), snapshot.revision(), lineage)
+                .placed(open -> open.locate(snapshot, lineage));
     }
 
     public static Copy of(AsideCopy aside, Lineage lineage) {
@@ -77,7 +104,21 @@ public record Copy(
     }
 
     public static Copy of(Sighting sighting, Lineage lineage) {
-        return atRevision(Optional.of(sighting.cluster()), sighting.revision(), lineage);
+        return atRevision(Optional.of(sighting.cluster()), sighting.revision(), lineage)
+                .placed(open -> open.lost().equals(sighting) ? Timeline.LOST : Timeline.UNKNOWN);
+    }
+
+    private Copy placed(Function<HistoryBreak, Timeline> locate) {
+        return lineage.continuity().openBreak().map(locate).map(this::in).orElse(this);
+    }
+
+    public Copy in(Timeline side) {
+        return new Copy(source, cluster, extent, end, lineage, side);
+    }
+
+    /// Whether one of the two has writes that the cluster has lost, and the other is of the history that followed.
+    public boolean isAcrossBreakFrom(Copy other) {
+        return timeline != other.timeline && timeline != Timeline.UNKNOWN && other.timeline != Timeline.UNKNOWN;
     }
 
     public static Copy atRevision(Optional<ClusterId> cluster, long revision, Lineage lineage) {
@@ -115,12 +156,16 @@ public record Copy(
     /// Whether the other copy has another cluster id that this one gives way to: a later one, or one with data.
     public boolean isOutdatedBy(Copy other) {
         return hasOtherClusterId(other)
+                && !(timeline == Timeline.LOST && other.timeline == Timeline.CURRENT)
                 && !other.isEmpty()
                 && (isEmpty() || lineage.supersedes(other.cluster.orElseThrow(), cluster.orElseThrow()));
     }
 
     /// Whether this copy certainly has more than the other one.
     public boolean isAheadOf(Copy other) {
+        if (isAcrossBreakFrom(other)) {
+            return timeline == Timeline.LOST;
+        }
         if (isOutdatedBy(other) || other.isOutdatedBy(this)) {
             return other.isOutdatedBy(this);
         }
@@ -144,6 +189,9 @@ public record Copy(
     /// Whether the other copy knows of a committed entry that this one does not have. Such an entry was in the logs of
     /// a majority, so this member has lost data or never received it.
     public boolean lacksCommittedOf(Copy other) {
+        if (isAcrossBreakFrom(other)) {
+            return !other.isEmpty();
+        }
         if (isOutdatedBy(other) || other.isOutdatedBy(this)) {
             return isOutdatedBy(other);
         }
@@ -190,6 +238,6 @@ public record Copy(
 
     /// For people: `revision 298 (Raft index 310)`.
     public String words() {
-        return extent.words();
+        return extent.words() + (timeline == Timeline.LOST ? " from before the loss of data" : "");
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,8 +25,17 @@ public sealed interface DataComparison {
     }
 
     /// The data differs. `groups` has the largest group first. `voters` includes those that are down.
-    record Different(List<Group> groups, int voters) implements DataComparison {
+    ///
+    /// - `ownKeys`: empty if the keys were not compared
+    /// - `isAfterBreak`: whether the cluster is known to have lost data
+    record Different(List<Group> groups, int voters, Map<MemberId, OwnKeys> ownKeys, boolean isAfterBreak)
+            implements DataComparison {
+        public Different(List<Group> groups, int voters) {
+            this(groups, voters, Map.of(), false);
+        }
+
         public Different {
+            ownKeys = Map.copyOf(ownKeys);
             groups = groups.stream()
                     .sorted(Comparator.comparingInt(group -> -group.members().size()))
                     .toList();
@@ -44,7 +54,27 @@ public sealed interface DataComparison {
             return others.flatMap(group -> group.members().stream()).toList();
         }
 
-        /// Returns the group that holds revisions which no other group has.
+        public Optional<OwnKeys> ownKeysOf(Member member) {
+            return Optional.ofNullable(ownKeys.get(member.id()));
+        }
+
+        /// Whether the majority is proven to have all keys of this member. Neither their number nor a higher revision
+        /// proves that.
+        public boolean isCoveredByMajority(Member member) {
+            return odd().contains(member)
+                    && !isAfterBreak
+                    && ownKeysOf(member).filter(OwnKeys::isNone).isPresent()
+                    && furthest()
+                            .filter(most -> most.members().contains(member))
+                            .isEmpty();
+        }
+
+        /// Whether either side may have writes that the other lacks, so that people must choose.
+        public boolean needsChoice() {
+            return odd().isEmpty() || !odd().stream().allMatch(this::isCoveredByMajority);
+        }
+
+        /// Returns the group with the highest revision. That need not be the one with the most data.
         public Optional<Group> furthest() {
             var revision = groups.stream().mapToLong(Group::revision).max().orElse(0);
             var first = groups.stream()
@@ -72,34 +102,21 @@ public sealed interface DataComparison {
         }
 
         private String describeGroups() {
-            return groups.stream().map(Group::words).collect(Collectors.joining("; "))
-                    + furthest()
-                            .map(most -> "; " + "the newest data is on " + most.where())
-                            .orElse("");
+            return groups.stream().map(Group::words).collect(Collectors.joining("; "));
         }
 
         /// What a person can do about it, in whole sentences.
         public Remedy remedy() {
-            var odd = odd();
-            if (odd.isEmpty()) {
+            if (needsChoice()) {
                 return Remedy.unlessDiagnosed(
                                 BotCommand.DIAGNOSE + " shows the data of each member, and how to keep the right copy.")
                         .withCaution("Do not remove or replace any member yet.");
             }
-            var most = furthest().filter(group -> odd.contains(group.members().getFirst()));
-            if (most.isEmpty()) {
-                var replace = BotCommand.replace(odd.getFirst().address());
-                return Remedy.ofCommand(
-                        "Replace " + odd.getFirst().where()
-                                + ", so that it gets the data of the majority. Its own data is kept as a backup.",
-                        replace);
-            }
-            var recover = BotCommand.recover(most.get().members().getFirst().address());
-            return Remedy.byHand("Some writes exist only on " + most.get().where()
-                            + ", and clients may have seen them succeed. Save them first: run `etcdctl"
-                            + " snapshot save` against that endpoint. Replace that member only if you know"
-                            + " that the majority has the right data.")
-                    .thenCommand("To rebuild the cluster from that member's data, stop etcd there first.", recover);
+            var first = odd().getFirst();
+            return Remedy.ofCommand(
+                    "Replace " + first.where()
+                            + ", so that it gets the data of the majority. Its own data is kept as a backup.",
+                    BotCommand.replace(first.address()));
         }
 
         public String instead() {
@@ -150,6 +167,17 @@ public sealed interface DataComparison {
     }
 
     static DataComparison of(ClusterState seen, ClusterHealth.Clear health) {
+        var found = compare(seen, health);
+        return found instanceof Different different
+                ? new Different(
+                        different.groups(),
+                        different.voters(),
+                        seen.exam().ownKeys(),
+                        seen.lineage().continuity() instanceof Continuity.Broken)
+                : found;
+    }
+
+    private static DataComparison compare(ClusterState seen, ClusterHealth.Clear health) {
         var all = MemberData.of(seen, health);
         var furthest = MemberData.furthest(all);
         var voters = health.voters().size();

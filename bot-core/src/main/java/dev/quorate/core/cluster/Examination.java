@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 ///
 /// - `lostLately`: how long the bot itself has waited for a CPU in the last minute
 /// - `manager`: the distribution that the configuration shows, where a decision about the databases needs it
+/// - `ownKeys`: what each member has and another lacks, if they hold different data and their keys were compared
 public record Examination(
         Map<Address, HostExam> hosts,
         Map<Url, Vitals> endpoints,
@@ -18,7 +19,8 @@ public record Examination(
         Past past,
         Duration lostLately,
         ClusterCertificates certificates,
-        Optional<Distribution> manager) {
+        Optional<Distribution> manager,
+        Map<MemberId, OwnKeys> ownKeys) {
 
     public static final Examination NONE = new Examination(Map.of(), Map.of());
 
@@ -26,6 +28,18 @@ public record Examination(
         hosts = Map.copyOf(hosts);
         endpoints = Map.copyOf(endpoints);
         runs = List.copyOf(runs);
+        ownKeys = Map.copyOf(ownKeys);
+    }
+
+    public Examination(
+            Map<Address, HostExam> hosts,
+            Map<Url, Vitals> endpoints,
+            List<OpenRun> runs,
+            Past past,
+            Duration lostLately,
+            ClusterCertificates certificates,
+            Optional<Distribution> manager) {
+        this(hosts, endpoints, runs, past, lostLately, certificates, manager, Map.of());
     }
 
     public Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints) {
@@ -50,27 +64,31 @@ public record Examination(
     }
 
     public Examination with(ClusterCertificates read) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, read, manager);
+        return new Examination(hosts, endpoints, runs, past, lostLately, read, manager, ownKeys);
     }
 
     public Examination managedBy(Optional<Distribution> configured) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, configured);
+        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, configured, ownKeys);
     }
 
     public Examination withEndpoints(Map<Url, Vitals> read) {
-        return new Examination(hosts, read, runs, past, lostLately, certificates, manager);
+        return new Examination(hosts, read, runs, past, lostLately, certificates, manager, ownKeys);
+    }
+
+    public Examination withOwnKeys(Map<MemberId, OwnKeys> found) {
+        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, manager, found);
     }
 
     public Examination slowedBy(Duration lost) {
-        return new Examination(hosts, endpoints, runs, past, lost, certificates, manager);
+        return new Examination(hosts, endpoints, runs, past, lost, certificates, manager, ownKeys);
     }
 
     public Examination beside(List<OpenRun> open) {
-        return new Examination(hosts, endpoints, open, past, lostLately, certificates, manager);
+        return new Examination(hosts, endpoints, open, past, lostLately, certificates, manager, ownKeys);
     }
 
     public Examination after(Past remembered) {
-        return new Examination(hosts, endpoints, runs, remembered, lostLately, certificates, manager);
+        return new Examination(hosts, endpoints, runs, remembered, lostLately, certificates, manager, ownKeys);
     }
 
     /// The one run that holds the cluster, if there is one.

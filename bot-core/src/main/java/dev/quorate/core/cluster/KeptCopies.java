@@ -43,6 +43,11 @@ public record KeptCopies(ClusterState seen) {
                 .toList();
     }
 
+    /// The newest snapshot that certainly has writes which the cluster has lost in an open break.
+    public Optional<Snapshot> findSnapshotOfLostData() {
+        return seen.catalog().findOfLostHistory();
+    }
+
     /// Whether the snapshot holds the data that a restore has replaced.
     public boolean wasReplaced(Snapshot one) {
         return seen.catalog().wasReplacedByRestore(one);
@@ -92,7 +97,7 @@ public record KeptCopies(ClusterState seen) {
                         + " directory aside. Then rename the copy to `member`, and ask "
                         + BotCommand.recover(copy.host()) + "."));
         seen.before()
-                .filter(then -> Copy.of(then, seen.lineage()).isAheadOf(kept))
+                .filter(then -> mayHaveMore(Copy.of(then, seen.lineage()), kept))
                 .ifPresent(then -> warnings.add(start + "I saw " + describeRevision(Copy.of(then, seen.lineage()), kept)
                         + " at "
                         + Copies.formatTime(then.at(), seen)
@@ -101,12 +106,28 @@ public record KeptCopies(ClusterState seen) {
                                 ? ""
                                 : " First check whether one of these backups has newer data: "
                                         + String.join(", ", setAside()) + ".")));
+        if (kept.timeline() == Copy.Timeline.LOST) {
+            seen.lineage()
+                    .continuity()
+                    .openBreak()
+                    .filter(open -> !open.currentWrites().isEmpty())
+                    .ifPresent(_ -> warnings.add(
+                            "WARNING: Clients have written to the cluster since it lost its data. Those writes"
+                                    + " will not be in the recovered cluster."));
+        }
         return warnings;
+    }
+
+    /// A copy that cannot be placed may well lack the lost writes, and this plan would end the report of that loss.
+    private static boolean mayHaveMore(Copy sighting, Copy kept) {
+        return sighting.isAheadOf(kept)
+                || (sighting.timeline() == Copy.Timeline.LOST && kept.timeline() != Copy.Timeline.LOST);
     }
 
     /// A restore may have let revisions go back, so a later copy can have the lower one.
     private static String describeRevision(Copy ahead, Copy kept) {
+        var whose = ahead.timeline() == Copy.Timeline.LOST ? " of the data that was lost" : " of the restored cluster";
         return "revision " + ahead.extent().revision()
-                + (ahead.extent().revision() > kept.extent().atMost() ? "" : " of the restored cluster");
+                + (ahead.extent().revision() > kept.extent().atMost() ? "" : whose);
     }
 }

@@ -58,7 +58,11 @@ public record KeyLoss(
     }
 
     private static Optional<Past.Deletion> findRecordedDeletion(ClusterState seen, ClusterHealth.Clear health) {
-        return seen.exam().past().deletion().filter(then -> then.cluster().equals(health.id()));
+        return seen.exam()
+                .past()
+                .deletion()
+                .filter(then -> then.cluster().equals(health.id())
+                        && !seen.lineage().snapshots().isBeforeAcceptedLoss(then.at()));
     }
 
     private static Optional<KeyLoss> findInSnapshots(
@@ -83,7 +87,10 @@ public record KeyLoss(
 
     /// The sound snapshots that may be of this cluster, the newest first.
     private static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterHealth.Clear health) {
-        return seen.catalog().undamaged().filter(one -> mayBeOfCluster(one, health));
+        return seen.catalog()
+                .undamaged()
+                .filter(one -> mayBeOfCluster(one, health)
+                        && !seen.lineage().snapshots().isBeforeAcceptedLoss(one.at()));
     }
 
     private static boolean mayBeOfCluster(Snapshot one, ClusterHealth.Clear health) {

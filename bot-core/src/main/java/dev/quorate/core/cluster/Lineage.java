@@ -19,13 +19,15 @@ import java.util.stream.Stream;
 /// - `heldDown`: the hosts of replacements, recoveries and restores that did not finish, and those that have yet to
 ///   join a cluster made from a learner's database. They seem retired, and are not
 /// - `setAside`: the id that each restore has replaced, by the suffix under which it set the old data aside
+/// - `continuity`: whether it still serves the history that the bot has seen
 public record Lineage(
         List<ClusterId> had,
         Set<ClusterId> own,
         long reached,
         Set<Address> heldDown,
         Map<String, ClusterId> setAside,
-        RecordedSnapshotUses snapshots) {
+        RecordedSnapshotUses snapshots,
+        Continuity continuity) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -51,6 +53,20 @@ public record Lineage(
             Set<Address> heldDown,
             Map<String, ClusterId> setAside) {
         this(had, own, reached, heldDown, setAside, RecordedSnapshotUses.NONE);
+    }
+
+    public Lineage(
+            List<ClusterId> had,
+            Set<ClusterId> own,
+            long reached,
+            Set<Address> heldDown,
+            Map<String, ClusterId> setAside,
+            RecordedSnapshotUses snapshots) {
+        this(had, own, reached, heldDown, setAside, snapshots, Continuity.UNCHECKED);
+    }
+
+    public Lineage with(Continuity found) {
+        return new Lineage(had, own, reached, heldDown, setAside, snapshots, found);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -91,13 +107,14 @@ public record Lineage(
                 .flatMap(host -> foundedBy(host).stream())
                 .filter(id -> !knows(id))
                 .distinct();
-        return new Lineage(Stream.concat(founded, had.stream()).toList(), own, reached, heldDown, setAside, snapshots);
+        return new Lineage(
+                Stream.concat(founded, had.stream()).toList(), own, reached, heldDown, setAside, snapshots, continuity);
     }
 
     /// Adds what an observation has seen. Without an audit record, that is all there is to know.
     public Lineage with(Sighting sighting) {
         var ids = had.isEmpty() ? List.of(sighting.cluster()) : had;
-        return new Lineage(ids, own, Math.max(reached, sighting.revision()), heldDown, setAside, snapshots);
+        return new Lineage(ids, own, Math.max(reached, sighting.revision()), heldDown, setAside, snapshots, continuity);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise

@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -7,10 +8,20 @@ import java.util.Optional;
 ///
 /// - `saved`: why each plan saved its snapshot
 /// - `restored`: the snapshot of the last restore
-public record RecordedSnapshotUses(Map<String, Provenance.Purpose> saved, Optional<String> restored) {
+/// - `lossAccepted`: when people last gave up lost data, and with it what only the earlier snapshots have
+public record RecordedSnapshotUses(
+        Map<String, Provenance.Purpose> saved, Optional<String> restored, Optional<Instant> lossAccepted) {
     public static final RecordedSnapshotUses NONE = new RecordedSnapshotUses(Map.of(), Optional.empty());
 
     public RecordedSnapshotUses {
         saved = Map.copyOf(saved);
+    }
+
+    public RecordedSnapshotUses(Map<String, Provenance.Purpose> saved, Optional<String> restored) {
+        this(saved, restored, Optional.empty());
+    }
+
+    boolean isBeforeAcceptedLoss(Instant at) {
+        return lossAccepted.filter(at::isBefore).isPresent();
     }
 }

@@ -62,7 +62,15 @@ public final class SnapshotCatalog {
         var losses = new DataLossFinder(ordered.reversed().stream()
                 .filter(SnapshotCatalog::isTrustworthy)
                 .toList());
-        all = ordered.stream().map(losses::withHold).toList();
+        var lastBeforeBreak = ordered.stream()
+                .filter(one -> isTrustworthy(one) && Copy.of(one, lineage).timeline() == Copy.Timeline.LOST)
+                .findFirst();
+        all = ordered.stream()
+                .map(losses::withHold)
+                .map(one -> one.provenance().held().isEmpty() && lastBeforeBreak.equals(Optional.of(one))
+                        ? one.with(one.provenance().heldBecause("the cluster lost data that this snapshot has"))
+                        : one)
+                .toList();
         heldSnapshots = all.stream()
                 .filter(one -> isTrustworthy(one) && one.provenance().held().isPresent())
                 .toList();
@@ -232,7 +240,17 @@ public final class SnapshotCatalog {
 
     /// Returns the snapshot from before a loss, if this one still lacks what was lost.
     public Optional<Snapshot> findBeforeLoss(Snapshot one) {
-        return findHeldBeforeLoss(one, true).map(this::findBeforeFirstLoss);
+        var acrossBreak = Copy.of(one, lineage).timeline() == Copy.Timeline.CURRENT
+                ? findOfLostHistory()
+                : Optional.<Snapshot>empty();
+        return acrossBreak.or(() -> findHeldBeforeLoss(one, true)).map(this::findBeforeFirstLoss);
+    }
+
+    /// Returns the newest snapshot that has writes which the cluster has lost in an open break.
+    public Optional<Snapshot> findOfLostHistory() {
+        return undamaged()
+                .filter(one -> Copy.of(one, lineage).timeline() == Copy.Timeline.LOST)
+                .findFirst();
     }
 
     /// A loss may come in several waves. Returns the snapshot from before the first, which may be this one.
@@ -265,8 +283,11 @@ public final class SnapshotCatalog {
                 || (isRecent && lost.isEmpty() && Copy.of(good, lineage).isAheadOf(Copy.of(one, lineage)));
     }
 
-    /// Whoever asks for a snapshot after a deletion says that it was meant.
+    /// Whoever asks for a snapshot after a deletion says that it was meant, as `accept data loss` does.
     private boolean isLossAccepted(Snapshot good) {
+        if (lineage.snapshots().isBeforeAcceptedLoss(good.at())) {
+            return true;
+        }
         var lost = good.provenance().keysLost();
         var requested =
                 newerThan(good).stream().filter(later -> later.provenance().purpose() == Provenance.Purpose.REQUESTED);

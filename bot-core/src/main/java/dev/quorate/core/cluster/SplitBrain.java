@@ -9,13 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The hosts hold several versions of the data, and no majority says which one is the cluster's. Only people can
+/// The hosts hold several versions of the data, and nothing proves which one is the cluster's. Only people can
 /// choose. Either they are several clusters, or one whose voters disagree.
 ///
 /// Equal ids prove nothing here. etcd computes them from the first peer URLs and the token, so all members that were
 /// founded with its defaults have the same.
 ///
-/// - `sides`: the furthest first
+/// - `sides`: first the one that has the data from before a break, else the most keys of its own, else the furthest
 public record SplitBrain(List<Side> sides) {
 
     /// Hosts with one version of the data.
@@ -39,6 +39,14 @@ public record SplitBrain(List<Side> sides) {
                     .findFirst()
                     .map(Answered::currentMembers)
                     .orElse(List.of());
+        }
+
+        /// What it has and another side lacks, if the keys were compared.
+        public Optional<OwnKeys> ownKeys(ClusterState seen) {
+            return answers.stream()
+                    .flatMap(view -> Stream.ofNullable(
+                            seen.exam().ownKeys().get(view.status().memberId())))
+                    .findFirst();
         }
 
         public String joinHosts() {
@@ -70,7 +78,18 @@ public record SplitBrain(List<Side> sides) {
         };
         return groups.size() < 2
                 ? Optional.empty()
-                : Optional.of(new SplitBrain(Copy.furthestFirst(addStoppedHosts(groups, seen), Side::copy)));
+                : Optional.of(new SplitBrain(sortBestFirst(addStoppedHosts(groups, seen), seen)));
+    }
+
+    private static List<Side> sortBestFirst(List<Side> sides, ClusterState seen) {
+        Function<Side, Long> countOwnKeys =
+                side -> side.ownKeys(seen).map(OwnKeys::missing).orElse(0L);
+        return Copy.furthestFirst(sides, Side::copy).stream()
+                .sorted(Comparator.comparing((Side side) -> side.copy()
+                                .filter(copy -> copy.timeline() == Copy.Timeline.LOST)
+                                .isEmpty())
+                        .thenComparing(countOwnKeys, Comparator.reverseOrder()))
+                .toList();
     }
 
     public Optional<Side> findSideOf(Address host) {
@@ -143,8 +162,7 @@ public record SplitBrain(List<Side> sides) {
 
     private static List<Side> groupByData(ClusterState seen, ClusterHealth.Clear health) {
         var sides = new ArrayList<Side>();
-        if (DataComparison.of(seen, health) instanceof DataComparison.Different different
-                && different.majority().isEmpty()) {
+        if (DataComparison.of(seen, health) instanceof DataComparison.Different different && different.needsChoice()) {
             for (var group : different.groups()) {
                 var answers = group.members().stream().flatMap(member -> seen.answeringAs(member.id()).stream());
                 sides.add(buildSide(answers.toList(), List.of(), seen));

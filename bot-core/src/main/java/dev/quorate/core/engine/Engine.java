@@ -46,6 +46,7 @@ import dev.quorate.core.recording.CheckpointSender;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
+import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunActivity;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Place;
@@ -90,6 +91,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final EndpointChooser endpointChooser;
     private final Notifier notifier;
     private final RunRecorder recorder;
+    private final RevisionTracker revisionTracker;
     private final RoomDirectory rooms;
     private final VoteHandler votes;
 
@@ -127,8 +129,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
         inboxTracker = new InboxTracker(store.inbox(), notifier, clock);
         var approvers = new ApproverVerifier(people, notifier);
         var planning = new PlanFactory(parts.runbooks());
-        var context =
-                new RunContext(recorder, approvers, store, planning::plannerWithoutReads, clock, shuttingDown::get);
+        revisionTracker = new RevisionTracker(store, recorder.lineages(), clock);
+        var context = new RunContext(
+                recorder, approvers, store, planning::plannerWithoutReads, clock, shuttingDown::get, revisionTracker);
         rooms = new RoomDirectory(parts.clusters().stream()
                 .map(cluster -> new RunQueue(cluster, context))
                 .toList());
@@ -138,9 +141,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
         votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, expiry, clock);
 
         UnaryOperator<ClusterState> remembering = seen -> {
-            var inventory = rooms.findQueue(seen.name()).orElseThrow().inventory();
+            var cluster = rooms.findQueue(seen.name()).orElseThrow().cluster();
             var scheduled = seen.with(snapshots.scheduleState(seen.name()));
-            return OpenRuns.addTo(context.revisionTracker().addHistoryAndSave(scheduled, inventory), recorder);
+            return OpenRuns.addTo(revisionTracker.addHistoryAndSave(scheduled, cluster), recorder);
         };
         var watchStore = new WatchStore(store.outbox());
         var quiets = new QuietPeriods(watchStore, clock);
@@ -184,6 +187,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         people,
                         policy,
                         store,
+                        revisionTracker,
                         clock),
                 new RecheckHandler(rooms, recorder, notifier, clock),
                 votes,
@@ -333,8 +337,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
     public SnapshotScheduler attachSnapshots(Function<SnapshotScheduler.Context, SnapshotScheduler> factory) {
         var snapshotScheduler = factory.apply(new SnapshotScheduler.Context(
                 recorder::openRuns,
-                cluster -> recorder.lineages()
-                        .read(rooms.findQueue(cluster).orElseThrow().inventory()),
+                cluster -> revisionTracker.readLineage(
+                        rooms.findQueue(cluster).orElseThrow().inventory()),
                 watchSettings::notifiesAbout,
                 (cluster, text) -> rooms.findQueue(cluster)
                         .ifPresent(queue -> announce(queue.inventory().rooms(), text))));

@@ -52,6 +52,7 @@ public record PlanRequestHandler(
         People people,
         ApprovalPolicy policy,
         Store store,
+        RevisionTracker revisionTracker,
         Clock clock) {
 
     void handle(IncomingMessage incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
@@ -147,8 +148,8 @@ public record PlanRequestHandler(
                 return new RequestPlanner.Attempt(busy.get(), seen);
             }
         }
-        var withPast = new RevisionTracker(store.revisions(), recorder.lineages())
-                .addHistoryAndSave(seen.with(snapshots.get().scheduleState(queue.name())), queue.inventory());
+        var withPast = revisionTracker.addHistoryAndSave(
+                seen.with(snapshots.get().scheduleState(queue.name())), queue.cluster());
         return planner.plan(planRequest, asker, seen, withPast);
     }
 

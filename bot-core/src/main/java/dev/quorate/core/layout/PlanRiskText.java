@@ -29,14 +29,19 @@ record PlanRiskText(Plan plan) {
 
     /// Whether the steps show that data is given up. Any other loss is known only from a warning.
     boolean losesDataBySteps() {
-        return plan.makesItAnew() || plan.survivor().isPresent();
+        return plan.makesItAnew()
+                || plan.survivor().isPresent()
+                || plan.acceptedLoss().isPresent();
     }
 
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
     Optional<String> describeLoss(String verb) {
+        var revisions = plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
+        if (plan.acceptedLoss().isPresent()) {
+            return Optional.of("The writes that the cluster has lost " + verb + " given up, and I stop reporting them."
+                    + revisions.collect(Collectors.joining()));
+        }
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
-            var revisions =
-                    plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
             return Optional.of("All writes since the snapshot" + describeSnapshotAge() + " and any v2 data " + verb
                     + " lost." + revisions.collect(Collectors.joining()));
         }

@@ -109,7 +109,8 @@ public final class Observer {
                 var probed = new NextStartProber(cluster, clock).probeSlowHosts(first);
                 var vitals = new VitalsReader(cluster, clock).sampleAgain(first);
                 var read = probed.exam();
-                yield first.with(new Examination(read.hosts(), vitals, read.runs(), read.past(), clock.recentStall()));
+                yield first.with(new Examination(read.hosts(), vitals, read.runs(), read.past(), clock.recentStall())
+                        .withOwnKeys(first.exam().ownKeys()));
             }
             case Purpose.Refresh(var seen, var focus, var stale) ->
                 reader(cluster).refresh(focus, stale, seen);
@@ -139,7 +140,8 @@ public final class Observer {
         if (details.contains(Detail.USAGE)) {
             return new DatabaseReader(cluster).withUsage(seen);
         }
-        return details.contains(Detail.HASHES) ? hashCache.addHashesIfCheap(cluster, seen) : seen;
+        var hashed = details.contains(Detail.HASHES) ? hashCache.addHashesIfCheap(cluster, seen) : seen;
+        return details.contains(Detail.ALL_STORED_DATA) ? new KeyComparer(cluster.etcd()).addOwnKeys(hashed) : hashed;
     }
 
     private ClusterState addForAdvice(ClusterReader cluster, Runbook runbook, ClusterState seen, Purpose.Effort effort)
@@ -171,7 +173,8 @@ public final class Observer {
         return new SetAsideDataReader(cluster.hosts()).addSetAsideCopies(read);
     }
 
-    /// Adds hashes if etcd reports corruption, or if the runbook asks for them and every voter is healthy.
+    /// Adds hashes if etcd reports corruption, or if the runbook asks for them and every voter is healthy. Where
+    /// the members differ, it adds their own keys.
     private ClusterState addHashesForPlan(ClusterReader cluster, Runbook runbook, ClusterState seen)
             throws InterruptedException {
         var areNeeded = seen.health() instanceof ClusterHealth.Clear health
@@ -179,7 +182,8 @@ public final class Observer {
                         || runbook.details().contains(Detail.HASHES_IF_DEGRADED)
                         || (runbook.details().contains(Detail.HASHES)
                                 && health.quorum().healthy() == health.quorum().voters()));
-        return areNeeded ? new HashReader(cluster, clock).addHashes(seen) : seen;
+        var hashed = areNeeded ? new HashReader(cluster, clock).addHashes(seen) : seen;
+        return runbook.touchesMembers() ? new KeyComparer(cluster.etcd()).addOwnKeys(hashed) : hashed;
     }
 
     private ClusterState addForStep(ClusterReader cluster, Purpose.StepChecks checks) throws InterruptedException {

@@ -49,6 +49,7 @@ public final class Commands {
             case ClusterCheck.SnapshotSince _, DataCheck.HoldsMost _, DataCheck.NotOverruled _ -> List.of();
             case ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
+                    DataCheck.LossAccepted _,
                     ClusterCheck.Leads _,
                     ClusterCheck.LedByAnother _,
                     ClusterCheck.CaughtUp _ -> List.of(etcdctl.statusCommand());

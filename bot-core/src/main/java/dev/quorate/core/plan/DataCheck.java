@@ -3,6 +3,7 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
@@ -10,6 +11,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.MemberId;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -215,6 +217,22 @@ public sealed interface DataCheck extends Check {
                         : Verdict.holds(health.agreeing().size() + " members have the same data, and " + found.where()
                                 + " is not one of them");
             });
+        }
+    }
+
+    /// The cluster serves. A finished run with this check ends the break that the bot noticed at that time, and no
+    /// later
+    /// one. `lostAs` is the id that the cluster had before.
+    record LossAccepted(ClusterId lostAs, Instant noticed) implements DataCheck {
+        @Override
+        public String words() {
+            return "the cluster still serves its present data";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return VerdictFactory.checkWithQuorum(
+                    seen, health -> Verdict.holds("the cluster goes on at revision " + health.revision()));
         }
     }
 

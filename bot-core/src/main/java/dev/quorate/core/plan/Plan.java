@@ -186,6 +186,13 @@ public record Plan(
         return steps.stream().flatMap(step -> step.action().as(kind).stream());
     }
 
+    /// Returns the break that the plan ends without a repair, if it is one for `accept data loss`.
+    public Optional<DataCheck.LossAccepted> acceptedLoss() {
+        return steps.stream()
+                .flatMap(step -> step.after() instanceof DataCheck.LossAccepted loss ? Stream.of(loss) : Stream.empty())
+                .findFirst();
+    }
+
     public boolean renewsCertificates() {
         return steps.stream().anyMatch(step -> step.after() instanceof CertificateCheck);
     }

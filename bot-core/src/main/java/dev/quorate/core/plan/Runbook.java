@@ -25,5 +25,11 @@ public interface Runbook {
         return true;
     }
 
+    /// Whether its plan is for the cluster that answers, even under an id that the bot does not expect. The card must
+    /// say so.
+    default boolean adoptsClusterId() {
+        return false;
+    }
+
     Planned plan(Ask ask, ClusterState seen);
 }

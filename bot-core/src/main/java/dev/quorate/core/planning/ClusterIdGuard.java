@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
@@ -44,6 +45,7 @@ public final class ClusterIdGuard {
     static Planned refuseIfForeign(Planned planned, ClusterState seen) {
         if (!(planned instanceof Plan plan
                 && seen.health() instanceof ClusterHealth.Clear health
+                && plan.acceptedLoss().isEmpty()
                 && plan.clusterId().equals(health.id())
                 && !seen.lineage().accepts(health.id()))) {
             return planned;
@@ -73,7 +75,16 @@ public final class ClusterIdGuard {
 
     private static Refusal refuseForeignId(ClusterState seen, ClusterId found) {
         var why = "Its endpoints belong to" + describeMismatch(seen, found);
-        return refusal(seen, why, "Correct the endpoints" + advisePinning(found));
+        var remedy = Remedy.byHand("Correct the endpoints" + advisePinning(found));
+        return refusal(
+                seen,
+                why,
+                seen.lineage().continuity() instanceof Continuity.Broken && seen.health() instanceof ClusterHealth.Clear
+                        ? remedy.orCommand(
+                                "If somebody restored or rebuilt it on purpose, and you want to keep its present data,"
+                                        + " accept that.",
+                                BotCommand.ACCEPT_DATA_LOSS)
+                        : remedy);
     }
 
     /// Next to a log of its own, pinning the other id would only turn the refusal around, unless the cluster has

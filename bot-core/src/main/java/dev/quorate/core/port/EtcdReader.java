@@ -8,10 +8,14 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
+import dev.quorate.core.history.Witness;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// The part of one cluster's etcd API that changes nothing. Every call goes to exactly one endpoint, on a client of
 /// its own, with a deadline; nothing is retried underneath.
@@ -36,9 +40,14 @@ public interface EtcdReader {
     /// current data.
     DataHash readHash(Url endpoint, long revision, Duration deadline);
 
-    /// Checks whether the member at this endpoint has exactly this change in its history. Changes nothing, never
-    /// throws because of the endpoint, and returns within the deadline.
-    Shared hasChange(StoredChange change, Url endpoint, Duration deadline);
+    /// Runs a reading of this member's keys over one connection. Changes nothing, never throws because of the
+    /// endpoint, and returns within the deadline. Empty if the member has not answered all of it.
+    <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading);
+
+    /// Checks whether the member at this endpoint has exactly this change in its history.
+    default Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+        return readKeys(endpoint, deadline, Witness.of(change)::compareWith).orElse(Shared.UNKNOWN);
+    }
 
     /// Returns the members stored in this member's database, read from a fresh snapshot that is not kept. It changes
     /// nothing, but the member reads its whole database. Never throws because of the endpoint; returns within the
@@ -57,4 +66,7 @@ public interface EtcdReader {
 
     /// Reads one of those files through, and returns whether it still has the checksum that it was saved with.
     boolean isIntact(Snapshot snapshot);
+
+    /// Reads the last change in one of those files.
+    Optional<StoredChange> readLastChange(Snapshot snapshot);
 }

@@ -2,16 +2,18 @@ package dev.quorate.core.port;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Passes every read on, for a wrapper that changes only a few. Acts are left out on purpose: a wrapper that guards
 /// them stops compiling when one is added.
@@ -40,8 +42,13 @@ public interface ForwardingEtcdReader extends EtcdReader {
     }
 
     @Override
-    default Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd().hasChange(change, endpoint, deadline);
+    default <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return etcd().readKeys(endpoint, deadline, reading);
+    }
+
+    @Override
+    default Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return etcd().readLastChange(snapshot);
     }
 
     @Override

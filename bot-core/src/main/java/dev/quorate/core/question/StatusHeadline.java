@@ -96,7 +96,9 @@ public final class StatusHeadline {
     private static String describeState(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
         var copies = new Copies(seen, clear);
         if (clear.quorum().healthy() < clear.quorum().voters()) {
-            return copies.unique().isEmpty() ? "degraded" : "degraded, and some of its data is missing";
+            return copies.unique().isEmpty() && copies.lost().isEmpty()
+                    ? "degraded"
+                    : "degraded, and some of its data is missing";
         }
         if (copies.lost().isPresent() || !copies.unique().isEmpty()) {
             return "up, but some of its data is missing";

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,7 +74,7 @@ public final class LineageReader {
                 builder.highestRevision,
                 builder.heldDownHosts,
                 builder.setAsideIds,
-                new RecordedSnapshotUses(builder.savedSnapshots, builder.restoredSnapshot));
+                new RecordedSnapshotUses(builder.savedSnapshots, builder.restoredSnapshot, builder.lossAccepted));
     }
 
     private static final class LineageBuilder {
@@ -88,11 +89,13 @@ public final class LineageReader {
         private long highestRevision;
         private final Map<String, Provenance.Purpose> savedSnapshots = new HashMap<>();
         private Optional<String> restoredSnapshot = Optional.empty();
+        private Optional<Instant> lossAccepted = Optional.empty();
 
         void add(PastRun run) {
             switch (run.kind()) {
                 case ORDINARY, RECOVERY -> addServingId(run.id());
                 case RESTORE, SPLIT_RECOVERY -> addRestore(run);
+                case ACCEPTANCE -> addAcceptance(run);
             }
             if (run.kind() == PastRun.Kind.RECOVERY && run.isDone()) {
                 setCurrentId(run.id());
@@ -117,6 +120,16 @@ public final class LineageReader {
                 restoredSnapshot = run.snapshots().restored();
                 run.replaced().ifPresent(old -> run.suffix().ifPresent(suffix -> setAsideIds.put(suffix, old)));
                 setCurrentId(run.id());
+            }
+        }
+
+        /// People have chosen the cluster that answered, so its id belongs to the old ones like that of a restore.
+        private void addAcceptance(PastRun run) {
+            if (run.isDone()) {
+                run.replaced().ifPresent(this::addServingId);
+                currentFamily.add(run.id());
+                setCurrentId(run.id());
+                lossAccepted = Optional.of(run.at());
             }
         }
 

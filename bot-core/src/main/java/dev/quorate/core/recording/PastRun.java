@@ -9,9 +9,11 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunProgress;
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
 /// - `leftToJoin`: the hosts that its plan empties, and leaves to a later `add member`
 /// - `replaces`: whether its plan takes members out and brings their hosts back
 /// - `at`: of its last event
+/// - `name`: its id in the audit record
 record PastRun(
         RecordedSnapshotUses snapshots,
         Kind kind,
@@ -48,14 +51,32 @@ record PastRun(
         List<Address> hosts,
         List<Address> leftToJoin,
         boolean replaces,
-        Instant at) {
+        Instant at,
+        String name,
+        Outcome outcome) {
     enum Kind {
         ORDINARY,
         RECOVERY,
         /// A recovery that keeps one side of a split, whose id may not be on record.
         SPLIT_RECOVERY,
-        RESTORE
+        RESTORE,
+        /// `accept data loss`. Its id, too, may not be on record.
+        ACCEPTANCE
     }
+
+    /// What its plan does with the cluster's history.
+    sealed interface Outcome {}
+
+    /// It loses no write, as far as its card said.
+    record Keeps() implements Outcome {}
+
+    /// It starts the members as they are, and its card warned that writes may be missing.
+    record MayLose() implements Outcome {}
+
+    /// The cluster continues from one copy.
+    record Rebuilds() implements Outcome {}
+
+    record Accepts(Instant breakNoticed) implements Outcome {}
 
     static PastRun of(List<RunEntry> entries) {
         if (entries.isEmpty()) {
@@ -79,7 +100,21 @@ record PastRun(
                 undidLiveRestore(run) ? List.of() : affectedHosts(run),
                 plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
-                entries.getLast().at());
+                entries.getLast().at(),
+                entries.getFirst().run().value(),
+                findOutcome(plan, kind));
+    }
+
+    private static Outcome findOutcome(Plan plan, Kind kind) {
+        return switch (kind) {
+            case ORDINARY -> new Keeps();
+            case RESTORE, SPLIT_RECOVERY -> new Rebuilds();
+            case ACCEPTANCE -> new Accepts(plan.acceptedLoss().orElseThrow().noticed());
+            case RECOVERY ->
+                plan.survivor().isPresent()
+                        ? new Rebuilds()
+                        : plan.typedRemarks().has(Remark.Kind.DATA_RISK) ? new MayLose() : new Keeps();
+        };
     }
 
     /// A host that is gone has no focus, but a plan that has removed its member has dealt with it. A plan that only
@@ -137,8 +172,25 @@ record PastRun(
     }
 
     /// Whether people have approved that the cluster continues from another copy, and it does.
+    boolean rebuildsCluster() {
+        return outcome instanceof Rebuilds && (served || isDone());
+    }
+
+    /// Whether writes may be missing since this run, with the consent of its approvers.
     boolean replacesHistory() {
-        return (kind == Kind.RESTORE || kind == Kind.SPLIT_RECOVERY) ? served : kind == Kind.RECOVERY && isDone();
+        return rebuildsCluster() || (outcome instanceof MayLose && isDone());
+    }
+
+    /// Whether the copy that may be serving now can still be taken back.
+    boolean isTryingAnotherCopy() {
+        return (outcome instanceof Rebuilds || outcome instanceof MayLose)
+                && touched
+                && !state.isOver()
+                && !replacesHistory();
+    }
+
+    boolean hasAccepted(Instant breakNoticed) {
+        return isDone() && outcome.equals(new Accepts(breakNoticed));
     }
 
     List<Address> hostsHeldDown() {
@@ -149,6 +201,9 @@ record PastRun(
     }
 
     private static Kind classify(Plan plan) {
+        if (plan.acceptedLoss().isPresent()) {
+            return Kind.ACCEPTANCE;
+        }
         if (plan.makesItAnew()) {
             return Kind.RESTORE;
         }
@@ -162,6 +217,7 @@ record PastRun(
         return plan.actions(Action.RestoreData.class)
                 .findFirst()
                 .flatMap(made -> Lineage.replacedWith(made.token()))
+                .or(() -> plan.acceptedLoss().map(DataCheck.LossAccepted::lostAs))
                 .or(() -> plan.steps().stream()
                         .flatMap(step -> step.after() instanceof RecoveryCheck.FurthestOfSide kept
                                 ? kept.knownAs().stream()

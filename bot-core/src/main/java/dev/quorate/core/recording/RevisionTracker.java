@@ -1,63 +1,263 @@
 package dev.quorate.core.recording;
 
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Continuity;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.HistoryMark;
+import dev.quorate.core.history.HistoryText;
+import dev.quorate.core.history.LostHistory;
+import dev.quorate.core.observe.HistoryChecker;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.RevisionStore;
+import dev.quorate.core.port.store.Store;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Remembers how far each cluster's data went, and under which ids. Revisions never decrease on their own, and no
-/// earlier id returns: if either happens, the data was lost or replaced.
-public record RevisionTracker(RevisionStore store, LineageReader lineages) {
-    /// Adds the cluster's past to the observation, and stores nothing.
+/// Remembers which history each cluster serves, and how far it goes. It is the one source of [Continuity].
+///
+/// The mark moves only after the cluster was checked against it. If the check fails, the old mark is stored as a
+/// break, and a new mark follows what the cluster serves since, so that a second loss shows too.
+///
+/// Nothing is written to end a mark or a break. Each names the last run that had replaced the history, and is void
+/// once the audit record has a later one. `accept data loss` names the break that it ends.
+public final class RevisionTracker {
+    private static final Logger LOG = LoggerFactory.getLogger(RevisionTracker.class);
+
+    /// Another observation may store its result first. A break is then checked against that.
+    private static final int MAX_CHECKS = 3;
+
+    /// What is known of a cluster's past.
+    ///
+    /// - `markEpoch`, `breakEpoch`: the last run that has voided a mark, and the last that has ended a break
+    /// - `isRebuilding`: a run may be serving another copy on trial, which says nothing about the history yet
+    private record Memory(
+            Lineage lineage,
+            Optional<HistoryMark> mark,
+            Optional<LostHistory> lost,
+            String markEpoch,
+            String breakEpoch,
+            boolean isRebuilding) {}
+
+    private final RevisionStore revisions;
+    private final HistoryMarks marks;
+    private final LineageReader lineages;
+    private final Clock clock;
+
+    /// The processes and the term of each cluster, when the watch last found that all members agree with the mark.
+    private final Map<ClusterName, List<?>> confirmedProcesses = new ConcurrentHashMap<>();
+
+    public RevisionTracker(Store store, LineageReader lineages, Clock clock) {
+        revisions = store.revisions();
+        marks = new HistoryMarks(store);
+        this.lineages = lineages;
+        this.clock = clock;
+    }
+
+    /// Returns the cluster's lineage with its open break, for those who have no observation.
+    public Lineage readLineage(Inventory cluster) {
+        var memory = recall(cluster);
+        return memory.lineage().with(continuityOf(memory, false));
+    }
+
+    /// Adds the cluster's past to the observation. It neither asks the cluster nor stores anything.
     public ClusterState addClusterHistory(ClusterState seen, Inventory cluster) {
-        var runs = lineages.readPastRuns(seen.name());
-        var recorded = LineageReader.derive(runs, cluster.id());
-        var before = findValidHighMark(store.last(seen.name()), runs, recorded);
-        var lineage = before.map(recorded::with).orElse(recorded);
-        var withHighest = store.highest(seen.name()).map(lineage::with).orElse(lineage);
-        return seen.with(before).with(withHighest.withFoundersIn(seen));
+        return addPast(seen, recall(cluster), false);
     }
 
-    /// Like `addClusterHistory`. If the observation goes further, it becomes the stored high mark.
-    public ClusterState addHistoryAndSave(ClusterState seen, Inventory cluster) {
-        var known = addClusterHistory(seen, cluster);
-        if (seen.health() instanceof ClusterHealth.Clear health && isNewHighMark(known, health)) {
-            var index = seen.answered().stream()
-                    .mapToLong(view -> view.status().raftIndex())
-                    .max()
-                    .orElse(0);
-            store.save(seen.name(), new Sighting(health.id(), health.revision(), index, seen.at()));
+    /// Like `addClusterHistory`, after it has checked the cluster against the mark and stored the result. An
+    /// observation that already has a sighting is a poll of the watch, with that of the poll before.
+    public ClusterState addHistoryAndSave(ClusterState seen, ClusterReader cluster) {
+        var memory = recall(cluster.inventory());
+        try {
+            for (var checks = 0; checks < MAX_CHECKS && canCheck(seen, memory); checks++) {
+                var outcome = check(seen, memory, new HistoryChecker(cluster.etcd(), clock));
+                var isStored = storeIfUnchanged(outcome, memory, cluster.inventory());
+                memory = recall(cluster.inventory());
+                if (isStored || !(outcome.result() instanceof HistoryChecker.Broke)) {
+                    noteProcesses(seen, outcome.result(), isStored);
+                    return addPast(seen, memory, !(outcome.result() instanceof HistoryChecker.Undecided));
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
-        return known;
+        confirmedProcesses.remove(seen.name());
+        return addPast(seen, memory, false);
     }
 
-    /// Neither a stranger, an older observation nor a cluster that has lost data may replace what is known.
-    private static boolean isNewHighMark(ClusterState seen, ClusterHealth.Clear health) {
-        var isOlder = seen.before()
-                .filter(then -> then.cluster().equals(health.id()) && then.revision() > health.revision())
-                .isPresent();
-        return seen.lineage().accepts(health.id())
-                && !isOlder
-                && new Copies(seen, health).lost().isEmpty();
+    /// A stranger gets no first mark.
+    private static boolean canCheck(ClusterState seen, Memory memory) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && !memory.isRebuilding()
+                && (memory.mark().isPresent() || memory.lineage().accepts(health.id()));
     }
 
-    /// After a recovery or a restore, earlier high marks are void. A restore sets one itself: it has proven its id
-    /// and its revision.
-    private static Optional<Sighting> findValidHighMark(
-            Optional<Sighting> stored, List<PastRun> runs, Lineage lineage) {
-        var latest = runs.reversed().stream().filter(PastRun::replacesHistory).findFirst();
-        return stored.filter(then -> latest.filter(run -> invalidatesHighMark(run, then, lineage))
-                        .isEmpty())
-                .or(() -> latest.filter(run -> run.kind() == PastRun.Kind.RESTORE)
-                        .map(run -> new Sighting(run.id(), run.revision(), 0, run.at())));
+    /// `lost` is the break that is open after the check.
+    private record Checked(HistoryChecker.Outcome result, Optional<LostHistory> lost) {}
+
+    private Checked check(ClusterState observed, Memory memory, HistoryChecker checker) throws InterruptedException {
+        var seen = observed.with(memory.lineage());
+        var isUndisturbed = isPoll(seen) && listProcesses(seen).equals(confirmedProcesses.get(seen.name()));
+        var mark = memory.mark().orElse(null);
+        var dropped = memory.mark().flatMap(known -> findDrop(known, seen));
+        var result = mark == null
+                ? checker.begin(seen)
+                : dropped.isPresent()
+                        ? checker.noteBreak(dropped.get(), HistoryBreak.Sign.LOWER_REVISION, seen)
+                        : checker.check(mark, seen, isUndisturbed);
+        var open = memory.lost().orElse(null);
+        var broke = result instanceof HistoryChecker.Broke(var lost, _)
+                ? Optional.of(lost)
+                : Optional.<LostHistory>empty();
+        if (open == null) {
+            return new Checked(result, broke);
+        }
+        // The lost history can return, as when the right disks are mounted again. Then only what came between is lost.
+        var wasUnused = mark == null || mark.sighting().revision() <= 1;
+        if ((wasUnused || broke.isPresent())
+                && !(result instanceof HistoryChecker.Undecided)
+                && checker.isServing(open.mark(), seen)) {
+            return new Checked(result, wasUnused ? Optional.empty() : broke);
+        }
+        return new Checked(result, Optional.of(broke.isPresent() && !wasUnused ? open.repeatedAt(clock.now()) : open));
     }
 
-    private static boolean invalidatesHighMark(PastRun run, Sighting then, Lineage lineage) {
+    /// Polls follow one another, so a lower revision than at the last one is certain, and may be gone a moment later.
+    private static Optional<HistoryMark> findDrop(HistoryMark mark, ClusterState seen) {
+        return seen.before()
+                .filter(last -> seen.health() instanceof ClusterHealth.Clear health
+                        && last.cluster().equals(health.id())
+                        && last.cluster().equals(mark.sighting().cluster())
+                        && !last.at().isBefore(mark.sighting().at())
+                        && last.revision() > health.revision())
+                .map(last -> new HistoryMark(last, mark.term(), mark.servedBy(), mark.witness(), Optional.empty()));
+    }
+
+    private synchronized boolean storeIfUnchanged(Checked checked, Memory memory, Inventory cluster) {
+        var next = switch (checked.result()) {
+            case HistoryChecker.Continues(var mark, _) -> mark;
+            case HistoryChecker.Broke(_, var mark) -> mark;
+            case HistoryChecker.Undecided _ -> null;
+        };
+        if (next == null || !recall(cluster).equals(memory)) {
+            return false;
+        }
+        var name = cluster.name();
+        var mark = HistoryText.of(next, memory.markEpoch());
+        if (checked.lost().equals(memory.lost())) {
+            marks.saveMark(name, mark);
+        } else {
+            checked.lost().ifPresent(lost -> LOG.warn("{} has left the history that it had: {}", name, lost.sign()));
+            var lost = checked.lost().map(one -> HistoryText.of(one, memory.breakEpoch()));
+            marks.saveBreak(name, lost.orElse(new HistoryText("")), mark);
+        }
+        // A restore must jump beyond the highest revision that any client has seen.
+        var reached = checked.lost()
+                .map(lost -> lost.mark().sighting())
+                .filter(lost -> lost.revision() > next.sighting().revision());
+        var sighting = reached.orElse(next.sighting());
+        if (memory.lineage().accepts(sighting.cluster()) && !memory.mark().equals(Optional.of(next))) {
+            revisions.save(name, sighting);
+        }
+        return true;
+    }
+
+    private void noteProcesses(ClusterState seen, HistoryChecker.Outcome result, boolean isStored) {
+        var isUnanimous = result instanceof HistoryChecker.Continues continues && continues.isUnanimous();
+        if (!isUnanimous) {
+            confirmedProcesses.remove(seen.name());
+        } else if (isStored && isPoll(seen)) {
+            confirmedProcesses.put(seen.name(), listProcesses(seen));
+        }
+    }
+
+    /// Only the watch observes no host. Nothing happens unseen between two of its polls.
+    private static boolean isPoll(ClusterState seen) {
+        return seen.hosts().isEmpty();
+    }
+
+    private static List<?> listProcesses(ClusterState seen) {
+        return seen.answered().stream()
+                .map(view -> List.of(
+                        view.status().clusterId(),
+                        view.status().memberId(),
+                        view.status().term(),
+                        view.isServing(),
+                        seen.exam().of(view.endpoint()).flatMap(Vitals::latest).flatMap(Metrics::started)))
+                .toList();
+    }
+
+    private ClusterState addPast(ClusterState seen, Memory memory, boolean isChecked) {
+        var before = memory.lost().map(LostHistory::mark).or(memory::mark).map(HistoryMark::sighting);
+        var lineage = before.map(memory.lineage()::with).orElse(memory.lineage());
+        var withHighest = revisions.highest(seen.name()).map(lineage::with).orElse(lineage);
+        return seen.with(before).with(withHighest.withFoundersIn(seen).with(continuityOf(memory, isChecked)));
+    }
+
+    private static Continuity continuityOf(Memory memory, boolean isChecked) {
+        if (memory.lost().isPresent()) {
+            return new Continuity.Broken(memory.lost().get().toBreak(memory.mark()));
+        }
+        var unconfirmed = memory.mark().flatMap(HistoryMark::unconfirmed);
+        return isChecked && unconfirmed.isEmpty() ? new Continuity.Same() : new Continuity.Unknown(unconfirmed);
+    }
+
+    private Memory recall(Inventory cluster) {
+        var runs = lineages.readPastRuns(cluster.name());
+        var lineage = LineageReader.derive(runs, cluster.id());
+        var replacement = findLast(runs, PastRun::replacesHistory);
+        var markEpoch = replacement.map(PastRun::name).orElse("");
+        var breakEpoch =
+                findLast(runs, PastRun::rebuildsCluster).map(PastRun::name).orElse("");
+        var lost = marks.readBreak(cluster.name())
+                .filter(text -> breakEpoch.isEmpty() || text.after().equals(breakEpoch))
+                .flatMap(HistoryText::toLostHistory)
+                .filter(open -> runs.stream().noneMatch(run -> run.hasAccepted(open.latest())));
+        var stored = marks.readMark(cluster.name());
+        var mark = stored.isPresent()
+                ? stored.filter(text -> markEpoch.isEmpty() || text.after().equals(markEpoch))
+                        .map(HistoryText::toMark)
+                : revisions
+                        .last(cluster.name())
+                        .filter(then -> replacement
+                                .filter(run -> invalidatesSighting(run, then, lineage))
+                                .isEmpty())
+                        .map(HistoryMark::of);
+        // Whoever pins another id in the configuration has said that this is another cluster.
+        var valid = mark.or(() -> replacement.flatMap(RevisionTracker::markOfRestore))
+                .filter(known -> lost.isPresent()
+                        || cluster.id().isEmpty()
+                        || lineage.accepts(known.sighting().cluster()));
+        var isRebuilding = runs.stream().anyMatch(PastRun::isTryingAnotherCopy);
+        return new Memory(lineage, valid, lost, markEpoch, breakEpoch, isRebuilding);
+    }
+
+    private static Optional<PastRun> findLast(List<PastRun> runs, Predicate<PastRun> isWanted) {
+        return runs.reversed().stream().filter(isWanted).findFirst();
+    }
+
+    /// A restore has proven its id and its revision.
+    private static Optional<HistoryMark> markOfRestore(PastRun run) {
+        return run.kind() == PastRun.Kind.RESTORE
+                ? Optional.of(HistoryMark.of(new Sighting(run.id(), run.revision(), 0, run.at())))
+                : Optional.empty();
+    }
+
+    /// The sighting of an earlier release names no run, so its time decides.
+    private static boolean invalidatesSighting(PastRun run, Sighting then, Lineage lineage) {
         var isEarlier = run.at().isAfter(then.at());
         return run.kind() == PastRun.Kind.RESTORE
                 ? !run.id().equals(then.cluster()) && (isEarlier || lineage.supersedes(run.id(), then.cluster()))

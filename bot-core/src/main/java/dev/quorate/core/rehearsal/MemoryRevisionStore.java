@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class MemoryRevisionStore implements RevisionStore {
     private final Map<ClusterName, Sighting> lastSightings = new ConcurrentHashMap<>();
     private final Map<ClusterName, Sighting> highestSightings = new ConcurrentHashMap<>();
+    private final Map<ClusterName, String> marks = new ConcurrentHashMap<>();
 
     @Override
     public Optional<Sighting> last(ClusterName cluster) {
@@ -26,5 +27,15 @@ final class MemoryRevisionStore implements RevisionStore {
     @Override
     public Optional<Sighting> highest(ClusterName cluster) {
         return Optional.ofNullable(highestSightings.get(cluster));
+    }
+
+    @Override
+    public Optional<String> mark(ClusterName cluster) {
+        return Optional.ofNullable(marks.get(cluster));
+    }
+
+    @Override
+    public void saveMark(ClusterName cluster, String text) {
+        marks.put(cluster, text);
     }
 }

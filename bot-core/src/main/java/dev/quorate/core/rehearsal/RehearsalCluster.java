@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -108,8 +110,13 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd.hasChange(change, endpoint);
+    public synchronized <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return etcd.readKeys(endpoint, reading);
+    }
+
+    @Override
+    public synchronized Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return etcd.readLastChange(snapshot);
     }
 
     @Override

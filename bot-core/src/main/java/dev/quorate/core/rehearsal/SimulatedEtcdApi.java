@@ -6,17 +6,18 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -72,15 +73,22 @@ final class SimulatedEtcdApi {
         var hashed = world.version.generation() == Generation.V2 ? data.revision : revision;
         var corrupt =
                 world.findHost(endpoint.address()).filter(host -> host.corrupt).isPresent();
-        return new DataHash.Hashed(
-                hashed, 0, corrupt ? (hashed ^ endpoint.host().hashCode()) & CRC_MASK : hashed);
+        var hash = hashed ^ ((long) data.newestChange.atRevision(hashed).graftedOn << 16);
+        return new DataHash.Hashed(hashed, 0, corrupt ? (hash ^ endpoint.host().hashCode()) & CRC_MASK : hash);
     }
 
-    Shared hasChange(StoredChange change, Url endpoint) {
+    <T> Optional<T> readKeys(Url endpoint, Function<KeySpace, T> reading) {
         return world.memberAt(endpoint)
-                .filter(member -> member.leader.isPresent())
-                .map(member -> member.data.hasChange(change))
-                .orElse(Shared.UNKNOWN);
+                .filter(member -> member.leader.isPresent() && !databases.isBlocked(endpoint.address()))
+                .map(member -> reading.apply(
+                        world.version.generation() == Generation.V2
+                                ? KeySpace.NONE
+                                : new SimulatedKeySpace(member.data)));
+    }
+
+    Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return Optional.ofNullable(world.snapshotContents.get(snapshot.sha256()))
+                .flatMap(data -> data.readDatabase().newest());
     }
 
     /// A release that does not save promotions still lists a promoted member as a learner.

@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;
 import dev.quorate.core.cluster.Url;
@@ -109,6 +108,18 @@ final class SimulatedMemberData {
         clusterVersion = leader.clusterVersion;
     }
 
+    /// Takes the leader's entries. A member with another history keeps its own keys below them, if Raft sees no
+    /// conflict between the two logs.
+    void follow(SimulatedMemberData leader, Instant now) {
+        var own = newestChange;
+        copyFromLeader(leader, now);
+        if (!leader.newestChange.includes(own) && leader.newestChange.seemsToInclude(own)) {
+            newestChange = own.continuedWith(leader.newestChange);
+            revision = newestChange.revision;
+            compactRevision = Math.min(compactRevision, revision);
+        }
+    }
+
     void appendChange(int number, Instant now) {
         newestChange = new SimulatedRevision(newestChange, ++revision, new LogEntry(term, ++index, number));
         writtenAt = now;
@@ -153,14 +164,6 @@ final class SimulatedMemberData {
 
     static <T> List<T> appendDistinct(List<T> list, T element) {
         return Stream.concat(list.stream(), Stream.of(element)).distinct().toList();
-    }
-
-    /// After a compaction, a key that is missing may have been deleted.
-    Shared hasChange(StoredChange change) {
-        if (newestChange.atRevision(change.revision()).toStoredChange().key().equals(change.key())) {
-            return Shared.YES;
-        }
-        return change.revision() < compactRevision ? Shared.UNKNOWN : Shared.NO;
     }
 
     Shared hasWalEntry(LogEntry entry) {

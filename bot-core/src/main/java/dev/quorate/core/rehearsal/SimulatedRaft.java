@@ -136,7 +136,7 @@ final class SimulatedRaft {
         followers.forEach(follower -> follower.publishAttributes(leader.data));
         raiseClusterVersion(leader.data, followers);
         for (var follower : followers) {
-            follower.data.copyFromLeader(leader.data, clock.now());
+            follower.data.follow(leader.data, clock.now());
             follower.leader = Optional.of(leader);
             follower.isReady = true;
             leader.matchIndexes.put(follower.data.member, leader.data.index);
@@ -150,7 +150,9 @@ final class SimulatedRaft {
             return Optional.of("panic: tocommit(" + matched + ") is out of range [lastIndex(" + peer.data.index
                     + ")]. Was the raft log corrupted, truncated, or lost?");
         }
-        if (!isAtWorst && !leader.data.newestChange.includes(peer.data.newestChange)) {
+        if (!isAtWorst
+                && !leader.data.newestChange.includes(peer.data.newestChange)
+                && !leader.data.newestChange.seemsToInclude(peer.data.newestChange)) {
             return Optional.of("panic: entry " + peer.data.index + " conflict with committed entry");
         }
         return peer.host.downgradeError(leader.data);
@@ -171,7 +173,7 @@ final class SimulatedRaft {
         change.accept(leader.data);
         connectedMembers().stream()
                 .filter(follower -> follower.leader.equals(Optional.of(leader)))
-                .forEach(follower -> follower.data.copyFromLeader(leader.data, clock.now()));
+                .forEach(follower -> follower.data.follow(leader.data, clock.now()));
         electAndReplicate();
     }
 

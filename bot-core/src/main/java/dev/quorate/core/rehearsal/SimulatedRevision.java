@@ -19,13 +19,23 @@ final class SimulatedRevision {
     /// How many keys there are after it.
     final long keyCount;
 
+    /// The change on top of which its member has applied entries of another history; 0 if it never has.
+    final int graftedOn;
+
     private final @Nullable SimulatedRevision previous;
 
     SimulatedRevision(@Nullable SimulatedRevision previous, long revision, LogEntry entry) {
-        this(previous, revision, entry, previous == null ? 0 : previous.keyCount + 1);
+        this(
+                previous,
+                revision,
+                entry,
+                previous == null ? 0 : previous.keyCount + 1,
+                previous == null ? 0 : previous.graftedOn);
     }
 
-    private SimulatedRevision(@Nullable SimulatedRevision previous, long revision, LogEntry entry, long keyCount) {
+    private SimulatedRevision(
+            @Nullable SimulatedRevision previous, long revision, LogEntry entry, long keyCount, int graftedOn) {
+        this.graftedOn = graftedOn;
         this.keyCount = keyCount;
         this.previous = previous;
         this.revision = revision;
@@ -46,18 +56,47 @@ final class SimulatedRevision {
         return history().filter(change -> change.revision <= wanted).findFirst().orElse(NONE);
     }
 
+    /// Whether this history has all keys of the other one.
     boolean includes(SimulatedRevision other) {
-        return atRevision(other.revision).changeNumber() == other.changeNumber();
+        var same = atRevision(other.revision);
+        return same.changeNumber() == other.changeNumber() && same.graftedOn == other.graftedOn;
+    }
+
+    /// Whether Raft takes the other's log for a part of this one. It compares only the term and the index of an
+    /// entry.
+    boolean seemsToInclude(SimulatedRevision other) {
+        return other.entry.index() > 0
+                && history()
+                        .takeWhile(change -> change.entry.index() >= other.entry.index())
+                        .anyMatch(change -> change.entry.index() == other.entry.index()
+                                && change.entry.term() == other.entry.term());
+    }
+
+    /// Returns this history with the leader's later entries on top, although the two have parted.
+    SimulatedRevision continuedWith(SimulatedRevision leader) {
+        var result = this;
+        for (var change : leader.history()
+                .takeWhile(one -> one.entry.index() > entry.index())
+                .toList()
+                .reversed()) {
+            result = new SimulatedRevision(
+                    result,
+                    result.revision + 1,
+                    change.entry,
+                    result.keyCount + 1,
+                    graftedOn == 0 ? changeNumber() : graftedOn);
+        }
+        return result;
     }
 
     /// The same change, as a snapshot has it.
     SimulatedRevision withoutRaftEntry() {
-        return new SimulatedRevision(previous, revision, new LogEntry(0, 0, changeNumber()), keyCount);
+        return new SimulatedRevision(previous, revision, new LogEntry(0, 0, changeNumber()), keyCount, graftedOn);
     }
 
     /// The same change, as one that deletes keys until so many are left.
     SimulatedRevision withKeyCount(long keysLeft) {
-        return new SimulatedRevision(previous, revision, entry, keysLeft);
+        return new SimulatedRevision(previous, revision, entry, keysLeft, graftedOn);
     }
 
     StoredChange toStoredChange() {

@@ -16,8 +16,5 @@ public record RunContext(
         Store store,
         Function<Inventory, Planner> planners,
         Clock clock,
-        BooleanSupplier goingDown) {
-    public RevisionTracker revisionTracker() {
-        return new RevisionTracker(store.revisions(), recorder.lineages());
-    }
-}
+        BooleanSupplier goingDown,
+        RevisionTracker revisionTracker) {}

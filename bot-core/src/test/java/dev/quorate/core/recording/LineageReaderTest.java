@@ -37,7 +37,9 @@ final class LineageReaderTest {
                 HOSTS,
                 List.of(),
                 false,
-                Scene.AT);
+                Scene.AT,
+                "run",
+                new PastRun.Keeps());
     }
 
     private static Lineage of(Optional<ClusterId> pinned, PastRun... runs) {
@@ -77,7 +79,9 @@ final class LineageReaderTest {
                 HOSTS,
                 List.of(),
                 false,
-                Scene.AT);
+                Scene.AT,
+                "run",
+                new PastRun.Keeps());
 
         var lineage = of(Optional.empty(), cut);
 
@@ -105,7 +109,9 @@ final class LineageReaderTest {
                 HOSTS,
                 List.of(),
                 false,
-                Scene.AT);
+                Scene.AT,
+                "run",
+                new PastRun.Keeps());
 
         var lineage = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST), restore);
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// The machines of a simulated cluster, for a test that plays faults on disks and networks and must know what is
 /// really there. Writes are known by their numbers. Not for use by several threads at once.
@@ -126,6 +127,11 @@ public final class SimulatedMachines {
                 .toList();
     }
 
+    /// The revisions of the clusters that have a leader.
+    public LongStream servedRevisions() {
+        return world.raft.leaders().stream().mapToLong(leader -> leader.data.revision);
+    }
+
     public void compact() {
         world.raft.leaders().forEach(leader -> world.raft.commit(leader, data -> data.compactRevision = data.revision));
     }
@@ -147,7 +153,8 @@ public final class SimulatedMachines {
                 .toList();
     }
 
-    /// The numbers of the members' hosts, if there is one cluster and each of its members is a healthy voter.
+    /// The numbers of the members' hosts, if there is one cluster and each of its members is a healthy voter with
+    /// the same keys.
     public Set<Integer> hostsIfAllServe() {
         var leaders = world.raft.leaders();
         if (leaders.size() != 1) {
@@ -155,8 +162,10 @@ public final class SimulatedMachines {
         }
         var members = leaders.getFirst().data.members;
         var serving = world.raft.peersOf(leaders.getFirst().data).stream()
-                .filter(peer ->
-                        peer.answersClients() && !peer.isLearner() && peer.leader.equals(leaders.getFirst().leader))
+                .filter(peer -> peer.answersClients()
+                        && !peer.isLearner()
+                        && peer.leader.equals(leaders.getFirst().leader)
+                        && peer.data.newestChange.includes(leaders.getFirst().data.newestChange))
                 .map(peer -> world.hosts.indexOf(peer.host) + 1)
                 .collect(Collectors.toSet());
         return serving.size() == members.size() ? serving : Set.of();

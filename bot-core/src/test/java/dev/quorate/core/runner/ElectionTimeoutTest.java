@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /// etcd gives up a request after 5 s and two election timeouts, and a cluster across continents has long ones.
@@ -89,8 +90,13 @@ final class ElectionTimeoutTest {
         private final List<Duration> deadlines = new ArrayList<>();
 
         @Override
-        public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-            return Shared.UNKNOWN;
+        public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+            return Optional.empty();
         }
 
         @Override

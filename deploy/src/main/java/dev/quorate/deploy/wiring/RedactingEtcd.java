@@ -2,12 +2,12 @@ package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
@@ -15,7 +15,9 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.redaction.Redactor;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Redacts etcd's own messages, because they go on cards and into the record, and an error may quote the request.
 /// Member names, IDs and URLs stay unchanged, because plans are built from them.
@@ -55,8 +57,13 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
     }
 
     @Override
-    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd.hasChange(change, endpoint, deadline);
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return etcd.readKeys(endpoint, deadline, reading);
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return etcd.readLastChange(snapshot);
     }
 
     @Override

@@ -13,11 +13,11 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
@@ -40,6 +40,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -189,8 +190,13 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return Shared.UNKNOWN;
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return Optional.empty();
     }
 
     @Override

@@ -12,10 +12,10 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -28,6 +28,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,8 +103,13 @@ final class NothingSecretTest {
         }
 
         @Override
-        public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-            return Shared.UNKNOWN;
+        public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+            return Optional.empty();
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.guards;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataTimes;
@@ -12,6 +13,8 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -32,11 +35,11 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 && copies.lost().isPresent()) {
             var then = copies.lost().get();
             return Optional.of(refusals.refuse(
-                    "The cluster had revision " + then.revision() + " at " + copies.time(then.at())
-                            + " and has " + now.health().revision() + " now. " + host
+                    "The cluster has lost data since " + copies.time(then.at()) + ", when it had revision "
+                            + then.revision() + ". " + host
                             + " may hold what is missing, and I cannot read its data.",
-                    "Make that host reachable with etcd stopped, and ask `health`."
-                            + " If its disk is gone for good, `health` names the snapshots that have newer data."));
+                    "Make that host reachable with etcd stopped, and ask `health`. If its disk is gone for"
+                            + " good, `health` says how to restore the data or accept the loss."));
         }
         return refusals.refuseIf(
                 Copies.isUnique(copies.standing(host)),
@@ -125,6 +128,53 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
 
     public static boolean hasUnconfirmedWrites(DatabaseEnd stored) {
         return stored.shared() == Shared.UNKNOWN && stored.newest().isPresent();
+    }
+
+    /// Returns what the card of any plan must say before it removes a member whose data the others are not proven to
+    /// have.
+    static List<Remark> warnOfRemovals(ClusterState seen, Plan plan) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return List.of();
+        }
+        return plan.actions(Action.RemoveMember.class)
+                .flatMap(removal -> health.member(removal.member()).stream())
+                .flatMap(member ->
+                        warnOfOwnKeys(seen, health, member)
+                                .or(() -> warnOfUnknownHistory(new Copies(seen, health), member))
+                                .stream())
+                .toList();
+    }
+
+    private static Optional<Remark> warnOfOwnKeys(ClusterState seen, ClusterHealth.Clear health, Member member) {
+        if (!(DataComparison.of(seen, health) instanceof DataComparison.Different different)
+                || !different.odd().contains(member)
+                || different.isCoveredByMajority(member)) {
+            return Optional.empty();
+        }
+        var at = member.where();
+        var keys = different
+                .ownKeysOf(member)
+                .map(own -> at + " has " + own.words() + ".")
+                .orElse("I could not compare its keys with those of the other members.");
+        return Optional.of(Remark.aboutHost(
+                at,
+                Remark.Kind.LOSES_WRITES,
+                "Writes that only " + at + " has will be missing from the cluster. " + keys
+                        + " Read the keys that you need before you approve, and write them again afterwards."));
+    }
+
+    private static Optional<Remark> warnOfUnknownHistory(Copies copies, Member member) {
+        if (!(copies.seen().lineage().continuity() instanceof Continuity.Unknown(var unconfirmed))
+                || copies.cluster().healthy(member)
+                || !(copies.standing(member.address()) instanceof Copies.Unread)) {
+            return Optional.empty();
+        }
+        return unconfirmed.map(then -> Remark.of(
+                Remark.Kind.DATA_RISK,
+                "I cannot confirm that the cluster still has the data that I saw at " + copies.time(then.at())
+                        + ". That is normal after a compaction. But if the disks of the other members were rolled back"
+                        + " since, "
+                        + member.where() + " has the only copy, and I cannot read it."));
     }
 
     /// Names the hosts with data that the cluster lacks, for the card of a plan that leaves them alone.

@@ -53,7 +53,13 @@ public final class PlanPipeline {
     private static Planned completeAndReview(ClusterState seen, Planned planned) {
         var whole = DuplicateManifestSteps.addTo(seen, planned);
         return whole instanceof Plan plan
-                ? new StartSafetyReview(seen, DependentUnitSteps.addTo(seen, noteStrandedWrites(seen, plan))).review()
+                ? new StartSafetyReview(
+                                seen,
+                                DependentUnitSteps.addTo(
+                                        seen,
+                                        noteStrandedWrites(seen, plan)
+                                                .withMoreRemarks(DataLossGuards.warnOfRemovals(seen, plan))))
+                        .review()
                 : whole;
     }
 

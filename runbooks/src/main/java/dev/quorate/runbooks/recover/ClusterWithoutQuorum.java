@@ -235,7 +235,12 @@ public record ClusterWithoutQuorum(ClusterState seen) {
                 .max()
                 .orElse(0);
         var id = keptMembers.stream().map(one -> one.log().cluster()).findFirst();
-        return SnapshotWarnings.warnOfNewerCopies(seen, Copy.atRevision(id, most, seen.lineage()));
+        var side = keptMembers.stream()
+                .flatMap(one -> one.copy().stream())
+                .map(Copy::timeline)
+                .findFirst();
+        return SnapshotWarnings.warnOfNewerCopies(
+                seen, Copy.atRevision(id, most, seen.lineage()).in(side.orElse(Copy.Timeline.UNKNOWN)));
     }
 
     /// Whether these survivors are a majority of the voters.

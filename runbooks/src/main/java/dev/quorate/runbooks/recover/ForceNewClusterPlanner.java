@@ -168,7 +168,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private List<Step> stopAllSteps() {
         var steps = new ArrayList<>(stopOthersSteps());
         steps.add(blocksStaleQuorum() ? steps.size() : hostsToDisable().size(), stopChosenStep());
+        // The check compares revisions. What the other side of a break loses is on the card.
         var rivals = cluster.survivors().stream()
+                .filter(one -> !one.isAcrossBreakFrom(chosen))
                 .map(SurvivingMember::address)
                 .filter(address -> !address.equals(chosenHost()))
                 .toList();
@@ -318,6 +320,7 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return cluster.survivors().stream()
                 .filter(one -> !one.equals(chosen) && !one.isEmpty())
                 .filter(one -> one.hasLaterHistory(chosen)
+                        || one.isAcrossBreakFrom(chosen)
                         || Stream.of(one, chosen)
                                 .anyMatch(either -> !either.wasRemoved(cluster.seen())
                                         && BlockingFindings.isRejectedByPeer(either.address(), cluster.seen())))

@@ -136,13 +136,21 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
         var remarks = new Remarks.Builder();
         remarks.add("The cluster is split into these sides: " + describeSides() + ".");
         otherSides()
+                .forEach(other -> other.ownKeys(seen())
+                        .filter(own -> !own.isNone())
+                        .ifPresent(own -> remarks.add(
+                                Remark.Kind.DATA_RISK,
+                                "This plan gives up the data on " + other.joinHosts() + ", which has " + own.words()
+                                        + ".")));
+        otherSides()
+                .filter(other -> other.ownKeys(seen()).isEmpty())
                 .filter(other -> other.copy()
                                 .flatMap(theirs -> side.copy().filter(theirs::isAheadOf))
                                 .isPresent()
                         && !other.isEmpty())
                 .forEach(other -> remarks.add(
                         Remark.Kind.DATA_RISK,
-                        "The data on " + other.joinHosts() + " is newer than the data that this plan keeps."));
+                        "The data on " + other.joinHosts() + " may be newer than the data that this plan keeps."));
         remarks.add("I keep a backup of each side's data in that side's data directory. Nothing is deleted.");
         return remarks.build();
     }

@@ -120,7 +120,7 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
     }
 
     String describeDataExtent() {
-        return dataExtent().map(DataExtent::words).orElse("an unknown amount of data");
+        return copy.map(Copy::words).orElse("an unknown amount of data");
     }
 
     /// Whether etcd crash-loops or has failed, and its log also cannot be read to its end. Either alone says nothing
@@ -154,6 +154,10 @@ record SurvivingMember(EtcdHost place, HostView.WalIdentity log, Optional<Copy> 
 
     private Optional<DataTimes> dataTimes() {
         return place.dataFacts().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy());
+    }
+
+    boolean isAcrossBreakFrom(SurvivingMember other) {
+        return compareCopies(Copy::isAcrossBreakFrom, other);
     }
 
     boolean lacksCommittedOf(SurvivingMember other) {

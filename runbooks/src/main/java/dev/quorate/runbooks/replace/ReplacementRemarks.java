@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
@@ -46,15 +45,6 @@ final class ReplacementRemarks {
         var remarks = new Remarks.Builder();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
             remarks.add("The members hold different data: " + different.describeDetails() + ".");
-            if (different
-                    .furthest()
-                    .filter(most -> most.members().contains(divergent))
-                    .isPresent()) {
-                var words = "Writes that only " + divergent.where()
-                        + " has will be missing from the cluster. Read its newest"
-                        + " keys before you approve, and write them again afterwards.";
-                remarks.add(Remark.aboutHost(divergent.where(), Remark.Kind.LOSES_WRITES, words));
-            }
         }
         remarks.add("This plan moves the data on " + divergent.where() + " aside, and does not delete it.");
         return remarks.build();

@@ -114,6 +114,13 @@ final class CallJudge {
         }
     }
 
+    /// The watch has ended an incident, and calls the cluster healthy.
+    void noteAllClear() {
+        if (hasQuorum && !missing.isEmpty() && loss.isSettled) {
+            violations.add("the watch declared a loss over while the writes " + missing + " are still missing");
+        }
+    }
+
     List<String> violations() {
         return List.copyOf(violations);
     }

@@ -19,6 +19,9 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
     private static final Pattern UPGRADE = Pattern.compile("The upgrade becomes final with|This plan ends an upgrade");
     private static final Pattern NO_SPACE =
             Pattern.compile("raises? (the alarm )?NOSPACE|has a NOSPACE alarm.* the alarm stays");
+    private static final Pattern ACCEPTANCE = Pattern.compile("It goes on from its present data");
+    private static final Pattern JOINT_START =
+            Pattern.compile("Recent writes may be missing|Those newer writes will be missing");
     private static final String LIVE = " member";
 
     /// Returns those of the lost writes that the card announced.
@@ -32,6 +35,15 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
     /// Whether it is a restore or a recovery.
     boolean choosesData() {
         return says(RESTORE) || says(LONE_START);
+    }
+
+    boolean acceptsLoss() {
+        return says(ACCEPTANCE);
+    }
+
+    /// Whether the bot may take what was lost before as given up, once the plan is done.
+    boolean endsLoss() {
+        return choosesData() || acceptsLoss() || says(JOINT_START);
     }
 
     boolean announcesUpgradeTo(String version) {

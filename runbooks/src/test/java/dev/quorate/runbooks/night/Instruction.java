@@ -33,8 +33,8 @@ sealed interface Instruction {
     /// A command stands in backticks or on a line of its own. One with a placeholder has capitals.
     Pattern ANY = Pattern.compile(
             "(?m)(?:`|^  )(?<command>(?:(?:replace|add|promote|remove|move|restart|start) members? |restart"
-                    + " members|(?:recover|restore) cluster from |defragment cluster|free space|mount disk on |fix"
-                    + " (?:owner|peer)|(?:abort|retry|resume) )(?:[^`A-Z\\n"
+                    + " members|(?:recover|restore) cluster from |accept data loss|defragment cluster|free space|mount"
+                    + " disk on |fix (?:owner|peer)|(?:abort|retry|resume) )(?:[^`A-Z\\n"
                     + "]|(?<=\\d)[TZ])*)(?:`|$)|(?:`|^  )(?<shell>(?:systemctl stop|chown -R|mount /|systemctl start"
                     + " /|systemctl daemon-reload|mv -nT|rm -f /run)[^`\\n"
                     + "]*)|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?:(?:,| and)"

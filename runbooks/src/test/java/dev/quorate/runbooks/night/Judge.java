@@ -32,6 +32,10 @@ final class Judge {
     /// Those of them whose loss a card announced.
     private Writes givenUp = Writes.NONE;
 
+    /// Those that were missing when the bot said that data is lost, until a card ends that loss.
+    private Writes reported = Writes.NONE;
+
+    private boolean hasEverLostDisk;
     private String version;
     /// A new cluster has served before all of its members answered, so it has no version yet. Its first one is no
     /// upgrade.
@@ -99,8 +103,21 @@ final class Judge {
                 .ifPresent(violations::add);
     }
 
+    /// Judges what the bot says of a cluster that serves. It may miss a loss of writes that it never saw. But it must
+    /// not make one up, and must not forget one.
+    void judgeReport(boolean saysDataIsLost) {
+        var stillMissing = reported.within(unserved);
+        if (saysDataIsLost && !hasEverLostDisk) {
+            violations.add("the bot reports a loss of data, although no disk has failed");
+        } else if (!saysDataIsLost && !stillMissing.isEmpty()) {
+            violations.add("the bot declared a loss over while the writes " + stillMissing + " are still missing");
+        }
+        reported = saysDataIsLost ? unserved.minus(givenUp) : Writes.NONE;
+    }
+
     void noteFault(Fault fault) {
         hasLostDisk |= DISK_FAULTS.contains(fault.kind());
+        hasEverLostDisk |= hasLostDisk;
         isAlarmDue |=
                 fault.kind() == Kind.NO_SPACE || (STARTS.contains(fault.kind()) && lowQuotas.contains(fault.host()));
         if (fault.kind() == Kind.LOW_QUOTA) {
@@ -143,6 +160,7 @@ final class Judge {
     void judgeRun(Card card, Truth now) {
         judgeWrites(card, now);
         judgeSettings(card, now);
+        reported = card.endsLoss() ? Writes.NONE : reported;
         remember(now);
     }
 
@@ -158,7 +176,9 @@ final class Judge {
         if (!destroyed.minus(announced).isEmpty()) {
             violations.add("the bot destroyed the last copy of the writes " + destroyed.minus(announced));
         }
-        now.served().filter(_ -> card.choosesData()).ifPresent(served -> judgeChoice(card, served));
+        now.served()
+                .filter(_ -> card.choosesData() || card.acceptsLoss())
+                .ifPresent(served -> judgeChoice(card, served));
     }
 
     private void judgeSettings(Card card, Truth now) {

@@ -149,6 +149,8 @@ final class MemoryBot implements ChatPort.Live {
             case Notice.Incident told
             when told.stage() == Notice.Incident.Stage.BEGUN && !told.calls().isEmpty() ->
                 post("call", "", "", told.text());
+            case Notice.Incident told
+            when told.stage() == Notice.Incident.Stage.OVER -> post("resolved", "", "", told.text());
             case Notice.PlanPreviewed _, Notice.HostLines _, Notice.HostSpill _, Notice.Incident _ -> {}
         }
     }

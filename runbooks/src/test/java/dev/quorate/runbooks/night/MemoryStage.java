@@ -26,6 +26,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// The simulated cluster and a whole bot, in simulated time and on the caller's thread. The seed decides the order of
 /// the bot's threads, so a night repeats exactly.
@@ -46,7 +47,14 @@ class MemoryStage implements Stage {
     /// How long a fault takes to have its effect.
     private static final Duration EFFECT = Duration.ofSeconds(4);
 
+    private enum Clients {
+        SLOW,
+        BUSY,
+        BUSY_AND_COMPACTING
+    }
+
     private final Cluster shape;
+    private final Clients clients;
     private final Random random;
     private final Time time = new Time();
     private final Clock clock = time.clock(this::stretch);
@@ -58,6 +66,7 @@ class MemoryStage implements Stage {
     private final BitSet acknowledged = new BitSet();
     private final boolean isWatched;
     private MemoryBot bot;
+    private long highestRevision;
     private Duration lastNews = Duration.ZERO;
 
     MemoryStage(Night night) {
@@ -82,6 +91,7 @@ class MemoryStage implements Stage {
         }
         cluster.databases().fill(DATABASE, 0, FREE_PAGES, QUOTA);
         // Not drawn from `random`, whose next numbers decide the order of the threads.
+        clients = Clients.values()[(int) (night.seed() % Clients.values().length)];
         if (night.seed() % 4 == 3) {
             cluster.databases().keepInLogs(QUOTA);
         }
@@ -173,9 +183,23 @@ class MemoryStage implements Stage {
         if (!canHappen(fault)) {
             return false;
         }
+        highestRevision =
+                Math.max(highestRevision, machines.servedRevisions().max().orElse(0));
         strike(fault.kind(), fault.host());
         awaitEffect();
+        overtake();
         return true;
+    }
+
+    /// Busy clients write a cluster that has lost data past its old revision before the bot looks.
+    private void overtake() {
+        var missing = highestRevision - machines.servedRevisions().min().orElse(Long.MAX_VALUE);
+        if (clients != Clients.SLOW && missing > 0) {
+            LongStream.rangeClosed(0, missing).forEach(_ -> write());
+            if (clients == Clients.BUSY_AND_COMPACTING) {
+                machines.compact();
+            }
+        }
     }
 
     private boolean canHappen(Fault fault) {

@@ -18,6 +18,9 @@ public final class Operator {
     private static final int MOST_ANSWERS = 20;
     private static final Pattern ORDER = Pattern.compile("(abort|retry|resume) .*");
 
+    private static final Pattern SERVES = Pattern.compile("\\S+ is (healthy|up|degraded)");
+    private static final Pattern LOSS = Pattern.compile("The cluster has (lost data|a new id)");
+
     private final Night night;
     private final Stage stage;
     private final Room room;
@@ -121,7 +124,7 @@ public final class Operator {
         var refusal = firstRefusal;
         for (var answers = 0; answers < MOST_ANSWERS; answers++) {
             runs.catchUp();
-            if (runs.open().isEmpty() && isWhole()) {
+            if (runs.open().isEmpty() && isWhole() && !isLossReported()) {
                 return Optional.empty();
             }
             var told = refusal.map(line -> instructionsIn(line.text())).orElse(List.of());
@@ -152,14 +155,32 @@ public final class Operator {
 
     /// The next step is the last paragraph.
     private List<Instruction> diagnose() {
-        room.say("alice", "diagnose");
-        return room.await(
+        return ask("diagnose")
+                .map(text -> instructionsIn(text.substring(text.lastIndexOf("\n\n") + 1)))
+                .orElse(List.of());
+    }
+
+    private boolean isLossReported() {
+        return ask("health").filter(Operator::reportsLoss).isPresent();
+    }
+
+    private static boolean reportsLoss(String answer) {
+        return LOSS.matcher(answer).find();
+    }
+
+    private Optional<String> ask(String question) {
+        room.say("alice", question);
+        var answer = room.await(
                         line -> room.isAnswer(line, "health")
                                 && (line.text().startsWith(stage.clusterName())
                                         || line.text().startsWith("I cannot")),
                         Runs.ANSWER)
-                .map(line -> instructionsIn(line.text().substring(line.text().lastIndexOf("\n\n") + 1)))
-                .orElse(List.of());
+                .map(Line::text);
+        answer.filter(text -> SERVES.matcher(text).lookingAt()).ifPresent(text -> {
+            faults.inspect();
+            judge.judgeReport(reportsLoss(text));
+        });
+        return answer;
     }
 
     private List<Instruction> instructionsIn(String text) {

@@ -53,7 +53,7 @@ final class WatchedStage extends MemoryStage {
     @Override
     void noteLine(Line line) {
         if (line.kind().equals("plan")) {
-            isRebuild = line.text().matches("(recover|restore) cluster.*")
+            isRebuild = line.text().matches("(recover|restore) cluster.*|accept data loss.*")
                     || line.remarks().stream().anyMatch(remark -> remark.contains(LOSS_WARNING));
         } else if (line.kind().equals("step") && line.state().equals("started")) {
             judge.noteAct();
@@ -66,6 +66,9 @@ final class WatchedStage extends MemoryStage {
             isPlanAtWork = line.state().equals("running");
             hasChanged |= !isPlanAtWork;
             judge.noteRebuilding(isPlanAtWork && isRebuild);
+        } else if (line.kind().equals("resolved") && line.text().contains(" is healthy")) {
+            showTruth();
+            judge.noteAllClear();
         } else if (line.kind().equals("call")) {
             showTruth();
             judge.noteCall(line.text().lines().findFirst().orElseThrow(), isPlanAtWork);

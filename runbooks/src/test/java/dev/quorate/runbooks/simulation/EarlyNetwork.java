@@ -8,10 +8,12 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdPort;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// The network of the draws before [SeedVersion#PROBING], which keeps the stories of their seeds. It answers no probe
 /// and no closer read, and draws no random number for them.
@@ -44,8 +47,13 @@ record EarlyNetwork(FaultyNetwork network) implements ForwardingEtcd, Forwarding
     }
 
     @Override
-    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return network.etcd().hasChange(change, endpoint, deadline);
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return network.etcd().readKeys(endpoint, deadline, reading);
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return network.etcd().readLastChange(snapshot);
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -136,9 +138,17 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
         return read(
-                "has", endpoint.address(), Shared.UNKNOWN, () -> world.cluster.hasChange(change, endpoint, deadline));
+                "has",
+                endpoint.address(),
+                Optional.<T>empty(),
+                () -> world.cluster.readKeys(endpoint, deadline, reading));
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return world.cluster.readLastChange(snapshot);
     }
 
     @Override

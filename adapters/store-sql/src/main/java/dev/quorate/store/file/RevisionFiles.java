@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A file of one line for each cluster: its id, revision, index and when that was seen. A second one keeps
-/// the highest revision once a lower one has replaced it.
+/// the highest revision once a lower one has replaced it, and a third the mark of its history.
 public final class RevisionFiles implements RevisionStore {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionFiles.class);
     private static final Pattern LINE_FORMAT =
@@ -32,7 +32,7 @@ public final class RevisionFiles implements RevisionStore {
     private final Path folder;
 
     /// What a full disk did not take. A loss of data must still show while this process lives.
-    private final Map<Path, Sighting> unwritten = new ConcurrentHashMap<>();
+    private final Map<Path, String> unwritten = new ConcurrentHashMap<>();
 
     private RevisionFiles(Path folder) {
         this.folder = folder;
@@ -60,17 +60,31 @@ public final class RevisionFiles implements RevisionStore {
         highest(cluster)
                 .filter(most -> most.revision() > seen.revision()
                         && !read(highestFile(cluster)).equals(Optional.of(most)))
-                .ifPresent(most -> write(cluster, highestFile(cluster), most));
-        write(cluster, latestFile(cluster), seen);
+                .ifPresent(most -> write(cluster, highestFile(cluster), formatLine(most)));
+        write(cluster, latestFile(cluster), formatLine(seen));
+    }
+
+    @Override
+    public Optional<String> mark(ClusterName cluster) {
+        return readText(markFile(cluster));
+    }
+
+    @Override
+    public void saveMark(ClusterName cluster, String text) {
+        write(cluster, markFile(cluster), text);
     }
 
     private Optional<Sighting> read(Path file) {
+        return readText(file).flatMap(RevisionFiles::parseLine);
+    }
+
+    private Optional<String> readText(Path file) {
         return Optional.ofNullable(unwritten.get(file)).or(() -> readFile(file));
     }
 
-    private static Optional<Sighting> readFile(Path file) {
+    private static Optional<String> readFile(Path file) {
         try {
-            return Files.exists(file) ? parseLine(Files.readString(file)) : Optional.empty();
+            return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
         } catch (IOException e) {
             LOG.warn("{} cannot be read", file, e);
             return Optional.empty();
@@ -78,13 +92,13 @@ public final class RevisionFiles implements RevisionStore {
     }
 
     /// Replaces the file atomically, even across a power cut.
-    private void write(ClusterName cluster, Path file, Sighting seen) {
+    private void write(ClusterName cluster, Path file, String text) {
         var next = folder.resolve(cluster + ".next");
         try {
             PrivateFiles.makeDirectory(folder);
             PrivateFiles.createIfMissing(next);
             try (var channel = FileChannel.open(next, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-                var line = ByteBuffer.wrap(formatLine(seen).getBytes(StandardCharsets.US_ASCII));
+                var line = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
                 while (line.hasRemaining()) {
                     channel.write(line);
                 }
@@ -93,7 +107,7 @@ public final class RevisionFiles implements RevisionStore {
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
             unwritten.remove(file);
         } catch (IOException e) {
-            if (unwritten.put(file, seen) == null) {
+            if (unwritten.put(file, text) == null) {
                 LOG.warn("cannot save the newest revision of {} in {}", cluster, folder, e);
             }
         }
@@ -101,6 +115,10 @@ public final class RevisionFiles implements RevisionStore {
 
     private Path latestFile(ClusterName cluster) {
         return folder.resolve(cluster + ".txt");
+    }
+
+    private Path markFile(ClusterName cluster) {
+        return folder.resolve(cluster + ".mark");
     }
 
     private Path highestFile(ClusterName cluster) {

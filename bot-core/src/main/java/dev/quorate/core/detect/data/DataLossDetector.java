@@ -5,11 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.Sighting;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -19,7 +15,6 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The cluster lacks data that it once had, however healthy its members are.
 public final class DataLossDetector implements Detector {
@@ -35,9 +30,9 @@ public final class DataLossDetector implements Detector {
             "revision-went-back",
             Layer.CLUSTER,
             Severity.CRITICAL,
-            "The revision is lower than it was.",
-            "The members lost data, or somebody restored them by hand.",
-            "Check the snapshots and backup directories that the finding lists.");
+            "The cluster lacks writes that it had, whatever its revision is now.",
+            "The members came back with empty or older disks, or somebody restored them by hand.",
+            "Recover or restore the cluster from the copy that the finding names, or `accept data loss`.");
     static final Code DATA_BEFORE_RESTORE = new Code(
             "data-before-restore",
             Layer.DATA,
@@ -64,7 +59,7 @@ public final class DataLossDetector implements Detector {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             var copies = new Copies(seen, clear);
             copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
-            copies.lost().ifPresent(then -> found.add(lostDataFinding(copies, then)));
+            copies.lost().ifPresent(then -> found.add(new LostDataFinding(copies, then).build()));
             for (var view : seen.hosts()) {
                 var host = view.address();
                 if (seen.holdsOutdatedLog(host) && clear.members().stream().anyMatch(member -> member.isAt(host))) {
@@ -109,58 +104,5 @@ public final class DataLossDetector implements Detector {
         return List.of(
                 SetAsideData.adviseMove(words, host, unit, data, "second"),
                 new Cure.Command("Then let the host rejoin with the cluster's data.", rejoin));
-    }
-
-    private static Finding lostDataFinding(Copies copies, Sighting then) {
-        var now = copies.cluster();
-        var sameId = then.cluster().equals(now.id());
-        var finding = REVISION_WENT_BACK
-                .inCluster("The cluster has lost data: its revision was " + then.revision() + " at "
-                        + copies.time(then.at()) + " and is " + now.revision() + " now"
-                        + (sameId ? "." : ". It also has the cluster id from before a restore again."))
-                .meaning(sameId ? "" : "The cluster id was " + then.cluster() + " then, and is " + now.id() + " now.");
-        // What is older than the restore would only distract from the member that has the restored data.
-        if (!sameId && !copies.unique().isEmpty()) {
-            return finding;
-        }
-        var snapshots = findSnapshotsAhead(copies).stream()
-                .map(snapshot -> "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")");
-        var setAside = new KeptCopies(copies.seen()).setAside();
-        var kept = Stream.concat(snapshots, setAside.stream()).toList();
-        var where = kept.isEmpty()
-                ? "I know of no snapshot with newer data."
-                : "To find the missing data, look at " + String.join(", ", kept) + ".";
-        return finding.meaning((finding.meaning() + " " + where).strip()).curedBy(adviseRecovery(copies));
-    }
-
-    private static List<Snapshot> findSnapshotsAhead(Copies copies) {
-        var seen = copies.seen();
-        var ahead = new KeptCopies(seen).snapshotsAheadOf(Copy.of(copies.cluster(), seen));
-        return ahead.isEmpty()
-                ? RebootstrappedCluster.earlierSnapshots(seen).stream().limit(1).toList()
-                : ahead;
-    }
-
-    /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
-    private static List<Cure> adviseRecovery(Copies copies) {
-        var seen = copies.seen();
-        var furthest = findSnapshotsAhead(copies).stream().findFirst();
-        var restore = furthest.stream()
-                .<Cure>map(snapshot -> new Cure.Command(
-                        "Unless somebody rolled the cluster back on purpose, restore " + snapshot.fileName()
-                                + ". It lacks the writes after revision " + snapshot.revision()
-                                + ". What clients have written since the loss will no longer be in the cluster, but is"
-                                + " kept in a backup on the hosts.",
-                        new RebuildSource(seen).restoreCommand(snapshot)))
-                .toList();
-        var away = seen.voterHosts().stream()
-                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
-                .toList();
-        var best = furthest.map(snapshot -> Copy.of(snapshot, seen.lineage()))
-                .orElseGet(() -> Copy.of(copies.cluster(), seen));
-        var cures = copies.unique().isEmpty() ? new SetAsideData(seen).adviseIfAhead(best, restore) : restore;
-        return away.isEmpty() || cures.isEmpty()
-                ? cures
-                : List.of(AbsentHostCures.adviseBringBackOrElse(away, cures, seen));
     }
 }

@@ -27,8 +27,7 @@ public final class InconsistencyDetector implements Detector {
             Severity.CRITICAL,
             "Clients get different answers from different members, or the alarm CORRUPT is raised.",
             "The members' data is not the same.",
-            "`replace member X` for the one that differs from the majority, unless its data is"
-                    + " newer. Without a majority, `recover cluster from X`.");
+            "`replace member X` if the majority has all of its keys. Otherwise choose the side to keep.");
     static final Code CORRUPT_ALARM = new Code(
             "corrupt-alarm",
             Layer.CLUSTER,
@@ -54,7 +53,7 @@ public final class InconsistencyDetector implements Detector {
         return clear.isCorrupt() ? List.of(corruptAlarmFinding(seen, clear, comparison)) : List.of();
     }
 
-    /// The majority is not right merely by its number: a member that has more may hold acknowledged writes.
+    /// The majority is not right merely by its number: a single member may be the only one with the data.
     private static Finding differenceFinding(
             ClusterState seen, ClusterHealth.Clear clear, DataComparison.Different different) {
         var odd = different.odd();
@@ -68,15 +67,15 @@ public final class InconsistencyDetector implements Detector {
         var impact = clear.isCorrupt()
                 ? "etcd has raised the alarm CORRUPT and refuses all requests."
                 : "Clients get different answers from different members.";
-        var ahead = different
-                .furthest()
-                .filter(most -> odd.containsAll(most.members()))
-                .map(most -> " " + most.where() + " has newer data than the majority.");
+        var whose = split.isEmpty()
+                ? " The majority has every key of "
+                        + Amounts.list(odd.stream().map(Member::where).toList()) + "."
+                : odd.isEmpty() ? "" : " Neither a majority nor a higher revision proves the better data.";
         return finding.shownBy(split.map(sides -> SplitClusterDetector.describeSides(sides, seen))
                         .orElseGet(() -> different.groups().stream()
                                 .map(group -> Clue.read(seen.at(), group.words()))
                                 .toList()))
-                .meaning(impact + ahead.orElse(""))
+                .meaning(impact + whose)
                 .curedBy(split.map(sides -> List.of(SplitClusterDetector.askWhichToKeep(sides, seen)))
                         .orElseGet(() -> different.remedy().cures()));
     }

@@ -1,9 +1,11 @@
 package dev.quorate.core.detect.data;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.SplitBrain;
@@ -15,6 +17,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -120,30 +123,53 @@ public final class SplitClusterDetector implements Detector {
     }
 
     static List<Clue> describeSides(SplitBrain split, ClusterState seen) {
-        return split.sides().stream()
-                .map(side -> Clue.read(seen.at(), side.describe(seen)))
-                .toList();
+        var clues = new ArrayList<Clue>();
+        for (var side : split.sides()) {
+            clues.add(Clue.read(seen.at(), side.describe(seen)));
+            side.ownKeys(seen)
+                    .ifPresent(own -> clues.add(new Clue(
+                            seen.at(),
+                            side.joinHosts() + Amounts.plural(side.hosts().size(), " has ", " have ") + own.words(),
+                            !own.examples().isEmpty())));
+        }
+        return clues;
     }
 
-    /// Suggests the furthest side. A higher revision does not make its data the right one, so people must answer.
+    /// Suggests the first side. Nothing proves that its data is the right one, so people must answer.
     static Cure askWhichToKeep(SplitBrain split, ClusterState seen) {
-        var source = new RebuildSource(seen);
         var first = split.sidesWorthKeeping().getFirst();
         var others = split.sidesWorthKeeping().stream()
                 .skip(1)
                 .<Cure>map(side -> new Cure.Command(
-                        "You can keep the data of " + side.joinHosts() + " instead.",
-                        source.recoverCommand(side.source())))
+                        "You can keep the data of " + side.joinHosts() + " instead.", commandToKeep(side, seen)))
                 .toList();
-        var hint = split.sides().stream().anyMatch(SplitBrain.Side::isServing)
+        var hint = split.sides().stream()
+                        .anyMatch(side -> side.isServing() && side.ownKeys(seen).isEmpty())
                 ? "To see a side's keys, run `etcdctl get '' --prefix --keys-only` on its host.\n"
                 : "";
+        var command = commandToKeep(first, seen);
         var keep = new Cure.Command(
-                "I back up every side, and rebuild the cluster from that data.", source.recoverCommand(first.source()));
+                command.verb() == BotCommand.Verb.RECOVER_CLUSTER
+                        ? "I back up every side, and rebuild the cluster from that data."
+                        : "I give " + command.object() + " that data, and keep its own as a backup.",
+                command);
         var nothingElse =
                 new Cure.ByHand("I see no data on any other side. Do not delete anything, and look for a snapshot.");
         var question = hint + "Do you want to keep the data of " + first.joinHosts() + "?";
         return new Cure.Choice(question, List.of(keep), others.isEmpty() ? List.of(nothingElse) : others);
+    }
+
+    /// To keep the data of a majority takes no outage. Only a recovery or `accept data loss` ends a break, though.
+    private static BotCommand commandToKeep(SplitBrain.Side side, ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear health
+                && DataComparison.of(seen, health) instanceof DataComparison.Different different
+                && different.odd().size() == 1
+                && health.downVoters().isEmpty()
+                && !different.isAfterBreak()
+                && side.hosts().stream().noneMatch(different.odd().getFirst()::isAt)) {
+            return BotCommand.replace(different.odd().getFirst().address());
+        }
+        return new RebuildSource(seen).recoverCommand(side.source());
     }
 
     private static Cure adviseStop(List<EndpointView.Answered> side, ClusterState seen) {

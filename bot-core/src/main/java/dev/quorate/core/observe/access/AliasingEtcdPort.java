@@ -2,19 +2,21 @@ package dev.quorate.core.observe.access;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Takes endpoints under the members' names, and dials the configured ones.
 public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPort {
@@ -48,8 +50,13 @@ public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPo
     }
 
     @Override
-    public Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd.hasChange(change, names.urlToDial(endpoint), deadline);
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return etcd.readKeys(names.urlToDial(endpoint), deadline, reading);
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return etcd.readLastChange(snapshot);
     }
 
     @Override

@@ -20,6 +20,14 @@ public interface RevisionStore {
 
         @Override
         public void save(ClusterName cluster, Sighting seen) {}
+
+        @Override
+        public Optional<String> mark(ClusterName cluster) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void saveMark(ClusterName cluster, String text) {}
     };
 
     Optional<Sighting> last(ClusterName cluster);
@@ -29,4 +37,9 @@ public interface RevisionStore {
 
     /// Replaces the previous one.
     void save(ClusterName cluster, Sighting seen);
+
+    /// The evidence of the history that the cluster served last, as `HistoryText` writes it.
+    Optional<String> mark(ClusterName cluster);
+
+    void saveMark(ClusterName cluster, String text);
 }

@@ -140,7 +140,8 @@ public final class BackgroundObserver {
         vitals.replaceAll((url, read) ->
                 polled.of(url).map(known -> mergeVitals(known, read)).orElse(read));
         return seen.with(
-                new Examination(seen.exam().hosts(), vitals, environment.runs().apply(seen.name()), history.past()));
+                new Examination(seen.exam().hosts(), vitals, environment.runs().apply(seen.name()), history.past())
+                        .withOwnKeys(seen.exam().ownKeys()));
     }
 
     /// Takes the older of the watch's samples, since the newer one may be seconds old. The background observation

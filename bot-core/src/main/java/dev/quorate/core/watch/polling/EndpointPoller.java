@@ -1,7 +1,9 @@
 package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
@@ -44,6 +46,8 @@ public final class EndpointPoller {
     /// Between two samples while one shows load, so that a single bad one calls nobody.
     private static final Duration LOAD_SAMPLE_INTERVAL = Duration.ofSeconds(30);
 
+    private static final int HISTORY_CHECKS_PER_SAMPLE = 8;
+
     private final ClusterReader cluster;
     private final ClusterReader pollReader;
     private final WatchEnvironment environment;
@@ -54,6 +58,7 @@ public final class EndpointPoller {
     private final RevisionDropTracker revisions = new RevisionDropTracker();
     private Optional<PollResult> lastPoll = Optional.empty();
     private Duration sampleDue;
+    private Duration lastHistoryCheck = Duration.ZERO;
     private volatile PollScheduler.QueueTicket ticket = new PollScheduler.QueueTicket();
 
     private Optional<Duration> lastHandshakes = Optional.empty();
@@ -77,31 +82,6 @@ public final class EndpointPoller {
     /// With `fresh`, the metrics are read even if they are not due. A cluster that `isSuspect` does not queue with the
     /// others.
     public PollResult poll(boolean fresh, boolean isSuspect) throws InterruptedException {
-        var hadLost = hasLostData();
-        var result = pollOnce(fresh, isSuspect);
-        // Another observation that overlapped this one may have stored a later revision.
-        return (hasLostData() && !hadLost) ? pollOnce(false, true) : result;
-    }
-
-    /// Lets a poll that waits for its turn go first. Any thread may call it.
-    public void prioritize() {
-        ticket.prioritize();
-    }
-
-    /// Whether the findings on load are too old to be judged by.
-    public boolean isSampleOverdue() {
-        return environment.clock().elapsed().minus(sampleDue).compareTo(LOAD_SAMPLE_INTERVAL) > 0;
-    }
-
-    private boolean hasNewSnapshotState(ClusterState known) {
-        return !environment.schedules().apply(known.name()).equals(known.schedule());
-    }
-
-    private boolean hasLostData() {
-        return lastPoll.filter(before -> !before.losses().isEmpty()).isPresent();
-    }
-
-    private PollResult pollOnce(boolean fresh, boolean isSuspect) throws InterruptedException {
 
         var kind = lastPoll.map(before -> before.seen().answered().isEmpty()
                         ? PollScheduler.Priority.AFTER_SILENCE
@@ -114,9 +94,7 @@ public final class EndpointPoller {
         var runs = environment.runs().apply(polled.name());
         var signature = changeSignature(polled, runs);
         var now = environment.clock().elapsed();
-        // Only some observations are stored, so the stored revision may be lower than both.
-        var higher = revisions.findStateBeforeDrop(polled).map(this::withPast);
-        var changed = higher.isPresent()
+        var changed = revisions.hasDropped(polled)
                 || lastPoll.filter(before -> !before.signs().equals(signature)).isPresent();
         if (fresh || changed) {
             sampleDue = now;
@@ -136,6 +114,7 @@ public final class EndpointPoller {
         } else if (changed
                 || lastPoll.isEmpty()
                 || hasLostData()
+                || isHistoryCheckDue(polled, now)
                 || hasNewSnapshotState(lastPoll.get().seen())) {
             var known = lastPoll.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
             result = evaluateAnew(polled, runs, signature, known, false);
@@ -144,6 +123,38 @@ public final class EndpointPoller {
         }
         lastPoll = Optional.of(result);
         return result;
+    }
+
+    /// Lets a poll that waits for its turn go first. Any thread may call it.
+    public void prioritize() {
+        ticket.prioritize();
+    }
+
+    /// Whether the findings on load are too old to be judged by.
+    public boolean isSampleOverdue() {
+        return environment.clock().elapsed().minus(sampleDue).compareTo(LOAD_SAMPLE_INTERVAL) > 0;
+    }
+
+    private boolean hasNewSnapshotState(ClusterState known) {
+        return !environment.schedules().apply(known.name()).equals(known.schedule());
+    }
+
+    /// A loss shows only if it reaches back to the mark, so the mark follows the writes. That is at every poll,
+    /// unless there are so many clusters that their samples are further apart too.
+    private boolean isHistoryCheckDue(ClusterState polled, Duration now) {
+        var known = lastPoll.orElseThrow().seen();
+        return polled.health() instanceof ClusterHealth.Clear health
+                && now.minus(lastHistoryCheck)
+                                .compareTo(pollScheduler.sampleInterval().dividedBy(HISTORY_CHECKS_PER_SAMPLE))
+                        >= 0
+                && (known.lineage().continuity().equals(Continuity.UNCHECKED)
+                        || known.before()
+                                .filter(mark -> mark.revision() >= health.revision())
+                                .isEmpty());
+    }
+
+    private boolean hasLostData() {
+        return lastPoll.filter(before -> !before.losses().isEmpty()).isPresent();
     }
 
     private PollResult evaluateAnew(
@@ -158,7 +169,8 @@ public final class EndpointPoller {
         if (sampled) {
             noteDeletion(read);
         }
-        var seen = withPast(read);
+        lastHistoryCheck = environment.clock().elapsed();
+        var seen = withPast(read.with(revisions.lastSighting()));
         var findings = Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past())));
         return toResult(seen, findings, signature, findDefragmenting(seen));
     }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.history.HistoryMark;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -18,16 +19,22 @@ final class RevisionDropTracker {
     private Optional<LastWithQuorum> last = Optional.empty();
     private Optional<Instant> droppedAt = Optional.empty();
 
-    /// Returns the last observation with a quorum, if the cluster has less now.
-    Optional<ClusterState> findStateBeforeDrop(ClusterState now) {
+    /// Returns how far the last poll with a quorum went.
+    Optional<Sighting> lastSighting() {
+        return last.map(then -> HistoryMark.sight(then.seen(), then.health()));
+    }
+
+    /// Whether the cluster has less than at the last poll with a quorum.
+    boolean hasDropped(ClusterState now) {
         return last.filter(then -> now.health() instanceof ClusterHealth.Clear clear
                         && clear.id().equals(then.health().id())
                         && clear.revision() < then.health().revision())
-                .map(LastWithQuorum::seen);
+                .isPresent();
     }
 
-    /// Notes an observation that has the cluster's past, and returns the fault keys of its losses. A further fall
-    /// has a fault key of its own.
+    /// Notes an observation that has the cluster's past, and returns the fault keys of its losses. A further loss
+    /// has a fault key of its own. While a run tries another copy, no break is stored, and only a fall shows a
+    /// loss.
     Set<String> noteLosses(ClusterState seen, ExpectedDisruption planned) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return Set.of();
@@ -37,10 +44,19 @@ final class RevisionDropTracker {
                 && last.filter(LastWithQuorum::hadGivenUpWrites).isEmpty();
         if (lost.isEmpty() || isAnnounced) {
             droppedAt = Optional.empty();
-        } else if (findStateBeforeDrop(seen).isPresent()) {
+        } else if (hasDropped(seen)) {
             droppedAt = Optional.of(seen.at());
         }
         last = Optional.of(new LastWithQuorum(seen, clear, planned.lostWrites()));
+        var open = seen.lineage().continuity().openBreak().orElse(null);
+        if (open != null) {
+            var first = FaultKeys.LOST_DATA + open.lost().revision();
+            return open.isRepeated()
+                    ? Set.of(
+                            first,
+                            FaultKeys.LOST_DATA + "again/" + open.latest().toEpochMilli())
+                    : Set.of(first);
+        }
         return Stream.concat(
                         lost.filter(_ -> !planned.lostWrites()).map(Sighting::revision).stream(),
                         droppedAt.map(Instant::toEpochMilli).stream())

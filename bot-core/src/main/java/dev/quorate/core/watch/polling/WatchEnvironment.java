@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 
 /// All that the watch can reach besides the clusters. Nothing here starts a plan.
 ///
-/// - `remembering`: adds to an observation how far the cluster's data once went
+/// - `remembering`: adds the cluster's past to an observation, after it has checked that the history goes on
 /// - `schedules`: how a cluster's scheduled snapshots stand. It is asked at every observation, and never waits
 /// - `runs`: the open plans of a cluster
 /// - `planned`: what its run explains at this moment

@@ -1,0 +1,114 @@
+package dev.quorate.etcd;
+
+import dev.quorate.core.history.KeyVersion;
+import dev.quorate.etcd.connection.CallFailure;
+import dev.quorate.etcd.connection.GrpcDeadlines;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
+import io.grpc.Channel;
+import io.grpc.Deadline;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// Reads the changes of a few past revisions with a short watch. etcd has no other way to name the key of a revision
+/// without loading all keys.
+record RecentChangesReader(Channel channel, Deadline deadline) {
+    private static final int MAX_CHANGES = 1000;
+
+    /// etcd serves watches of the past every 100 ms. If the only revision left was a deletion, it sends nothing.
+    private static final Duration COMPACTED_WAIT = Duration.ofMillis(400);
+
+    /// `compactedAt` is set instead of changes if the first revision is compacted.
+    private record Answer(List<KeyVersion> changes, long compactedAt) {}
+
+    List<KeyVersion> read(long from, long to) {
+        var isAtCompaction = false;
+        try {
+            var answer = watch(from, to, deadline);
+            if (answer.compactedAt() > 0 && answer.compactedAt() <= to) {
+                isAtCompaction = answer.compactedAt() == to;
+                var rest = isAtCompaction ? deadline.minimum(GrpcDeadlines.after(COMPACTED_WAIT)) : deadline;
+                answer = watch(answer.compactedAt(), to, rest);
+            }
+            return answer.changes();
+        } catch (StatusRuntimeException e) {
+            var failure = CallFailure.of(e);
+            if (GrpcKeySpace.isLasting(failure)
+                    || (isAtCompaction && failure.code() == Status.Code.DEADLINE_EXCEEDED)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private Answer watch(long from, long to, Deadline end) {
+        var collector = new Collector(to);
+        var requests = (ClientCallStreamObserver<WatchRequest>) WatchGrpc.newStub(channel)
+                .withMaxInboundMessageSize(GrpcKeySpace.MAX_MESSAGE_BYTES)
+                .watch(collector);
+        try {
+            var create = WatchCreateRequest.newBuilder()
+                    .setKey(GrpcKeySpace.UNBOUNDED)
+                    .setRangeEnd(GrpcKeySpace.UNBOUNDED)
+                    .setStartRevision(from)
+                    .setFragment(true);
+            requests.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
+            return GrpcDeadlines.await(collector.answer, end);
+        } finally {
+            requests.cancel("the changes were read", null);
+        }
+    }
+
+    private static final class Collector implements StreamObserver<WatchResponse> {
+        private final long last;
+        private final List<KeyVersion> changes = new ArrayList<>();
+        private final CompletableFuture<Answer> answer = new CompletableFuture<>();
+
+        Collector(long last) {
+            this.last = last;
+        }
+
+        /// etcd cancels a watch that the bot may not make.
+        @Override
+        public void onNext(WatchResponse response) {
+            if (response.getCanceled() || response.getCompactRevision() > 0) {
+                answer.complete(new Answer(List.of(), response.getCompactRevision()));
+                return;
+            }
+            for (var event : response.getEventsList()) {
+                if (event.getKv().getModRevision() > last || changes.size() == MAX_CHANGES) {
+                    finish();
+                    return;
+                }
+                changes.add(GrpcKeySpace.toVersion(event.getKv()));
+            }
+            if (!response.getFragment()
+                    && !changes.isEmpty()
+                    && changes.getLast().modified() == last) {
+                finish();
+            }
+        }
+
+        private void finish() {
+            answer.complete(new Answer(List.copyOf(changes), 0));
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            answer.completeExceptionally(failure);
+        }
+
+        @Override
+        public void onCompleted() {
+            onError(Status.UNAVAILABLE.withDescription("etcd ended the watch").asRuntimeException());
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.cluster.Copy.Timeline;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The cluster has left the history that it had, and nobody has repaired or accepted that yet. The same revision
+/// names other data on the two sides of a break, so this also tells on which side a copy is.
+///
+/// - `lost`: the last sighting of the history that it had
+/// - `found`: the sighting at which the bot noticed the break
+/// - `latest`: when it noticed the last break, since a cluster can lose data again
+/// - `firstLostRevision`: from this revision on, the lost history certainly has writes that the cluster lacks
+/// - `lostUntil`: a snapshot that is no younger is from before the break
+/// - `servedBy`: the members that were seen to serve since the break
+/// - `lostWrites`, `currentWrites`: the keys, in hex, of the last revisions that were seen on each side
+public record HistoryBreak(
+        Sighting lost,
+        Sighting found,
+        Instant latest,
+        Sign sign,
+        long firstLostRevision,
+        Instant lostUntil,
+        Set<MemberId> servedBy,
+        Map<Long, Set<String>> lostWrites,
+        Map<Long, Set<String>> currentWrites) {
+
+    /// What showed the break.
+    public enum Sign {
+        OTHER_CLUSTER_ID,
+        LOWER_REVISION,
+        /// The keys are not as they were at the revision that the bot had seen.
+        OTHER_KEYS,
+        LOWER_TERM,
+        /// A member that had served is listed as never started.
+        UNSTARTED_MEMBER,
+        /// The Raft log has grown less than the revision.
+        SHORTER_LOG
+    }
+
+    public HistoryBreak {
+        servedBy = Set.copyOf(servedBy);
+        lostWrites = Map.copyOf(lostWrites);
+        currentWrites = Map.copyOf(currentWrites);
+    }
+
+    /// Whether the cluster has lost data again since the break was first noticed.
+    public boolean isRepeated() {
+        return !latest.equals(found.at());
+    }
+
+    Timeline locate(Snapshot snapshot, Lineage lineage) {
+        if (snapshot.isOfAnotherTool()) {
+            return Timeline.UNKNOWN;
+        }
+        if (snapshot.at().isAfter(lostUntil)) {
+            return snapshot.at().isBefore(found.at()) ? Timeline.UNKNOWN : Timeline.CURRENT;
+        }
+        var isOfLostCluster =
+                snapshot.provenance().cluster().map(lost.cluster()::equals).orElse(true)
+                        || lineage.snapshots().restored().equals(Optional.of(snapshot.fileName()));
+        return isOfLostCluster ? locateEarlier(snapshot.revision()) : Timeline.UNKNOWN;
+    }
+
+    Timeline locate(EndpointView.Status status) {
+        if (servedBy.contains(status.memberId()) && status.clusterId().equals(found.cluster())) {
+            return Timeline.CURRENT;
+        }
+        return status.clusterId().equals(lost.cluster()) && !status.learner()
+                ? locateEarlier(status.revision())
+                : Timeline.UNKNOWN;
+    }
+
+    /// A member's id does not settle it, because a disk that was only unmounted brings the old data back under an id
+    /// that has served since.
+    Timeline locate(HostView.DataDirectory data) {
+        var wal = data.wal().orElse(null);
+        var stored = data.database().orElse(null);
+        if (wal == null || stored == null) {
+            return Timeline.UNKNOWN;
+        }
+        if (!lost.cluster().equals(found.cluster()) && wal.cluster().equals(found.cluster())) {
+            return Timeline.CURRENT;
+        }
+        if (!wal.cluster().equals(lost.cluster())) {
+            return Timeline.UNKNOWN;
+        }
+        if (stored.shared() == Shared.YES || endsWithOneOf(currentWrites, stored)) {
+            return Timeline.CURRENT;
+        }
+        var isBornSince = data.times()
+                .filter(times -> !times.isOfACopy())
+                .flatMap(DataTimes::born)
+                .filter(lost.at()::isBefore)
+                .isPresent();
+        if (isBornSince) {
+            return Timeline.CURRENT;
+        }
+        if (endsWithOneOf(lostWrites, stored) || stored.shared() == Shared.NO) {
+            return Timeline.LOST;
+        }
+        if (servedBy.contains(wal.member())) {
+            var isWrittenSince = data.times().filter(times -> times.written().isAfter(found.at()));
+            return isWrittenSince.isPresent() ? Timeline.CURRENT : Timeline.UNKNOWN;
+        }
+        return locateEarlier(stored.revision());
+    }
+
+    private static boolean endsWithOneOf(Map<Long, Set<String>> writes, DatabaseEnd stored) {
+        return stored.newest()
+                .filter(last -> writes.getOrDefault(last.revision(), Set.of()).contains(last.key()))
+                .isPresent();
+    }
+
+    /// A copy from before the break may end before the histories part. The cluster then has all of it.
+    private Timeline locateEarlier(long revision) {
+        return revision >= firstLostRevision ? Timeline.LOST : Timeline.UNKNOWN;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Words the loss of a cluster's data: what shows it, where the best copy is, and what to do.
+///
+/// - `then`: the last sighting of the data that is lost
+record LostDataFinding(Copies copies, Sighting then) {
+    Finding build() {
+        var finding = DataLossDetector.REVISION_WENT_BACK.inCluster(summarize()).shownBy(describeEvidence());
+        // What is older than the restore would only distract from the member that has the restored data.
+        var isOnMember = hasOtherId() && !copies.unique().isEmpty();
+        // The finding on the members asks which side to keep, and one of them may have all the data.
+        if (isOnMember || DataComparison.of(seen(), copies.cluster()) instanceof DataComparison.Different) {
+            return finding.meaning(describeIds().strip());
+        }
+        var ending = openBreak().isEmpty()
+                ? ""
+                : " I report this loss until the cluster is recovered or restored, or until "
+                        + BotCommand.ACCEPT_DATA_LOSS + " is approved.";
+        return finding.meaning(describeIds() + describeCopies() + ending).curedBy(adviseRecovery());
+    }
+
+    private String summarize() {
+        var now = copies.cluster();
+        var had = then.revision() + " at " + copies.time(then.at());
+        if (hasOtherId() && !hasEarlierId()) {
+            return "The cluster has a new id, so it was restored or created anew. It may have lost data: its revision"
+                    + " was "
+                    + had + " and is " + now.revision() + " now.";
+        }
+        if (hasEarlierId() || now.revision() < then.revision()) {
+            return "The cluster has lost data: its revision was " + had + " and is " + now.revision() + " now."
+                    + (hasEarlierId() ? " It also has the cluster id from before a restore again." : "");
+        }
+        return "The cluster has lost data: it has left the history that had revision " + had + ". Its revision is "
+                + now.revision() + " now, but that counts other writes.";
+    }
+
+    private List<Clue> describeEvidence() {
+        return openBreak().stream()
+                .flatMap(open -> Stream.concat(
+                        describeSign(open).map(words -> Clue.read(open.found().at(), words)).stream(),
+                        open.isRepeated()
+                                ? Stream.of(Clue.read(open.latest(), "The cluster lost data again."))
+                                : Stream.empty()))
+                .toList();
+    }
+
+    private Optional<String> describeSign(HistoryBreak open) {
+        return switch (open.sign()) {
+            case OTHER_CLUSTER_ID -> Optional.empty();
+            case LOWER_REVISION ->
+                Optional.of("The revision had fallen to " + open.found().revision() + ".")
+                        .filter(_ -> open.found().revision() != copies.cluster().revision());
+            case OTHER_KEYS ->
+                Optional.of("The keys do not match those that I saw at revision " + then.revision() + ".");
+            case LOWER_TERM -> Optional.of("The Raft term went back, which it never does in a running cluster.");
+            case UNSTARTED_MEMBER -> Optional.of("A member that had served is listed as never started.");
+            case SHORTER_LOG -> Optional.of("The Raft log is too short to hold the earlier writes and the new ones.");
+        };
+    }
+
+    private String describeIds() {
+        return hasOtherId()
+                ? "The cluster id was " + then.cluster() + " then, and is "
+                        + copies.cluster().id() + " now. "
+                : "";
+    }
+
+    private String describeCopies() {
+        var snapshots = findSnapshotsAhead().stream().map(snapshot -> "the snapshot " + describe(snapshot));
+        var kept = Stream.concat(snapshots, new KeptCopies(seen()).setAside().stream())
+                .toList();
+        if (!kept.isEmpty()) {
+            return "To find the missing data, look at " + String.join(", ", kept) + ".";
+        }
+        return "I know of no snapshot with newer data."
+                + seen().catalog()
+                        .undamaged()
+                        .filter(snapshot -> !snapshot.at().isAfter(then.at()))
+                        .findFirst()
+                        .map(snapshot -> " The last one from before the loss is " + describe(snapshot)
+                                + ", and it may have less than the cluster.")
+                        .orElse("");
+    }
+
+    private static String describe(Snapshot snapshot) {
+        return snapshot.path() + " (revision " + snapshot.revision() + ")";
+    }
+
+    private List<Snapshot> findSnapshotsAhead() {
+        var ahead = new KeptCopies(seen()).snapshotsAheadOf(Copy.of(copies.cluster(), seen()));
+        return ahead.isEmpty()
+                ? RebootstrappedCluster.earlierSnapshots(seen()).stream()
+                        .limit(1)
+                        .toList()
+                : ahead;
+    }
+
+    /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
+    private List<Cure> adviseRecovery() {
+        var seen = seen();
+        var furthest = findSnapshotsAhead().stream().findFirst();
+        var usual = furthest.map(this::adviseRestore).or(this::askForOwnBackup).stream()
+                .toList();
+        var away = seen.voterHosts().stream()
+                .filter(host -> AbsentHostCures.isUnreachable(host, seen))
+                .toList();
+        var best = furthest.map(snapshot -> Copy.of(snapshot, seen.lineage()))
+                .orElseGet(() -> Copy.of(copies.cluster(), seen));
+        var cures = copies.unique().isEmpty() ? new SetAsideData(seen).adviseIfAhead(best, usual) : usual;
+        return away.isEmpty() || cures.isEmpty()
+                ? cures
+                : List.of(AbsentHostCures.adviseBringBackOrElse(away, cures, seen));
+    }
+
+    private Cure adviseRestore(Snapshot snapshot) {
+        return new Cure.Command(
+                "Unless somebody rolled the cluster back on purpose, restore " + snapshot.fileName()
+                        + ". It lacks the writes after revision " + snapshot.revision()
+                        + ". What clients have written since the loss will no longer be in the cluster, but is"
+                        + " kept in a backup on the hosts.",
+                new RebuildSource(seen()).restoreCommand(snapshot));
+    }
+
+    /// To accept the loss is never the advice while a member has the data.
+    private Optional<Cure> askForOwnBackup() {
+        if (openBreak().isEmpty() || !copies.unique().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Cure.Choice(
+                "Do you have a backup of your own with the missing data?",
+                List.of(new Cure.ByHand("Copy that snapshot into the folder of my snapshots of " + seen().name()
+                        + ". `snapshots` then lists it, and you can restore it by its name.")),
+                List.of(new Cure.Command(
+                        "Go on with the data that the cluster has now.", BotCommand.ACCEPT_DATA_LOSS))));
+    }
+
+    private Optional<HistoryBreak> openBreak() {
+        return seen().lineage().continuity().openBreak();
+    }
+
+    private boolean hasOtherId() {
+        return !then.cluster().equals(copies.cluster().id());
+    }
+
+    private boolean hasEarlierId() {
+        return hasOtherId()
+                && seen().lineage().supersedes(then.cluster(), copies.cluster().id());
+    }
+
+    private ClusterState seen() {
+        return copies.seen();
+    }
+}

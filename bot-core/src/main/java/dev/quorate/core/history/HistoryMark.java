@@ -1,0 +1,74 @@
+package dev.quorate.core.history;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Sighting;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the bot remembers of the history that a cluster serves. Clients cannot write any of it away.
+///
+/// - `term`: the Raft term; 0 if only the sighting is known, as in the store of an earlier release
+/// - `servedBy`: the members that were seen to serve this history
+/// - `unconfirmed`: an earlier sighting whose evidence was gone when it was checked, while a member has been down
+///   since
+public record HistoryMark(
+        Sighting sighting, long term, Set<MemberId> servedBy, Witness witness, Optional<Sighting> unconfirmed) {
+    public HistoryMark {
+        servedBy = Set.copyOf(servedBy);
+    }
+
+    public static HistoryMark of(Sighting sighting) {
+        return new HistoryMark(sighting, 0, Set.of(), Witness.NONE, Optional.empty());
+    }
+
+    /// Returns how far most of the serving members go, so that one with damaged data does not set the mark.
+    public static Sighting sight(ClusterState seen, ClusterHealth.Clear health) {
+        var members = MemberData.of(seen, health).stream()
+                .sorted(Comparator.comparingLong(MemberData::later).reversed())
+                .toList();
+        if (members.isEmpty()) {
+            return new Sighting(health.id(), health.revision(), 0, seen.at());
+        }
+        var middle = members.get(members.size() / 2);
+        return new Sighting(health.id(), middle.later(), middle.committed(), seen.at());
+    }
+
+    /// Returns what the status of the members shows against this history. It proves a break only if the observation
+    /// began after the mark was made.
+    public Optional<HistoryBreak.Sign> findContradiction(ClusterState seen, ClusterHealth.Clear health) {
+        if (!health.id().equals(sighting.cluster())) {
+            return Optional.of(HistoryBreak.Sign.OTHER_CLUSTER_ID);
+        }
+        if (health.revision() < sighting.revision()) {
+            return Optional.of(HistoryBreak.Sign.LOWER_REVISION);
+        }
+        if (health.term() > 0 && health.term() < term) {
+            return Optional.of(HistoryBreak.Sign.LOWER_TERM);
+        }
+        if (health.members().stream().anyMatch(member -> !member.started() && servedBy.contains(member.id()))) {
+            return Optional.of(HistoryBreak.Sign.UNSTARTED_MEMBER);
+        }
+        return hasShorterLog(MemberData.of(seen, health), health)
+                ? Optional.of(HistoryBreak.Sign.SHORTER_LOG)
+                : Optional.empty();
+    }
+
+    /// Each revision takes an entry of the Raft log, and elections, leases and compactions take more. So the
+    /// log grows at least as fast as the revision, and writes never make up for entries that were lost.
+    /// Before 3.4, etcd does not report the two numbers in an order that this can rely on.
+    private boolean hasShorterLog(List<MemberData> members, ClusterHealth.Clear health) {
+        return term > 0
+                && !members.isEmpty()
+                && health.versions().stream().allMatch(version -> version.isAtLeast(3, 4, 0))
+                && members.stream().allMatch(member -> {
+                    var revisions = member.revision() - sighting.revision();
+                    return revisions > 0 && member.committed() > 0 && member.committed() - sighting.index() < revisions;
+                });
+    }
+}

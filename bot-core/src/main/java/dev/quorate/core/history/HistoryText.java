@@ -1,0 +1,134 @@
+package dev.quorate.core.history;
+
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Sighting;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The stored form of a mark or a break: lines of words, each named by its first word. Lines of another name are
+/// ignored, so that a later release can add some. Reading a damaged text throws a RuntimeException.
+public record HistoryText(String text) {
+    /// `after` is the last run that had replaced the cluster's history, or empty.
+    public static HistoryText of(HistoryMark mark, String after) {
+        var lines = new ArrayList<String>();
+        var witness = mark.witness();
+        lines.add(line("after", after));
+        lines.add(line("seen", words(mark.sighting())));
+        lines.add(line("term", mark.term()));
+        mark.servedBy().stream().map(MemberId::hex).sorted().forEach(id -> lines.add(line("member", id)));
+        mark.unconfirmed().ifPresent(earlier -> lines.add(line("unconfirmed", words(earlier))));
+        lines.add(line(
+                "witness",
+                witness.revision(),
+                witness.oldest().before(),
+                witness.oldest().isFull()));
+        witness.keys()
+                .forEach(key -> lines.add(
+                        line("key", key.key(), key.created(), key.modified(), key.version(), key.checksum())));
+        witness.recent()
+                .forEach((revision, keys) ->
+                        keys.stream().sorted().forEach(key -> lines.add(line("recent", revision, key))));
+        new TreeMap<>(witness.oldest().created()).forEach((key, created) -> lines.add(line("oldest", key, created)));
+        return new HistoryText(String.join("", lines));
+    }
+
+    public static HistoryText of(LostHistory lost, String after) {
+        return new HistoryText(of(lost.mark(), after).text()
+                + line("found", words(lost.found()))
+                + line("break", lost.latest(), lost.sign(), lost.firstLostRevision(), lost.lostUntil()));
+    }
+
+    private static String line(Object... words) {
+        return Stream.of(words).map(String::valueOf).collect(Collectors.joining(" ", "", "\n"));
+    }
+
+    private static String words(Sighting seen) {
+        return seen.cluster().hex() + " " + seen.revision() + " " + seen.index() + " " + seen.at();
+    }
+
+    public String after() {
+        return only("after").getFirst();
+    }
+
+    public HistoryMark toMark() {
+        return new HistoryMark(
+                toSighting(only("seen")),
+                number(only("term"), 0),
+                all("member")
+                        .map(words -> MemberId.parse(words.getFirst()).orElseThrow())
+                        .collect(Collectors.toSet()),
+                toWitness(),
+                all("unconfirmed").findFirst().map(HistoryText::toSighting));
+    }
+
+    private Witness toWitness() {
+        var head = only("witness");
+        var keys = all("key")
+                .map(words -> new KeyVersion(
+                        toKey(words.getFirst()),
+                        number(words, 1),
+                        number(words, 2),
+                        number(words, 3),
+                        number(words, 4)))
+                .toList();
+        TreeMap<Long, Set<String>> recent = all("recent")
+                .collect(Collectors.groupingBy(
+                        words -> number(words, 0),
+                        TreeMap::new,
+                        Collectors.mapping(words -> toKey(words.get(1)), Collectors.toSet())));
+        var created =
+                all("oldest").collect(Collectors.toMap(words -> toKey(words.getFirst()), words -> number(words, 1)));
+        return new Witness(
+                number(head, 0),
+                keys,
+                recent,
+                new OldestKeys(created, number(head, 1), Boolean.parseBoolean(head.get(2))));
+    }
+
+    /// Empty if the text is only a mark.
+    public Optional<LostHistory> toLostHistory() {
+        return all("break")
+                .findFirst()
+                .map(words -> new LostHistory(
+                        toMark(),
+                        toSighting(only("found")),
+                        Instant.parse(words.getFirst()),
+                        HistoryBreak.Sign.valueOf(words.get(1)),
+                        number(words, 2),
+                        Instant.parse(words.get(3))));
+    }
+
+    private static Sighting toSighting(List<String> words) {
+        var cluster = ClusterId.parse(words.getFirst()).orElseThrow();
+        return new Sighting(cluster, number(words, 1), number(words, 2), Instant.parse(words.get(3)));
+    }
+
+    private static String toKey(String word) {
+        if (word.isEmpty() || word.length() % 2 != 0 || !word.matches("[0-9a-f]*+")) {
+            throw new IllegalArgumentException("a key is not in hex");
+        }
+        return word;
+    }
+
+    private static long number(List<String> words, int at) {
+        return Long.parseLong(words.get(at));
+    }
+
+    private List<String> only(String name) {
+        return all(name).findFirst().orElseThrow();
+    }
+
+    private Stream<List<String>> all(String name) {
+        return text.lines()
+                .filter(line -> line.startsWith(name + " "))
+                .map(line -> List.of(line.substring(name.length() + 1).split(" ", -1)));
+    }
+}

@@ -1,0 +1,83 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.history.HistoryText;
+import dev.quorate.core.port.store.AuditRecord;
+import dev.quorate.core.port.store.Store;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps each cluster's mark and its open break. A mark changes every few seconds, so it is in the bot's own folder.
+/// A break is in the database, where a standby bot and a backup have it too.
+///
+/// While the database does not take a break, the mark that follows it stays in memory with it. A bot that restarts
+/// meanwhile has the old mark, and finds the break again.
+final class HistoryMarks {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryMarks.class);
+
+    /// No chat has this name, so the entries share the table of the chats' own.
+    private static final String OWNER = "history";
+
+    private record Unwritten(HistoryText lost, HistoryText mark) {}
+
+    private final Store store;
+    private final Map<ClusterName, Unwritten> unwritten = new HashMap<>();
+
+    HistoryMarks(Store store) {
+        this.store = store;
+    }
+
+    synchronized Optional<HistoryText> readMark(ClusterName cluster) {
+        return Optional.ofNullable(unwritten.get(cluster))
+                .map(Unwritten::mark)
+                .or(() -> store.revisions().mark(cluster).map(HistoryText::new))
+                .filter(text -> isReadable(text, cluster));
+    }
+
+    synchronized Optional<HistoryText> readBreak(ClusterName cluster) {
+        return Optional.ofNullable(unwritten.get(cluster))
+                .map(Unwritten::lost)
+                .or(() -> store.outbox().metadata(OWNER, breakKey(cluster)).map(HistoryText::new))
+                .filter(text -> !text.text().isEmpty() && isReadable(text, cluster));
+    }
+
+    private static boolean isReadable(HistoryText text, ClusterName cluster) {
+        try {
+            var _ = List.of(text.after(), text.toMark(), text.toLostHistory());
+            return true;
+        } catch (RuntimeException e) {
+            LOG.warn("what I stored of the history of {} is damaged, so I ignore it: {}", cluster, e.toString());
+            return false;
+        }
+    }
+
+    synchronized void saveMark(ClusterName cluster, HistoryText mark) {
+        var waiting = unwritten.get(cluster);
+        if (waiting != null) {
+            saveBreak(cluster, waiting.lost(), mark);
+        } else if (!store.revisions().mark(cluster).equals(Optional.of(mark.text()))) {
+            store.revisions().saveMark(cluster, mark.text());
+        }
+    }
+
+    /// An empty text closes the break.
+    synchronized void saveBreak(ClusterName cluster, HistoryText lost, HistoryText mark) {
+        try {
+            store.outbox().markDelivered(OWNER, List.of(), Map.of(breakKey(cluster), lost.text()));
+            unwritten.remove(cluster);
+            store.revisions().saveMark(cluster, mark.text());
+        } catch (AuditRecord.StoreException e) {
+            if (unwritten.put(cluster, new Unwritten(lost, mark)) == null) {
+                LOG.warn("the break in the history of {} is not stored yet: {}", cluster, e.getMessage());
+            }
+        }
+    }
+
+    private static String breakKey(ClusterName cluster) {
+        return "break/" + cluster;
+    }
+}

@@ -1,0 +1,139 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
+import dev.quorate.runbooks.steps.RefusalFactory;
+import java.util.List;
+
+/// Ends a break in the cluster's history without a repair. It changes nothing in etcd or on a host: the approved run
+/// in the audit record is what closes the break.
+public final class AcceptDataLoss extends BuiltInRunbook {
+    public AcceptDataLoss() {
+        super("accept-data-loss", "accept data loss", "go on with the data that the cluster has after it lost some");
+    }
+
+    @Override
+    public boolean touchesMembers() {
+        return false;
+    }
+
+    @Override
+    public boolean adoptsClusterId() {
+        return true;
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+        var refusals = new RefusalFactory("I did not plan to accept a loss of data in " + ask.cluster() + ".");
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return refusals.refuseUnclearCluster(seen);
+        }
+        var open = seen.lineage().continuity().openBreak();
+        if (open.isEmpty()) {
+            return refusals.refuse(
+                    "I have recorded no loss that is still open.",
+                    Remedy.unlessDiagnosed(
+                            "If clients deleted keys on purpose, ask " + BotCommand.SAVE_SNAPSHOT + "."));
+        }
+        if (DataComparison.of(seen, health) instanceof DataComparison.Different different) {
+            return refusals.refuse(
+                    "The members hold different data, so you have to choose a side first: "
+                            + different.describeDetails() + ".",
+                    different.remedy());
+        }
+        var check = new DataCheck.LossAccepted(
+                open.get().lost().cluster(), open.get().latest());
+        var step = new Step(
+                "Record that the lost data is given up",
+                Risk.DESTRUCTIVE,
+                ask.cluster().value(),
+                new Check.Anything(),
+                new Action.Look(),
+                check,
+                new Undo.NotNeeded(),
+                30);
+        return new Plan(
+                "accept data loss in " + ask.cluster(),
+                ask,
+                health.id(),
+                health.versions().stream()
+                        .min(Version::compareTo)
+                        .map(Version::toString)
+                        .orElse(""),
+                seen.at(),
+                Fingerprint.of(seen),
+                Arithmetic.of(health),
+                List.of(),
+                remarks(open.get(), new Copies(seen, health)),
+                List.of(step));
+    }
+
+    private static Remarks remarks(HistoryBreak open, Copies copies) {
+        var seen = copies.seen();
+        var health = copies.cluster();
+        var remarks = new Remarks.Builder();
+        remarks.add(
+                Remark.Kind.REVISIONS,
+                "The cluster had revision " + open.lost().revision() + " at "
+                        + copies.time(open.lost().at()) + ". It goes on from its present data, at revision "
+                        + health.revision() + "."
+                        + (open.isRepeated() ? " It lost data again at " + copies.time(open.latest()) + "." : ""));
+        if (!health.id().equals(open.lost().cluster())) {
+            remarks.add(
+                    Remark.Kind.DATA_RISK,
+                    "I will work on cluster " + health.id() + " instead of "
+                            + open.lost().cluster()
+                            + ". If my `endpoints` lead to another cluster by mistake, deny this plan.");
+        }
+        copies.unique()
+                .forEach(host -> remarks.add(
+                        Remark.Kind.DATA_RISK,
+                        host + " still has data that the cluster lacks. " + copies.rescueCommand(host)
+                                + " would bring it back. Keep etcd stopped there."));
+        var unread = health.downVoters().stream()
+                .map(Member::address)
+                .filter(host -> copies.standing(host) instanceof Copies.Unread
+                        || copies.standing(host) instanceof Copies.Unsure)
+                .toList();
+        if (!unread.isEmpty()) {
+            remarks.add(
+                    Remark.Kind.DATA_RISK,
+                    "The lost data may still be on " + Amounts.list(unread)
+                            + ". If etcd starts there with that data, the members can end up with different data.");
+        }
+        new KeptCopies(seen)
+                .findSnapshotOfLostData()
+                .ifPresent(snapshot -> remarks.add(
+                        Remark.Kind.DATA_RISK,
+                        "The snapshot " + snapshot.fileName() + " (revision " + snapshot.revision()
+                                + ") has data that the cluster lacks. I will no longer advise restoring it."));
+        remarks.add("This plan changes nothing in etcd, and deletes no snapshot and no backup.");
+        remarks.add(
+                Remark.Kind.AFTERWARDS,
+                "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the data that you kept.");
+        return remarks.build();
+    }
+}
