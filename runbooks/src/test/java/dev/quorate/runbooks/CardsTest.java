@@ -81,6 +81,11 @@ class CardsTest {
                 List.of(Story.RECOVER_LONE_SURVIVOR, Story.RECOVER_WITH_A_LOST_HOST, Story.RECOVER_BY_JOINT_START)) {
             asked(story);
         }
+        try (var bot = new TestBot(THREE)) {
+            bot.answer("alice", "health");
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            add("a member still has the lost data", bot, "accept data loss");
+        }
         var recover = "recover cluster from 10.0.1.1";
         asked("a stale majority", THREE, cluster -> cluster.comeBackAt(1, List.of(2, 3)), recover);
         planned(

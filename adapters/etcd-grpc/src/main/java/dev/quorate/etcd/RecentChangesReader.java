@@ -58,8 +58,7 @@ record RecentChangesReader(Channel channel, Deadline deadline) {
             var create = WatchCreateRequest.newBuilder()
                     .setKey(GrpcKeySpace.UNBOUNDED)
                     .setRangeEnd(GrpcKeySpace.UNBOUNDED)
-                    .setStartRevision(from)
-                    .setFragment(true);
+                    .setStartRevision(from);
             requests.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
             return GrpcDeadlines.await(collector.answer, end);
         } finally {
@@ -90,9 +89,7 @@ record RecentChangesReader(Channel channel, Deadline deadline) {
                 }
                 changes.add(GrpcKeySpace.toVersion(event.getKv()));
             }
-            if (!response.getFragment()
-                    && !changes.isEmpty()
-                    && changes.getLast().modified() == last) {
+            if (!changes.isEmpty() && changes.getLast().modified() == last) {
                 finish();
             }
         }

@@ -57,7 +57,13 @@ public record Copy(
     public static Optional<Copy> on(Address host, ClusterState seen) {
         var stored = seen.data(host).flatMap(data -> of(data, seen.lineage()));
         return stored.filter(copy -> copy.source == Source.LOG)
-                .or(() -> findAnswerOf(host, seen).map(view -> of(view.status(), seen.lineage())))
+                .or(() -> findAnswerOf(host, seen)
+                        .map(view -> of(view.status(), seen.lineage())
+                                .placed(open -> seen.data(host)
+                                                .filter(open::isBornSince)
+                                                .isPresent()
+                                        ? Timeline.CURRENT
+                                        : open.locate(view.status()))))
                 .or(() -> stored);
     }
 

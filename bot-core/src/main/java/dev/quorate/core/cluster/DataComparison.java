@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Whether the healthy voters hold the same data, as far as one observation shows. Lag is not a difference.
 public sealed interface DataComparison {
@@ -184,7 +185,17 @@ public sealed interface DataComparison {
         if (furthest.isEmpty()) {
             return new Open("no healthy member reports its revision");
         }
-        var byRevision = MemberData.groupByRevision(all);
+        var holders = seen.lineage()
+                .continuity()
+                .openBreak()
+                .map(HistoryBreak::holders)
+                .orElse(Set.of());
+        var byRevision = Stream.of(true, false)
+                .map(hasLostWrites -> all.stream()
+                        .filter(one -> holders.contains(one.member().id()) == hasLostWrites)
+                        .toList())
+                .flatMap(side -> MemberData.groupByRevision(side).stream())
+                .toList();
         if (byRevision.size() == 1) {
             return compareHashes(all, furthest.get().revision(), voters, health.isAll(Generation.V2));
         }

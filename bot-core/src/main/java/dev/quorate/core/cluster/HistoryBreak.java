@@ -12,8 +12,7 @@ import java.util.Set;
 /// - `lost`: the last sighting of the history that it had
 /// - `found`: the sighting at which the bot noticed the break
 /// - `latest`: when it noticed the last break, since a cluster can lose data again
-/// - `firstLostRevision`: from this revision on, the lost history certainly has writes that the cluster lacks
-/// - `lostUntil`: a snapshot that is no younger is from before the break
+/// - `holders`: the members that serve beside the others and have the lost writes
 /// - `servedBy`: the members that were seen to serve since the break
 /// - `lostWrites`, `currentWrites`: the keys, in hex, of the last revisions that were seen on each side
 public record HistoryBreak(
@@ -21,8 +20,8 @@ public record HistoryBreak(
         Sighting found,
         Instant latest,
         Sign sign,
-        long firstLostRevision,
-        Instant lostUntil,
+        Fork fork,
+        Set<MemberId> holders,
         Set<MemberId> servedBy,
         Map<Long, Set<String>> lostWrites,
         Map<Long, Set<String>> currentWrites) {
@@ -40,7 +39,15 @@ public record HistoryBreak(
         SHORTER_LOG
     }
 
+    /// What is known of where the two histories part.
+    ///
+    /// - `lastShared`: the cluster certainly has the lost history up to this revision; 0 if none is known
+    /// - `firstLost`: the lost history certainly has writes up to this revision that the cluster lacks
+    /// - `notBefore`: until this time the cluster still served the lost history
+    public record Fork(long lastShared, long firstLost, Instant notBefore) {}
+
     public HistoryBreak {
+        holders = Set.copyOf(holders);
         servedBy = Set.copyOf(servedBy);
         lostWrites = Map.copyOf(lostWrites);
         currentWrites = Map.copyOf(currentWrites);
@@ -55,7 +62,7 @@ public record HistoryBreak(
         if (snapshot.isOfAnotherTool()) {
             return Timeline.UNKNOWN;
         }
-        if (snapshot.at().isAfter(lostUntil)) {
+        if (snapshot.at().isAfter(fork.notBefore())) {
             return snapshot.at().isBefore(found.at()) ? Timeline.UNKNOWN : Timeline.CURRENT;
         }
         var isOfLostCluster =
@@ -65,6 +72,9 @@ public record HistoryBreak(
     }
 
     Timeline locate(EndpointView.Status status) {
+        if (holders.contains(status.memberId())) {
+            return Timeline.LOST;
+        }
         if (servedBy.contains(status.memberId()) && status.clusterId().equals(found.cluster())) {
             return Timeline.CURRENT;
         }
@@ -87,15 +97,13 @@ public record HistoryBreak(
         if (!wal.cluster().equals(lost.cluster())) {
             return Timeline.UNKNOWN;
         }
+        if (holders.contains(wal.member()) && !isBornSince(data)) {
+            return Timeline.LOST;
+        }
         if (stored.shared() == Shared.YES || endsWithOneOf(currentWrites, stored)) {
             return Timeline.CURRENT;
         }
-        var isBornSince = data.times()
-                .filter(times -> !times.isOfACopy())
-                .flatMap(DataTimes::born)
-                .filter(lost.at()::isBefore)
-                .isPresent();
-        if (isBornSince) {
+        if (isBornSince(data)) {
             return Timeline.CURRENT;
         }
         if (endsWithOneOf(lostWrites, stored) || stored.shared() == Shared.NO) {
@@ -108,6 +116,15 @@ public record HistoryBreak(
         return locateEarlier(stored.revision());
     }
 
+    /// Whether etcd has made this data anew since the lost history was last seen.
+    boolean isBornSince(HostView.DataDirectory data) {
+        return data.times()
+                .filter(times -> !times.isOfACopy())
+                .flatMap(DataTimes::born)
+                .filter(lost.at()::isBefore)
+                .isPresent();
+    }
+
     private static boolean endsWithOneOf(Map<Long, Set<String>> writes, DatabaseEnd stored) {
         return stored.newest()
                 .filter(last -> writes.getOrDefault(last.revision(), Set.of()).contains(last.key()))
@@ -116,6 +133,6 @@ public record HistoryBreak(
 
     /// A copy from before the break may end before the histories part. The cluster then has all of it.
     private Timeline locateEarlier(long revision) {
-        return revision >= firstLostRevision ? Timeline.LOST : Timeline.UNKNOWN;
+        return revision >= fork.firstLost() ? Timeline.LOST : Timeline.UNKNOWN;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -154,6 +155,16 @@ public record Lineage(
         return seen.hosts().stream()
                 .flatMap(host -> genesisOf(host).stream())
                 .anyMatch(genesis -> genesis.memberIds().containsValue(member));
+    }
+
+    /// Whether the data on this host is a founder's, and was created after this time.
+    public static boolean isFoundedAfter(Instant time, Address host, ClusterState seen) {
+        return seen.data(host)
+                        .flatMap(HostView.DataDirectory::times)
+                        .flatMap(DataTimes::born)
+                        .filter(time::isBefore)
+                        .isPresent()
+                && seen.wal(host).filter(log -> isFounder(log.member(), seen)).isPresent();
     }
 
     private static Optional<Genesis> genesisOf(HostView host) {

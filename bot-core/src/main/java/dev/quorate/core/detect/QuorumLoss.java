@@ -208,7 +208,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
 
     /// Adds the recovery or the restore. A host that is away may have more than either, so it is asked for first.
     private Finding addRebuildCures(Finding finding, List<Address> away) {
-        var cures = adviseRebuild();
+        var cures = adviseRebuild(away.isEmpty());
         if (away.isEmpty()) {
             return finding.curedBy(cures);
         }
@@ -234,17 +234,22 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         "Put etcd's unit or manifest back on " + Amounts.list(away) + ". This loses no data.")));
     }
 
-    private List<Cure> adviseRebuild() {
+    /// A question within the answer to another would be too much, so `mayAsk` is false while a host is away.
+    private List<Cure> adviseRebuild(boolean mayAsk) {
         var source = new RebuildSource(seen);
         // A move to new disks looks like a new cluster too, so members must also reject each other.
         var founders = RebootstrappedCluster.findFounders(seen);
         var second = !founders.isEmpty()
+                        && seen.lineage().continuity().openBreak().isEmpty()
                         && seen.voterHosts().stream().anyMatch(host -> BlockingFindings.isRejectedByPeer(host, seen))
                 ? founders
                 : List.<Address>of();
         Predicate<Address> isUnfit = host -> hasDamagedData(host) || second.contains(host);
         var survivor = source.rankSurvivors().stream().filter(isUnfit.negate()).findFirst();
         var snapshot = source.findBetterSnapshot(survivor);
+        if (survivor.isPresent() && snapshot.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
+            return adviseAcrossBreak(survivor.get(), mayAsk);
+        }
         if (survivor.isPresent() && snapshot.isEmpty()) {
             var inTheWay = source.rankSurvivors().stream()
                     .takeWhile(isUnfit)
@@ -279,6 +284,36 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .orElseGet(() -> Copy.atRevision(Optional.empty(), 1, seen.lineage()));
         return new SetAsideData(seen)
                 .adviseIfAhead(best, Stream.concat(salvage, Stream.of(restore)).toList());
+    }
+
+    private boolean isOn(Copy.Timeline side, Address host) {
+        return Copy.on(host, seen).filter(copy -> copy.timeline() == side).isPresent();
+    }
+
+    /// Each side has writes that the other lacks, so people choose.
+    private List<Cure> adviseAcrossBreak(Address original, boolean mayAsk) {
+        var source = new RebuildSource(seen);
+        var recovery = offerRebuild(
+                "Rebuild the cluster from " + original
+                        + ", which has the data from before the loss. What clients have written since the loss will"
+                        + " not be in the cluster, but is kept in a backup on the hosts.",
+                source.recoverCommand(original));
+        var later = source.rankSurvivors().stream()
+                .filter(host -> isOn(Copy.Timeline.CURRENT, host))
+                .findFirst();
+        if (!mayAsk || later.isEmpty()) {
+            return List.of(recovery);
+        }
+        var moves = source.rankSurvivors().stream()
+                .filter(host -> isOn(Copy.Timeline.LOST, host))
+                .flatMap(host -> adviseMove(host, "", "before-loss").stream());
+        var other = offerRebuild(
+                "Then rebuild the cluster from " + later.get() + ". It will lack the data that was lost.",
+                source.recoverCommand(later.get()));
+        return List.of(new Cure.Choice(
+                "Do you want to keep the data of " + original + "?",
+                List.of(recovery),
+                Stream.concat(moves, Stream.of(other)).toList()));
     }
 
     /// The log of a member that runs is not read, and its database lags behind. So a snapshot or a directory that was
@@ -317,8 +352,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                         + " started a new cluster from an empty data directory. Its revision is higher, but it"
                         + " lacks the original data."
                 : "The damaged data on " + host + " may be newer, but etcd cannot start from it.";
-        var words = why + " On " + host + ", stop etcd and move that data aside. This deletes nothing.";
-        var label = hasBegunAgain ? "second" : "damaged";
+        return adviseMove(host, why, hasBegunAgain ? "second" : "damaged");
+    }
+
+    private Optional<Cure> adviseMove(Address host, String why, String label) {
+        var words = (why + " On " + host + ", stop etcd and move that data aside. This deletes nothing.").strip();
         return seen.unit(host)
                 .flatMap(unit -> seen.data(host).map(data -> SetAsideData.adviseMove(words, host, unit, data, label)));
     }
@@ -326,9 +364,19 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private List<Clue> describeCopies() {
         var held = Copies.held(seen);
         var words = held.stream()
-                .map(copy -> copy.words() + describeGap(copy, held.getFirst()))
+                .map(copy -> copy.words()
+                        + (isOn(Copy.Timeline.LOST, copy.host())
+                                ? " from before the loss of data"
+                                : describeGap(copy, held.getFirst())))
                 .collect(Collectors.joining(", "));
-        return held.isEmpty() ? List.of() : List.of(Clue.read(seen.at(), "Data on the hosts, newest first: " + words));
+        return held.isEmpty()
+                ? List.of()
+                : List.of(Clue.read(
+                        seen.at(),
+                        (seen.lineage().continuity().openBreak().isEmpty()
+                                        ? "Data on the hosts, newest first: "
+                                        : "Data on the hosts: ")
+                                + words));
     }
 
     /// Two large revisions that differ only in their last digits look the same.

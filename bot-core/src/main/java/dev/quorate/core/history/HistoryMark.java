@@ -3,13 +3,18 @@ package dev.quorate.core.history;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What the bot remembers of the history that a cluster serves. Clients cannot write any of it away.
 ///
@@ -18,13 +23,13 @@ import java.util.Set;
 /// - `unconfirmed`: an earlier sighting whose evidence was gone when it was checked, while a member has been down
 ///   since
 public record HistoryMark(
-        Sighting sighting, long term, Set<MemberId> servedBy, Witness witness, Optional<Sighting> unconfirmed) {
+        Sighting sighting, long term, Set<MemberId> servedBy, KeyEvidence evidence, Optional<Sighting> unconfirmed) {
     public HistoryMark {
         servedBy = Set.copyOf(servedBy);
     }
 
     public static HistoryMark of(Sighting sighting) {
-        return new HistoryMark(sighting, 0, Set.of(), Witness.NONE, Optional.empty());
+        return new HistoryMark(sighting, 0, Set.of(), KeyEvidence.NONE, Optional.empty());
     }
 
     /// Returns how far most of the serving members go, so that one with damaged data does not set the mark.
@@ -57,6 +62,38 @@ public record HistoryMark(
         return hasShorterLog(MemberData.of(seen, health), health)
                 ? Optional.of(HistoryBreak.Sign.SHORTER_LOG)
                 : Optional.empty();
+    }
+
+    /// Returns a break that only the hosts show: members began again with empty disks, and lost their quorum before
+    /// the bot saw them serve. The log of such a member conflicts with one from before the mark.
+    public Optional<HistoryBreak> findBreakOnHosts(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
+            return Optional.empty();
+        }
+        var younger = seen.addresses().stream()
+                .filter(host -> Lineage.isFoundedAfter(sighting.at(), host, seen))
+                .toList();
+        var founders = younger.stream()
+                .flatMap(host -> seen.wal(host).stream())
+                .map(HostView.WalIdentity::member)
+                .collect(Collectors.toSet());
+        var found = new Sighting(sighting.cluster(), 0, 0, sighting.at());
+        return seen.addresses().stream()
+                .filter(host -> !younger.isEmpty() && !younger.contains(host))
+                .flatMap(host -> seen.database(host).stream())
+                .filter(stored -> stored.shared() == Shared.NO)
+                .map(stored -> Math.min(stored.revision(), sighting.revision()))
+                .min(Comparator.naturalOrder())
+                .map(firstLost -> new HistoryBreak(
+                        sighting,
+                        found,
+                        found.at(),
+                        HistoryBreak.Sign.OTHER_KEYS,
+                        new HistoryBreak.Fork(0, Math.max(2, firstLost), sighting.at()),
+                        Set.of(),
+                        founders,
+                        evidence.recent(),
+                        Map.of()));
     }
 
     /// Each revision takes an entry of the Raft log, and elections, leases and compactions take more. So the

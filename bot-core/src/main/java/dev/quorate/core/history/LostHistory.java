@@ -1,6 +1,7 @@
 package dev.quorate.core.history;
 
 import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Sighting;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,13 +14,20 @@ public record LostHistory(
         Sighting found,
         Instant latest,
         HistoryBreak.Sign sign,
-        long firstLostRevision,
-        Instant lostUntil) {
+        HistoryBreak.Fork fork,
+        Set<MemberId> holders) {
+    public LostHistory {
+        holders = Set.copyOf(holders);
+    }
+
+    public LostHistory heldBy(Set<MemberId> members) {
+        return new LostHistory(mark, found, latest, sign, fork, members);
+    }
 
     /// The cluster has lost data once more. The first loss stays the one that people are told about.
     public LostHistory repeatedAt(Instant now) {
         var later = now.isAfter(latest) ? now : latest.plusMillis(1);
-        return new LostHistory(mark, found, later, sign, firstLostRevision, lostUntil);
+        return new LostHistory(mark, found, later, sign, fork, holders);
     }
 
     /// Returns the break as detectors and runbooks see it. `present` is the mark of what the cluster serves since.
@@ -29,10 +37,10 @@ public record LostHistory(
                 found,
                 latest,
                 sign,
-                firstLostRevision,
-                lostUntil,
+                fork,
+                holders,
                 present.map(HistoryMark::servedBy).orElse(Set.of()),
-                mark.witness().recent(),
-                present.map(HistoryMark::witness).orElse(Witness.NONE).recent());
+                mark.evidence().recent(),
+                present.map(HistoryMark::evidence).orElse(KeyEvidence.NONE).recent());
     }
 }

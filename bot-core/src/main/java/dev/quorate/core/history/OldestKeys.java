@@ -32,7 +32,7 @@ public record OldestKeys(Map<String, Long> created, long before, boolean isFull)
     private static OldestKeys of(List<KeyVersion> found, long revision) {
         var kept = found.stream()
                 .limit(MAX_KEYS)
-                .takeWhile(key -> key.key().length() <= Witness.MAX_KEY_LENGTH && key.created() <= revision)
+                .takeWhile(key -> key.key().length() <= KeyEvidence.MAX_KEY_LENGTH && key.created() <= revision)
                 .collect(Collectors.toMap(KeyVersion::key, KeyVersion::created));
         var next = found.stream().skip(kept.size()).map(KeyVersion::created).findFirst();
         var before = Math.min(revision + 1, next.orElse(Long.MAX_VALUE));
@@ -57,7 +57,7 @@ public record OldestKeys(Map<String, Long> created, long before, boolean isFull)
         }
         long revision = first.get().getValue();
         var creation = new StoredChange(first.get().getKey(), revision, revision);
-        if (Witness.of(creation).compareWith(member) == Shared.NO) {
+        if (KeyEvidence.of(creation).compareWith(member) == Shared.NO) {
             return Optional.of(revision);
         }
         var present = member.findOldest(MAX_KEYS + 1).orElse(List.of());

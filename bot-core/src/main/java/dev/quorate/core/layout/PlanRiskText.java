@@ -38,7 +38,7 @@ record PlanRiskText(Plan plan) {
     Optional<String> describeLoss(String verb) {
         var revisions = plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
         if (plan.acceptedLoss().isPresent()) {
-            return Optional.of("The writes that the cluster has lost " + verb + " given up, and I stop reporting them."
+            return Optional.of("The writes that the cluster has lost " + verb + " given up."
                     + revisions.collect(Collectors.joining()));
         }
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
@@ -99,6 +99,9 @@ record PlanRiskText(Plan plan) {
 
     /// Says which steps cannot be undone, and after which other steps `abort` goes no further back.
     String describeIrreversible() {
+        if (plan.acceptedLoss().isPresent()) {
+            return "I will not report this loss again.";
+        }
         var sentences = Stream.concat(describeIrreversibleSteps().stream(), describeAbortLimits().stream())
                 .collect(Collectors.joining(" "));
         return sentences.isEmpty() ? "No step is a point of no return." : sentences;

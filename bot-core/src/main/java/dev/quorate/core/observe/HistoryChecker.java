@@ -2,6 +2,7 @@ package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.HistoryBreak.Sign;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberData;
@@ -9,15 +10,15 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.history.HistoryMark;
+import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.history.LostHistory;
-import dev.quorate.core.history.Witness;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +46,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     public record Undecided() implements Outcome {}
 
     /// What one member has said. `next` is empty if it has not reached the revision of the others.
-    private record Answer(MemberData member, Shared shared, Optional<Witness> next) {}
+    private record Answer(MemberData member, Shared shared, Optional<KeyEvidence> next) {}
 
     /// Makes the first mark of a history. The observation may be older than the end of the history before.
     public Outcome begin(ClusterState earlier) throws InterruptedException {
@@ -75,14 +76,14 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
         }
         if (isUndisturbed && !isSuspect) {
             var leader = members.stream().filter(one -> one.member().id().equals(health.leader()));
-            var answers = ask(leader.toList(), mark.witness().abridged(), mark, sighting);
+            var answers = ask(leader.toList(), mark.evidence().abridged(), mark, sighting);
             if (answers.stream()
                     .anyMatch(answer ->
                             answer.shared() != Shared.NO && answer.next().isPresent())) {
                 return new Continues(advance(mark, sighting, health, answers, mark.unconfirmed()), true);
             }
         }
-        var answers = ask(members, mark.witness(), mark, sighting);
+        var answers = ask(members, mark.evidence(), mark, sighting);
         if (2 * answers.stream().filter(one -> one.shared() == Shared.NO).count() > members.size()) {
             return noteBreak(mark, Sign.OTHER_KEYS, seen);
         }
@@ -91,7 +92,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
             return new Undecided();
         }
         var isConfirmed =
-                mark.witness().keys().isEmpty() || agreeing.stream().anyMatch(one -> one.shared() == Shared.YES);
+                mark.evidence().keys().isEmpty() || agreeing.stream().anyMatch(one -> one.shared() == Shared.YES);
         var unconfirmed = isConfirmed ? mark.unconfirmed() : mark.unconfirmed().or(() -> Optional.of(mark.sighting()));
         return new Continues(advance(mark, sighting, health, agreeing, unconfirmed), agreeing.size() == members.size());
     }
@@ -109,7 +110,7 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                                 seen.answered().stream()
                                         .filter(view -> view.isServing())
                                         .toList(),
-                                view -> etcd.readKeys(view.endpoint(), DEADLINE, mark.witness()::compareWith))
+                                view -> etcd.readKeys(view.endpoint(), DEADLINE, mark.evidence()::compareWith))
                         .stream()
                         .allMatch(Optional.of(Shared.YES)::equals);
     }
@@ -123,43 +124,76 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
         var found = new Sighting(now.cluster(), now.revision(), now.index(), clock.now());
         var members = MemberData.of(seen, health);
         var blank = HistoryMark.of(found);
-        var agreeing = findLargestGroup(ask(members, Witness.NONE, blank, found).stream());
-        var source = agreeing.stream().map(one -> one.member().endpoint()).findFirst();
+        var answers = ask(members, mark.evidence(), blank, found);
+        var lacking = answers.stream().filter(one -> one.shared() != Shared.YES).toList();
+        // A restore by hand may have brought back all that the bot had seen.
+        var hasAll = lacking.isEmpty() && !answers.isEmpty();
+        var agreeing = findLargestGroup((hasAll ? answers : lacking).stream());
         var lost = mark.sighting();
         var firstLost = Math.min(lost.revision(), found.revision() + 1);
         var lostUntil = lost.at();
-        if (source.isPresent()) {
-            var creation = etcd.readKeys(source.get(), DEADLINE, mark.witness().oldest()::findLostCreation);
+        var lastShared = hasAll ? mark.evidence().revision() : 0;
+        if (!agreeing.isEmpty()) {
+            var source = agreeing.getFirst().member().endpoint();
+            var creation = etcd.readKeys(source, DEADLINE, mark.evidence().oldest()::findLostCreation);
             firstLost = Math.min(firstLost, creation.flatMap(at -> at).orElse(firstLost));
-            var lacked = findLackedSnapshot(seen, lost, source.get());
-            firstLost = Math.min(firstLost, lacked.map(Snapshot::revision).orElse(firstLost));
-            lostUntil = lacked.map(Snapshot::at).filter(lostUntil::isBefore).orElse(lostUntil);
-            // A restore by hand may have brought back all that the bot had seen.
-            if (etcd.readKeys(source.get(), DEADLINE, mark.witness()::compareWith)
-                    .equals(Optional.of(Shared.YES))) {
-                firstLost = Math.max(firstLost, mark.witness().revision() + 1);
+            for (var snapshot : listSnapshotsOf(lost, seen)) {
+                var shared = etcd.readLastChange(snapshot)
+                        .map(last -> etcd.hasChange(last, source, DEADLINE))
+                        .orElse(Shared.UNKNOWN);
+                if (shared == Shared.NO) {
+                    firstLost = Math.min(firstLost, snapshot.revision());
+                    lostUntil = snapshot.at().isAfter(lostUntil) ? snapshot.at() : lostUntil;
+                } else if (shared == Shared.YES && !snapshot.at().isAfter(lost.at())) {
+                    lastShared = Math.max(lastShared, snapshot.revision());
+                }
             }
         }
         var next = agreeing.isEmpty()
-                ? new HistoryMark(found, health.term(), idsOf(members.stream()), Witness.NONE, Optional.empty())
+                ? new HistoryMark(found, health.term(), idsOf(members.stream()), KeyEvidence.NONE, Optional.empty())
                 : advance(blank, found, health, agreeing, Optional.empty());
-        return new Broke(new LostHistory(mark, found, found.at(), sign, Math.max(2, firstLost), lostUntil), next);
+        var holders = idsOf(answers.stream()
+                .filter(one -> !hasAll && one.shared() == Shared.YES)
+                .map(Answer::member));
+        var fork = new HistoryBreak.Fork(lastShared, Math.max(Math.max(2, lastShared + 1), firstLost), lostUntil);
+        return new Broke(new LostHistory(mark, found, found.at(), sign, fork, holders), next);
     }
 
-    /// Returns the newest snapshot of the lost history whose last write the cluster certainly lacks.
-    private Optional<Snapshot> findLackedSnapshot(ClusterState seen, Sighting lost, Url endpoint) {
+    /// Looks for the lost history on the members that have begun to serve since the last mark, or had it then. Raft
+    /// lets
+    /// such a member take the others' later entries on top of its own data, and then no number tells it from them.
+    public LostHistory findHolders(LostHistory lost, Set<MemberId> servedBefore, ClusterState seen)
+            throws InterruptedException {
+        var evidence = lost.mark().evidence();
+        if (!(seen.health() instanceof ClusterHealth.Clear health)
+                || lost.fork().lastShared() >= evidence.revision()) {
+            return lost;
+        }
+        var holders = new HashSet<>(lost.holders());
+        for (var member : MemberData.of(seen, health)) {
+            var id = member.member().id();
+            if (holders.contains(id) || !servedBefore.contains(id)) {
+                switch (etcd.readKeys(member.endpoint(), DEADLINE, evidence::compareWith)
+                        .orElse(Shared.UNKNOWN)) {
+                    case YES -> holders.add(id);
+                    case NO -> holders.remove(id);
+                    case UNKNOWN -> {}
+                }
+            }
+        }
+        return lost.heldBy(holders);
+    }
+
+    private static List<Snapshot> listSnapshotsOf(Sighting lost, ClusterState seen) {
         return seen.catalog()
                 .undamaged()
                 .filter(one -> !one.isOfAnotherTool()
                         && one.provenance().cluster().orElse(lost.cluster()).equals(lost.cluster()))
                 .limit(MAX_SNAPSHOTS)
-                .filter(one -> etcd.readLastChange(one)
-                        .filter(last -> etcd.hasChange(last, endpoint, DEADLINE) == Shared.NO)
-                        .isPresent())
-                .findFirst();
+                .toList();
     }
 
-    private List<Answer> ask(List<MemberData> members, Witness known, HistoryMark mark, Sighting now)
+    private List<Answer> ask(List<MemberData> members, KeyEvidence known, HistoryMark mark, Sighting now)
             throws InterruptedException {
         return BatchRunner.mapAllInParallel(
                         members,
@@ -172,10 +206,10 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
                 .toList();
     }
 
-    private static Optional<Witness> renew(HistoryMark mark, Sighting now, KeySpace keys) {
+    private static Optional<KeyEvidence> renew(HistoryMark mark, Sighting now, KeySpace keys) {
         return mark.term() > 0 && now.revision() <= mark.sighting().revision()
-                ? Optional.of(mark.witness())
-                : mark.witness().renewedAt(now.revision(), keys);
+                ? Optional.of(mark.evidence())
+                : mark.evidence().renewedAt(now.revision(), keys);
     }
 
     /// Members of one history report the same last write. All else may differ by a compaction in between.

@@ -3,8 +3,12 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
@@ -25,6 +29,13 @@ record RaftLogComparer(HostReader hosts) {
 
     /// Returns the data with what the logs say of it. Its `shared` is the answer about its newest key so far.
     DataDirectory compareWithVoters(DataDirectory data, ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.NoQuorum && !data.damaged()) {
+            return data.with(
+                    data.end(),
+                    data.database()
+                            .map(stored ->
+                                    conflictsWithYoungerLog(data, stored, seen) ? stored.with(Shared.NO) : stored));
+        }
         if (!(seen.health() instanceof ClusterHealth.Clear health) || data.damaged() || !belongsTo(health.id(), data)) {
             return data;
         }
@@ -36,6 +47,27 @@ record RaftLogComparer(HostReader hosts) {
                         .map(stored::with)
                         .orElse(stored));
         return data.with(data.end(), database);
+    }
+
+    /// Without a quorum there is no cluster to ask. A founder whose data is younger and goes as far may have begun
+    /// again with an empty disk, and its revision would then pass for the newer one.
+    private boolean conflictsWithYoungerLog(DataDirectory data, DatabaseEnd stored, ClusterState seen) {
+        var born = data.times().flatMap(DataTimes::born).orElse(null);
+        var entry = stored.lastWrite().orElse(null);
+        var id = data.wal().map(HostView.WalIdentity::cluster).orElse(null);
+        return born != null
+                && entry != null
+                && id != null
+                && seen.addresses().stream()
+                        .filter(host -> Lineage.isFoundedAfter(born, host, seen)
+                                && belongsTo(id, seen.data(host).orElseThrow()))
+                        .filter(host -> Copy.on(host, seen)
+                                .filter(copy -> copy.extent().revision() >= stored.revision())
+                                .isPresent())
+                        .limit(MAX_VOTERS_ASKED)
+                        .anyMatch(host -> hosts.hasWalEntry(
+                                        host, seen.data(host).orElseThrow().path(), entry, READ_DEADLINE)
+                                == Shared.NO);
     }
 
     /// A copy that is ahead needs no comparison, and two histories hardly create the same key at the same revision.

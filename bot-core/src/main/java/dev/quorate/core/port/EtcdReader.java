@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeyEvidence;
 import dev.quorate.core.history.KeySpace;
-import dev.quorate.core.history.Witness;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +46,7 @@ public interface EtcdReader {
 
     /// Checks whether the member at this endpoint has exactly this change in its history.
     default Shared hasChange(StoredChange change, Url endpoint, Duration deadline) {
-        return readKeys(endpoint, deadline, Witness.of(change)::compareWith).orElse(Shared.UNKNOWN);
+        return readKeys(endpoint, deadline, KeyEvidence.of(change)::compareWith).orElse(Shared.UNKNOWN);
     }
 
     /// Returns the members stored in this member's database, read from a fresh snapshot that is not kept. It changes

@@ -1,7 +1,7 @@
 package dev.quorate.core.recording;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.history.HistoryText;
+import dev.quorate.core.history.MarkText;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ final class HistoryMarks {
     /// No chat has this name, so the entries share the table of the chats' own.
     private static final String OWNER = "history";
 
-    private record Unwritten(HistoryText lost, HistoryText mark) {}
+    private record Unwritten(MarkText lost, MarkText mark) {}
 
     private final Store store;
     private final Map<ClusterName, Unwritten> unwritten = new HashMap<>();
@@ -31,21 +31,21 @@ final class HistoryMarks {
         this.store = store;
     }
 
-    synchronized Optional<HistoryText> readMark(ClusterName cluster) {
+    synchronized Optional<MarkText> readMark(ClusterName cluster) {
         return Optional.ofNullable(unwritten.get(cluster))
                 .map(Unwritten::mark)
-                .or(() -> store.revisions().mark(cluster).map(HistoryText::new))
+                .or(() -> store.revisions().mark(cluster).map(MarkText::new))
                 .filter(text -> isReadable(text, cluster));
     }
 
-    synchronized Optional<HistoryText> readBreak(ClusterName cluster) {
+    synchronized Optional<MarkText> readBreak(ClusterName cluster) {
         return Optional.ofNullable(unwritten.get(cluster))
                 .map(Unwritten::lost)
-                .or(() -> store.outbox().metadata(OWNER, breakKey(cluster)).map(HistoryText::new))
+                .or(() -> store.outbox().metadata(OWNER, breakKey(cluster)).map(MarkText::new))
                 .filter(text -> !text.text().isEmpty() && isReadable(text, cluster));
     }
 
-    private static boolean isReadable(HistoryText text, ClusterName cluster) {
+    private static boolean isReadable(MarkText text, ClusterName cluster) {
         try {
             var _ = List.of(text.after(), text.toMark(), text.toLostHistory());
             return true;
@@ -55,7 +55,7 @@ final class HistoryMarks {
         }
     }
 
-    synchronized void saveMark(ClusterName cluster, HistoryText mark) {
+    synchronized void saveMark(ClusterName cluster, MarkText mark) {
         var waiting = unwritten.get(cluster);
         if (waiting != null) {
             saveBreak(cluster, waiting.lost(), mark);
@@ -65,7 +65,7 @@ final class HistoryMarks {
     }
 
     /// An empty text closes the break.
-    synchronized void saveBreak(ClusterName cluster, HistoryText lost, HistoryText mark) {
+    synchronized void saveBreak(ClusterName cluster, MarkText lost, MarkText mark) {
         try {
             store.outbox().markDelivered(OWNER, List.of(), Map.of(breakKey(cluster), lost.text()));
             unwritten.remove(cluster);

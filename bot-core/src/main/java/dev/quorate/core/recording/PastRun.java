@@ -2,6 +2,7 @@ package dev.quorate.core.recording;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Lineage;
@@ -181,12 +182,19 @@ record PastRun(
         return rebuildsCluster() || (outcome instanceof MayLose && isDone());
     }
 
-    /// Whether the copy that may be serving now can still be taken back.
-    boolean isTryingAnotherCopy() {
-        return (outcome instanceof Rebuilds || outcome instanceof MayLose)
-                && touched
-                && !state.isOver()
-                && !replacesHistory();
+    /// Whether this cluster may be a copy that the run has started, and can still take back.
+    boolean mayBeOnTrial(ClusterHealth.Clear health) {
+        if (!touched || state.isOver() || replacesHistory()) {
+            return false;
+        }
+        return switch (kind) {
+            case ORDINARY, ACCEPTANCE -> false;
+            case RESTORE -> health.id().equals(id);
+            case RECOVERY ->
+                outcome instanceof MayLose
+                        || (outcome instanceof Rebuilds && health.members().size() == 1);
+            case SPLIT_RECOVERY -> true;
+        };
     }
 
     boolean hasAccepted(Instant breakNoticed) {

@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.HistoryMark;
-import dev.quorate.core.history.HistoryText;
 import dev.quorate.core.history.LostHistory;
+import dev.quorate.core.history.MarkText;
 import dev.quorate.core.observe.HistoryChecker;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
@@ -21,6 +21,7 @@ import dev.quorate.core.port.store.Store;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -42,14 +43,14 @@ public final class RevisionTracker {
     /// What is known of a cluster's past.
     ///
     /// - `markEpoch`, `breakEpoch`: the last run that has voided a mark, and the last that has ended a break
-    /// - `isRebuilding`: a run may be serving another copy on trial, which says nothing about the history yet
+    /// - `rebuilding`: the open runs that may serve another copy on trial, which says nothing about the history yet
     private record Memory(
             Lineage lineage,
             Optional<HistoryMark> mark,
             Optional<LostHistory> lost,
             String markEpoch,
             String breakEpoch,
-            boolean isRebuilding) {}
+            List<PastRun> rebuilding) {}
 
     private final RevisionStore revisions;
     private final HistoryMarks marks;
@@ -101,7 +102,7 @@ public final class RevisionTracker {
     /// A stranger gets no first mark.
     private static boolean canCheck(ClusterState seen, Memory memory) {
         return seen.health() instanceof ClusterHealth.Clear health
-                && !memory.isRebuilding()
+                && memory.rebuilding().stream().noneMatch(run -> run.mayBeOnTrial(health))
                 && (memory.mark().isPresent() || memory.lineage().accepts(health.id()));
     }
 
@@ -132,7 +133,9 @@ public final class RevisionTracker {
                 && checker.isServing(open.mark(), seen)) {
             return new Checked(result, wasUnused ? Optional.empty() : broke);
         }
-        return new Checked(result, Optional.of(broke.isPresent() && !wasUnused ? open.repeatedAt(clock.now()) : open));
+        var known = checker.findHolders(open, mark == null ? Set.of() : mark.servedBy(), seen);
+        return new Checked(
+                result, Optional.of(broke.isPresent() && !wasUnused ? known.repeatedAt(clock.now()) : known));
     }
 
     /// Polls follow one another, so a lower revision than at the last one is certain, and may be gone a moment later.
@@ -143,7 +146,7 @@ public final class RevisionTracker {
                         && last.cluster().equals(mark.sighting().cluster())
                         && !last.at().isBefore(mark.sighting().at())
                         && last.revision() > health.revision())
-                .map(last -> new HistoryMark(last, mark.term(), mark.servedBy(), mark.witness(), Optional.empty()));
+                .map(last -> new HistoryMark(last, mark.term(), mark.servedBy(), mark.evidence(), Optional.empty()));
     }
 
     private synchronized boolean storeIfUnchanged(Checked checked, Memory memory, Inventory cluster) {
@@ -156,13 +159,13 @@ public final class RevisionTracker {
             return false;
         }
         var name = cluster.name();
-        var mark = HistoryText.of(next, memory.markEpoch());
+        var mark = MarkText.of(next, memory.markEpoch());
         if (checked.lost().equals(memory.lost())) {
             marks.saveMark(name, mark);
         } else {
             checked.lost().ifPresent(lost -> LOG.warn("{} has left the history that it had: {}", name, lost.sign()));
-            var lost = checked.lost().map(one -> HistoryText.of(one, memory.breakEpoch()));
-            marks.saveBreak(name, lost.orElse(new HistoryText("")), mark);
+            var lost = checked.lost().map(one -> MarkText.of(one, memory.breakEpoch()));
+            marks.saveBreak(name, lost.orElse(new MarkText("")), mark);
         }
         // A restore must jump beyond the highest revision that any client has seen.
         var reached = checked.lost()
@@ -204,7 +207,12 @@ public final class RevisionTracker {
         var before = memory.lost().map(LostHistory::mark).or(memory::mark).map(HistoryMark::sighting);
         var lineage = before.map(memory.lineage()::with).orElse(memory.lineage());
         var withHighest = revisions.highest(seen.name()).map(lineage::with).orElse(lineage);
-        return seen.with(before).with(withHighest.withFoundersIn(seen).with(continuityOf(memory, isChecked)));
+        var continuity = memory.mark()
+                .filter(_ -> memory.lost().isEmpty())
+                .flatMap(mark -> mark.findBreakOnHosts(seen))
+                .<Continuity>map(Continuity.Broken::new)
+                .orElseGet(() -> continuityOf(memory, isChecked));
+        return seen.with(before).with(withHighest.withFoundersIn(seen).with(continuity));
     }
 
     private static Continuity continuityOf(Memory memory, boolean isChecked) {
@@ -224,12 +232,12 @@ public final class RevisionTracker {
                 findLast(runs, PastRun::rebuildsCluster).map(PastRun::name).orElse("");
         var lost = marks.readBreak(cluster.name())
                 .filter(text -> breakEpoch.isEmpty() || text.after().equals(breakEpoch))
-                .flatMap(HistoryText::toLostHistory)
+                .flatMap(MarkText::toLostHistory)
                 .filter(open -> runs.stream().noneMatch(run -> run.hasAccepted(open.latest())));
         var stored = marks.readMark(cluster.name());
         var mark = stored.isPresent()
                 ? stored.filter(text -> markEpoch.isEmpty() || text.after().equals(markEpoch))
-                        .map(HistoryText::toMark)
+                        .map(MarkText::toMark)
                 : revisions
                         .last(cluster.name())
                         .filter(then -> replacement
@@ -241,8 +249,12 @@ public final class RevisionTracker {
                 .filter(known -> lost.isPresent()
                         || cluster.id().isEmpty()
                         || lineage.accepts(known.sighting().cluster()));
-        var isRebuilding = runs.stream().anyMatch(PastRun::isTryingAnotherCopy);
-        return new Memory(lineage, valid, lost, markEpoch, breakEpoch, isRebuilding);
+        var rebuilding = runs.stream()
+                .filter(run -> run.kind() != PastRun.Kind.ORDINARY
+                        && run.touched()
+                        && !run.state().isOver())
+                .toList();
+        return new Memory(lineage, valid, lost, markEpoch, breakEpoch, rebuilding);
     }
 
     private static Optional<PastRun> findLast(List<PastRun> runs, Predicate<PastRun> isWanted) {

@@ -111,8 +111,9 @@ final class FaultDiagnoser {
         var all = advice.findings();
         if (subject.topic().equals(IncidentTopic.MEMBERS)) {
             cached = Optional.of(new CachedAdvice(poll.signs(), advice));
-            var losses =
-                    all.stream().anyMatch(Findings::isLostData) ? List.<Finding>of() : findHiddenLosses(poll, seen);
+            var losses = findHiddenLosses(poll, seen).stream()
+                    .filter(loss -> all.stream().noneMatch(one -> one.code().equals(loss.code())))
+                    .toList();
             var shown = losses.isEmpty()
                     ? advice
                     : advisor.adviseOn(
@@ -142,9 +143,10 @@ final class FaultDiagnoser {
                 : findingsOn(
                         IncidentTopic.MEMBERS,
                         Findings.detect(seen.with(seen.exam().beside(List.of()))));
-        return Stream.concat(
-                        findingsOn(IncidentTopic.MEMBERS, poll.findings()).stream(),
-                        onOwnHosts.stream().map(loss -> loss.withCures(List.of())))
+        var polled = findingsOn(IncidentTopic.MEMBERS, poll.findings());
+        var others = onOwnHosts.stream()
+                .filter(loss -> polled.stream().noneMatch(one -> one.code().equals(loss.code())));
+        return Stream.concat(polled.stream(), others.map(loss -> loss.withCures(List.of())))
                 .toList();
     }
 

@@ -29,8 +29,23 @@ class DataComparisonTest {
                             .isEqualTo(
                                     "10.0.1.2 holds different data from the majority: 10.0.1.1, 10.0.1.3 at revision 41"
                                             + " with hash 1c2d3e4f; 10.0.1.2 at revision 41 with hash 0badf00d");
-                    assertThat(different.instead()).endsWith("Ask `replace member 10.0.1.2`.");
+                    assertThat(different.needsChoice())
+                            .as("its keys were not compared")
+                            .isTrue();
+                    assertThat(withKeys(different, 0, true, false).instead())
+                            .endsWith("Ask `replace member 10.0.1.2`.");
+                    assertThat(List.of(
+                                    withKeys(different, 30, true, false),
+                                    withKeys(different, 0, false, false),
+                                    withKeys(different, 0, true, true)))
+                            .allMatch(DataComparison.Different::needsChoice);
                 });
+    }
+
+    private static DataComparison.Different withKeys(
+            DataComparison.Different different, long missing, boolean isComplete, boolean isAfterBreak) {
+        var own = Map.of(Scene.id(2), new OwnKeys(missing, 0, List.of(), isComplete));
+        return new DataComparison.Different(different.groups(), different.voters(), own, isAfterBreak);
     }
 
     @Test
@@ -62,19 +77,18 @@ class DataComparisonTest {
                     assertThat(different.odd()).extracting(Member::where).containsExactly("10.0.1.1");
                     assertThat(different.words())
                             .isEqualTo("10.0.1.1 holds different data from the majority: 10.0.1.2, 10.0.1.3 at revision"
-                                    + " 41; 10.0.1.1 at revision 42; the newest data is on 10.0.1.1");
-                    assertThat(different.instead())
-                            .startsWith("Some writes exist only on 10.0.1.1")
-                            .contains("stop etcd there first. Ask `recover cluster from 10.0.1.1`");
+                                    + " 41; 10.0.1.1 at revision 42");
+                    assertThat(different.instead()).startsWith("Do not remove or replace any member yet.");
                 });
     }
 
     @Test
-    void of_two_members_the_one_with_more_is_named() {
+    void a_higher_revision_is_not_called_the_newer_data() {
         assertThat(compared(Scene.of(2).at(2, 42), Map.of()))
                 .isInstanceOfSatisfying(
                         DataComparison.Different.class,
-                        different -> assertThat(different.words()).endsWith("the newest data is on 10.0.1.2"));
+                        different -> assertThat(different.words())
+                                .endsWith("10.0.1.2 at revision 42; 10.0.1.1 at revision 41"));
     }
 
     @Test

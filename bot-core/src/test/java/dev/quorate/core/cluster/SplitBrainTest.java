@@ -57,6 +57,6 @@ final class SplitBrainTest {
     @Test
     void two_that_lack_different_amounts_are_no_majority() {
         assertThat(sides(Scene.of(3).at(1, 30).at(2, 34))).containsExactly("10.0.1.3", "10.0.1.2", "10.0.1.1");
-        assertThat(sides(Scene.of(3).at(1, 30).at(2, 30))).isEmpty();
+        assertThat(sides(Scene.of(3).at(1, 30).at(2, 30))).containsExactly("10.0.1.3", "10.0.1.1 and 10.0.1.2");
     }
 }

@@ -10,7 +10,11 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.WalResult;
@@ -22,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,7 +46,9 @@ final class StoredDataReaderTest {
         cluster.kill(3);
         cluster.write();
         var clusterPorts = new ClusterPorts(
-                cluster.inventory(List.of()), cluster, new Hosts(cluster, new ArrayDeque<>(List.of(first, second))));
+                cluster.inventory(List.of()),
+                new HasEveryKey(cluster),
+                new Hosts(cluster, new ArrayDeque<>(List.of(first, second))));
         var looked = new Observer(clock).observe(clusterPorts, Purpose.DECISION);
         clock.pause(Duration.ofSeconds(1));
 
@@ -49,6 +56,14 @@ final class StoredDataReaderTest {
 
         assertThat(new Copies(seen, (ClusterHealth.Clear) seen.health()).standing(DOWN))
                 .isInstanceOf(lacking ? Copies.Apart.class : Copies.Covered.class);
+    }
+
+    private record HasEveryKey(EtcdPort etcd) implements ForwardingEtcd {
+        @Override
+        @SuppressWarnings("unchecked")
+        public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+            return Optional.of((T) Shared.YES);
+        }
     }
 
     /// The stopped member's last write changed an old key.

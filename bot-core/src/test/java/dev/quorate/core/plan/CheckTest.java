@@ -428,6 +428,18 @@ class CheckTest {
                         dead(),
                         "not",
                         "I see no majority with the same data"),
+                row(
+                        "a loss is accepted",
+                        new DataCheck.LossAccepted(Scene.CLUSTER, Scene.AT),
+                        Scene.of(3),
+                        "holds",
+                        "goes on at revision 41"),
+                row(
+                        "no cluster to go on with",
+                        new DataCheck.LossAccepted(Scene.CLUSTER, Scene.AT),
+                        gone(),
+                        "not",
+                        "quorum"),
                 row("no alarm", new DataCheck.NotCorrupt(), Scene.of(3), "holds", "no CORRUPT alarm"),
                 row(
                         "the alarm",

@@ -109,6 +109,24 @@ public final class SimulatedMachines {
         cluster.revive(number);
     }
 
+    /// Gives each member the leader's data under a new cluster id, as a restore by hand with another token does.
+    public void restoreByHand() {
+        var source = world.leader().orElseThrow().data;
+        var members = world.hosts.subList(0, world.endpoints().size());
+        var list = members.stream()
+                .map(host -> host.machineId + "=" + host.peerUrl())
+                .collect(Collectors.joining(","));
+        IntStream.rangeClosed(1, members.size()).forEach(cluster::kill);
+        for (var host : members) {
+            var data = SimulatedMemberData.bootstrap("by-hand", list, host.machineId, clock.now())
+                    .orElseThrow();
+            data.newestChange = source.newestChange.withoutRaftEntry();
+            data.revision = source.revision;
+            host.data = Optional.of(data);
+        }
+        IntStream.rangeClosed(1, members.size()).forEach(cluster::revive);
+    }
+
     /// Changes the settings for the next start.
     public void setQuota(int number, long bytes) {
         cluster.leave(number, QUOTA, "[Service]\n" + SimulatedHost.environmentLine("ETCD_QUOTA_BACKEND_BYTES", bytes));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.history.MarkText;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Notice;
@@ -72,6 +73,16 @@ final class ReleasedIncidentsTest {
         try (var engine = ReleasedStore.served(RELEASE, folder, open.store(), WATCH, clock)) {
             ReleasedStore.isDone(journal, "prod-us");
             watchWithoutDataLoss(engine);
+            assertThat(ReleasedStore.CLUSTERS)
+                    .as("the first observation has added the evidence")
+                    .allSatisfy(name -> {
+                        var mark = open.store()
+                                .revisions()
+                                .mark(new ClusterName(name))
+                                .orElseThrow();
+                        assertThat(new MarkText(mark).toMark().evidence().keys())
+                                .isNotEmpty();
+                    });
             var continued = onlyIncident(open);
             assertThat(continued.id()).isEqualTo(left.id());
             assertThat(continued.isOpen()).isTrue();

@@ -13,7 +13,7 @@ class HardNightsTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         3226  | a restore is given up while it serves                | The restored cluster has had a leader
-        10888  | two empty members found a cluster beside the old one | may have started empty and accepted other writes
+        10888  | two empty members found a cluster beside the old one | The cluster has lost data
         11722  | the only host of a restore has a newer etcd          | The cluster will run etcd 3.5
         28497  | a founder is away while the others begin anew        | Can 10.0.1.1 be brought back online?
         32909  | a full database, and a member that began anew        | does not bring the quorum back
@@ -22,10 +22,9 @@ class HardNightsTest {
         54354  | two restored members lose their data                 | replace members 10.0.1.4,10.0.1.5
         54355  | two histories have the same revision                 | may have served clients separately
         59853  | the second history has the higher revision           | Rebuild the cluster from 10.0.1.3
-        59853  | two histories meet, and etcd panics                  | because its write-ahead log conflicts
         60330  | two cluster ids answer, and neither has a quorum     | Neither side accepts writes.
         65756  | only a removed member has the data                   | recover cluster from 10.0.1.1
-        80661  | three of five founders begin again                   | replace members 10.0.1.1,10.0.1.3
+        80661  | three of five founders begin again                   | it has left the history
         81158  | a joint start would overwrite the second history     | may have served clients separately
         88285  | one history begins in the second of another's end    | may have served clients separately
         93178  | a new cluster outgrows the snapshot of the old one   | Unless somebody rolled the cluster back on purpose
@@ -46,8 +45,22 @@ class HardNightsTest {
         950872 | the only readable copy is an outdated one            | Its data may be outdated, but I could read no
         """)
     void it_ends_with_a_whole_cluster_and_without_harm(long seed, String what, String words) {
+        play(seed, MemoryStage.Clients.SLOW, what, words);
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        54355  | the second history loses its quorum unseen          | 10.0.1.2, which has the data from before the loss
+            81158  | the second history loses a member unseen            | Do you want to keep the data of 10.0.1.2?
+        953742 | an empty pair overtakes a member that is cut off    | done: recover cluster prod-eu from 10.0.1.1
+        """)
+    void clients_cannot_write_a_loss_away(long seed, String what, String words) {
+        play(seed, MemoryStage.Clients.BUSY_AND_COMPACTING, what, words);
+    }
+
+    private static void play(long seed, MemoryStage.Clients clients, String what, String words) {
         var night = Night.draw(seed);
-        try (var stage = new MemoryStage(night)) {
+        try (var stage = new MemoryStage(night, false, clients)) {
             var verdict = Operator.play(night, stage);
 
             assertThat(verdict.violations()).as(verdict::toString).isEmpty();

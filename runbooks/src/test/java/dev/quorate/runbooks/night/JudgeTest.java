@@ -41,6 +41,32 @@ class JudgeTest {
     }
 
     @Test
+    void a_loss_that_was_reported_must_not_be_declared_over_while_writes_are_missing() {
+        loseDisk(serving(NONE, NONE, NONE));
+        judge.judgeReport(true);
+        judge.judgeReport(false);
+        assertThat(judge.violations())
+                .singleElement()
+                .asString()
+                .startsWith("the bot declared a loss over while the writes");
+    }
+
+    @Test
+    void a_loss_is_over_once_a_card_has_accepted_it() {
+        loseDisk(serving(NONE, NONE, NONE));
+        judge.judgeReport(true);
+        run(serving(NONE, NONE, NONE), "It goes on from its present data, at revision 1.");
+        judge.judgeReport(false);
+        assertThat(judge.violations()).isEmpty();
+    }
+
+    @Test
+    void a_loss_must_not_be_reported_of_disks_that_are_whole() {
+        judge.judgeReport(true);
+        assertThat(judge.violations()).containsExactly("the bot reports a loss of data, although no disk has failed");
+    }
+
+    @Test
     void a_fault_that_harms_no_disk_excuses_no_loss() {
         judge.noteFault(Fault.Kind.REBOOT.on(1));
         judge.judgeFaults(serving(OLD, OLD, ALL));

@@ -47,7 +47,8 @@ class MemoryStage implements Stage {
     /// How long a fault takes to have its effect.
     private static final Duration EFFECT = Duration.ofSeconds(4);
 
-    private enum Clients {
+    /// How fast they write to a cluster that has lost data.
+    enum Clients {
         SLOW,
         BUSY,
         BUSY_AND_COMPACTING
@@ -74,6 +75,11 @@ class MemoryStage implements Stage {
     }
 
     MemoryStage(Night night, boolean isWatched) {
+        this(night, isWatched, Clients.values()[(int) (night.seed() % Clients.values().length)]);
+    }
+
+    MemoryStage(Night night, boolean isWatched, Clients clients) {
+        this.clients = clients;
         this.isWatched = isWatched;
         shape = night.cluster();
         random = new Random(night.seed() * 0x9E3779B97F4A7C15L);
@@ -91,7 +97,6 @@ class MemoryStage implements Stage {
         }
         cluster.databases().fill(DATABASE, 0, FREE_PAGES, QUOTA);
         // Not drawn from `random`, whose next numbers decide the order of the threads.
-        clients = Clients.values()[(int) (night.seed() % Clients.values().length)];
         if (night.seed() % 4 == 3) {
             cluster.databases().keepInLogs(QUOTA);
         }

@@ -20,7 +20,7 @@ class WatchedNightsTest {
     @Test
     void every_outage_is_called_and_nothing_else() {
         var events = new ArrayList<String>();
-        for (var seed : List.of(3L, 11L, 60L, 693L, 1254L, 1359L, 1513L, 1691L, 58080L)) {
+        for (var seed : List.of(3L, 11L, 60L, 693L, 1022L, 1254L, 1359L, 1513L, 1691L, 58080L, 953742L)) {
             var night = Night.draw(seed);
             try (var stage = new WatchedStage(night)) {
                 var verdict = Operator.play(night, stage);
@@ -51,5 +51,14 @@ class WatchedNightsTest {
         judge.noteCall("well", false);
 
         assertThat(judge.violations()).containsExactly("people were called for nothing: well");
+    }
+
+    @Test
+    void the_judge_minds_an_all_clear_while_writes_are_missing() {
+        judge.see(Optional.of(Writes.of(IntStream.of(7))), true);
+        judge.noteCall("lost", false);
+        judge.noteAllClear();
+        assertThat(judge.violations())
+                .containsExactly("the watch declared a loss over while the writes 7 are still missing");
     }
 }

@@ -48,7 +48,7 @@ class KeptCopiesTest {
             bot.cluster.powerOff(1);
             bot.cluster.comeBackAt(1, List.of(2, 3));
             assertThat(bot.refusal("alice", "remove member 10.0.1.1"))
-                    .contains("has 1 now. 10.0.1.1 may hold what is missing");
+                    .contains("when it had revision 41. 10.0.1.1 may hold what is missing");
         }
     }
 

@@ -20,8 +20,7 @@ class OtherDataTest {
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
                     .contains(
                             ") failed: 10.0.1.3 holds different data from the majority: ",
-                            "End this run with `abort`. Replace 10.0.1.3, so that it gets the data of the majority."
-                                    + " Its own data is kept as a backup. Ask `replace member 10.0.1.3`.",
+                            "End this run with `abort`. Do not remove or replace any member yet. `diagnose` shows",
                             "`abort` ends the run and leaves everything as it is.");
         }
     }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /// A simulated cluster's etcd, with the figures that a test sets, and a network that it can cut.
 final class Gauges implements ForwardingEtcd {
@@ -37,6 +39,9 @@ final class Gauges implements ForwardingEtcd {
 
     final AtomicInteger defragmentations = new AtomicInteger();
     volatile boolean denies;
+
+    final AtomicInteger keyReadings = new AtomicInteger();
+    volatile boolean keysTimeOut;
     /// Running members for which the bot misses even its longer deadlines.
     final Set<String> tooSlowFor = ConcurrentHashMap.newKeySet();
     /// So many looks at an endpoint use up their time before the read, as those of a starved bot do.
@@ -63,6 +68,12 @@ final class Gauges implements ForwardingEtcd {
     public EndpointView observe(Url endpoint, Duration deadline) {
         onCloserLook.run();
         return poll(endpoint, deadline);
+    }
+
+    @Override
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        keyReadings.incrementAndGet();
+        return keysTimeOut ? Optional.empty() : cluster.readKeys(endpoint, deadline, reading);
     }
 
     @Override

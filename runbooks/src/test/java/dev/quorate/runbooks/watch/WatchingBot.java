@@ -17,6 +17,7 @@ import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.PagingTargets;
@@ -52,6 +53,15 @@ final class WatchingBot implements AutoCloseable {
     private final TestBot bot;
 
     WatchingBot(boolean speaks, String... names) throws InterruptedException {
+        this(speaks, false, names);
+    }
+
+    /// Its members can begin again with empty disks.
+    static WatchingBot withStaticList(String name) throws InterruptedException {
+        return new WatchingBot(true, true, name);
+    }
+
+    private WatchingBot(boolean speaks, boolean hasStaticList, String... names) throws InterruptedException {
         bot = TestBot.unstarted(names[0], TestBot.START);
         clock = bot.clock;
         journal = bot.journal;
@@ -60,6 +70,9 @@ final class WatchingBot implements AutoCloseable {
         pager = new FakePager(clock);
         for (var name : names) {
             var cluster = sites.isEmpty() ? bot.cluster : new SimulatedCluster(new ClusterName(name), 3, clock);
+            if (hasStaticList) {
+                new SimulatedMachines(cluster, clock).useStaticList();
+            }
             var hosts = new PortInterceptor(cluster);
             hosts.showLogs();
             sites.add(new Site(cluster, new Gauges(cluster, hosts, clock), hosts));

@@ -108,6 +108,8 @@ record LostDataFinding(Copies copies, Sighting then) {
         var ahead = new KeptCopies(seen()).snapshotsAheadOf(Copy.of(copies.cluster(), seen()));
         return ahead.isEmpty()
                 ? RebootstrappedCluster.earlierSnapshots(seen()).stream()
+                        .filter(one -> openBreak().stream()
+                                .allMatch(open -> one.revision() > open.fork().lastShared()))
                         .limit(1)
                         .toList()
                 : ahead;
@@ -117,10 +119,11 @@ record LostDataFinding(Copies copies, Sighting then) {
     private List<Cure> adviseRecovery() {
         var seen = seen();
         var furthest = findSnapshotsAhead().stream().findFirst();
-        var usual = furthest.map(this::adviseRestore).or(this::askForOwnBackup).stream()
-                .toList();
+
         var away = seen.voterHosts().stream()
                 .filter(host -> AbsentHostCures.isUnreachable(host, seen))
+                .toList();
+        var usual = furthest.map(this::adviseRestore).or(() -> adviseAccepting(away.isEmpty())).stream()
                 .toList();
         var best = furthest.map(snapshot -> Copy.of(snapshot, seen.lineage()))
                 .orElseGet(() -> Copy.of(copies.cluster(), seen));
@@ -140,9 +143,14 @@ record LostDataFinding(Copies copies, Sighting then) {
     }
 
     /// To accept the loss is never the advice while a member has the data.
-    private Optional<Cure> askForOwnBackup() {
+    private Optional<Cure> adviseAccepting(boolean mayAsk) {
         if (openBreak().isEmpty() || !copies.unique().isEmpty()) {
             return Optional.empty();
+        }
+        if (!mayAsk) {
+            return Optional.of(new Cure.Command(
+                    "Unless you have a backup of your own, go on with the data that the cluster has now.",
+                    BotCommand.ACCEPT_DATA_LOSS));
         }
         return Optional.of(new Cure.Choice(
                 "Do you have a backup of your own with the missing data?",

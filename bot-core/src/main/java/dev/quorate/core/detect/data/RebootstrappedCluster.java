@@ -56,7 +56,7 @@ public final class RebootstrappedCluster {
     private static Optional<List<Address>> findFoundersAfter(Snapshot snapshot, ClusterState seen) {
         var voters = seen.voterHosts();
         return Optional.of(voters.stream()
-                        .filter(host -> isFoundedAfter(snapshot, host, seen))
+                        .filter(host -> Lineage.isFoundedAfter(snapshot.at(), host, seen))
                         .toList())
                 .filter(founders -> 2 * founders.size() > voters.size());
     }
@@ -65,13 +65,6 @@ public final class RebootstrappedCluster {
         return dataCreatedAt(host, seen).filter(snapshot.at()::isAfter).isPresent()
                 && Copy.on(host, seen)
                         .filter(copy -> !copy.isEmpty() && !copy.isOutdatedBy(Copy.of(snapshot, seen.lineage())))
-                        .isPresent();
-    }
-
-    private static boolean isFoundedAfter(Snapshot snapshot, Address host, ClusterState seen) {
-        return dataCreatedAt(host, seen).filter(snapshot.at()::isBefore).isPresent()
-                && seen.wal(host)
-                        .filter(log -> Lineage.isFounder(log.member(), seen))
                         .isPresent();
     }
 

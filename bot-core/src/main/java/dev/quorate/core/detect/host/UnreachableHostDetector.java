@@ -77,7 +77,8 @@ public final class UnreachableHostDetector implements Detector {
         var extent = ofPeers.isEmpty()
                 ? "The host may be down, or the network between it and me may be broken."
                 : "The other members cannot reach it either.";
-        var willCatchUp = seen.health() instanceof ClusterHealth.Clear
+        var willCatchUp = seen.lineage().continuity().openBreak().isEmpty()
+                && seen.health() instanceof ClusterHealth.Clear
                 && seen.exam().underWay().isEmpty();
         return CODE.on(at, at + " cannot be reached: neither SSH nor etcd answers there.")
                 .as(seen.health() instanceof ClusterHealth.NoQuorum ? Severity.CRITICAL : Severity.WARNING)

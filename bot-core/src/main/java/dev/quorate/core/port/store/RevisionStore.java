@@ -38,7 +38,7 @@ public interface RevisionStore {
     /// Replaces the previous one.
     void save(ClusterName cluster, Sighting seen);
 
-    /// The evidence of the history that the cluster served last, as `HistoryText` writes it.
+    /// The evidence of the history that the cluster served last, as `MarkText` writes it.
     Optional<String> mark(ClusterName cluster);
 
     void saveMark(ClusterName cluster, String text);

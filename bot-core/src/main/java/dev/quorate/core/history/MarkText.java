@@ -15,35 +15,45 @@ import java.util.stream.Stream;
 
 /// The stored form of a mark or a break: lines of words, each named by its first word. Lines of another name are
 /// ignored, so that a later release can add some. Reading a damaged text throws a RuntimeException.
-public record HistoryText(String text) {
+public record MarkText(String text) {
     /// `after` is the last run that had replaced the cluster's history, or empty.
-    public static HistoryText of(HistoryMark mark, String after) {
+    public static MarkText of(HistoryMark mark, String after) {
         var lines = new ArrayList<String>();
-        var witness = mark.witness();
+        var evidence = mark.evidence();
         lines.add(line("after", after));
         lines.add(line("seen", words(mark.sighting())));
         lines.add(line("term", mark.term()));
         mark.servedBy().stream().map(MemberId::hex).sorted().forEach(id -> lines.add(line("member", id)));
         mark.unconfirmed().ifPresent(earlier -> lines.add(line("unconfirmed", words(earlier))));
         lines.add(line(
-                "witness",
-                witness.revision(),
-                witness.oldest().before(),
-                witness.oldest().isFull()));
-        witness.keys()
+                "evidence",
+                evidence.revision(),
+                evidence.oldest().before(),
+                evidence.oldest().isFull()));
+        evidence.keys()
                 .forEach(key -> lines.add(
                         line("key", key.key(), key.created(), key.modified(), key.version(), key.checksum())));
-        witness.recent()
+        evidence.recent()
                 .forEach((revision, keys) ->
                         keys.stream().sorted().forEach(key -> lines.add(line("recent", revision, key))));
-        new TreeMap<>(witness.oldest().created()).forEach((key, created) -> lines.add(line("oldest", key, created)));
-        return new HistoryText(String.join("", lines));
+        new TreeMap<>(evidence.oldest().created()).forEach((key, created) -> lines.add(line("oldest", key, created)));
+        return new MarkText(String.join("", lines));
     }
 
-    public static HistoryText of(LostHistory lost, String after) {
-        return new HistoryText(of(lost.mark(), after).text()
+    public static MarkText of(LostHistory lost, String after) {
+        return new MarkText(of(lost.mark(), after).text()
                 + line("found", words(lost.found()))
-                + line("break", lost.latest(), lost.sign(), lost.firstLostRevision(), lost.lostUntil()));
+                + line(
+                        "break",
+                        lost.latest(),
+                        lost.sign(),
+                        lost.fork().lastShared(),
+                        lost.fork().firstLost(),
+                        lost.fork().notBefore())
+                + lost.holders().stream()
+                        .map(id -> line("holder", id.hex()))
+                        .sorted()
+                        .collect(Collectors.joining()));
     }
 
     private static String line(Object... words) {
@@ -62,15 +72,19 @@ public record HistoryText(String text) {
         return new HistoryMark(
                 toSighting(only("seen")),
                 number(only("term"), 0),
-                all("member")
-                        .map(words -> MemberId.parse(words.getFirst()).orElseThrow())
-                        .collect(Collectors.toSet()),
-                toWitness(),
-                all("unconfirmed").findFirst().map(HistoryText::toSighting));
+                toMembers("member"),
+                toEvidence(),
+                all("unconfirmed").findFirst().map(MarkText::toSighting));
     }
 
-    private Witness toWitness() {
-        var head = only("witness");
+    private Set<MemberId> toMembers(String name) {
+        return all(name)
+                .map(words -> MemberId.parse(words.getFirst()).orElseThrow())
+                .collect(Collectors.toSet());
+    }
+
+    private KeyEvidence toEvidence() {
+        var head = only("evidence");
         var keys = all("key")
                 .map(words -> new KeyVersion(
                         toKey(words.getFirst()),
@@ -86,7 +100,7 @@ public record HistoryText(String text) {
                         Collectors.mapping(words -> toKey(words.get(1)), Collectors.toSet())));
         var created =
                 all("oldest").collect(Collectors.toMap(words -> toKey(words.getFirst()), words -> number(words, 1)));
-        return new Witness(
+        return new KeyEvidence(
                 number(head, 0),
                 keys,
                 recent,
@@ -102,8 +116,8 @@ public record HistoryText(String text) {
                         toSighting(only("found")),
                         Instant.parse(words.getFirst()),
                         HistoryBreak.Sign.valueOf(words.get(1)),
-                        number(words, 2),
-                        Instant.parse(words.get(3))));
+                        new HistoryBreak.Fork(number(words, 2), number(words, 3), Instant.parse(words.get(4))),
+                        toMembers("holder")));
     }
 
     private static Sighting toSighting(List<String> words) {

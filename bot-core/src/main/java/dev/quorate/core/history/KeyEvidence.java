@@ -15,12 +15,13 @@ import java.util.stream.Collectors;
 ///
 /// Until that revision is compacted, etcd shows the keys as they were, and the answer is certain. Afterwards only the
 /// present keys are left. Each of them still tells when it was created, when it was last written, and how often. So a
-/// key can contradict the witness, but a key that is gone proves nothing, because a client may have deleted it.
+/// key can contradict the evidence, but a key that is gone proves nothing, because a client may have deleted it.
 ///
 /// - `keys`: the state of the keys that were changed last, the newest first
 /// - `recent`: all keys that were changed in each of the last revisions
-public record Witness(long revision, List<KeyVersion> keys, SortedMap<Long, Set<String>> recent, OldestKeys oldest) {
-    public static final Witness NONE = new Witness(0, List.of(), new TreeMap<>(), OldestKeys.NONE);
+public record KeyEvidence(
+        long revision, List<KeyVersion> keys, SortedMap<Long, Set<String>> recent, OldestKeys oldest) {
+    public static final KeyEvidence NONE = new KeyEvidence(0, List.of(), new TreeMap<>(), OldestKeys.NONE);
 
     /// In hex digits. Longer keys are not remembered.
     static final int MAX_KEY_LENGTH = 2048;
@@ -29,19 +30,19 @@ public record Witness(long revision, List<KeyVersion> keys, SortedMap<Long, Set<
     private static final int MAX_KEYS = 8;
     private static final int MAX_RECENT_KEYS = 64;
 
-    public Witness {
+    public KeyEvidence {
         keys = List.copyOf(keys);
         recent = Collections.unmodifiableSortedMap(new TreeMap<>(recent));
     }
 
-    /// The witness of a copy whose last change was read from its file.
-    public static Witness of(StoredChange last) {
+    /// The evidence of a copy whose last change was read from its file.
+    public static KeyEvidence of(StoredChange last) {
         var key = new KeyVersion(last.key(), last.created(), last.revision(), 0, 0);
-        return new Witness(last.revision(), List.of(key), last.recent(), OldestKeys.NONE);
+        return new KeyEvidence(last.revision(), List.of(key), last.recent(), OldestKeys.NONE);
     }
 
-    /// Returns the witness of a later revision of the same history. Empty if the member has not reached it.
-    public Optional<Witness> renewedAt(long later, KeySpace member) {
+    /// Returns the evidence of a later revision of the same history. Empty if the member has not reached it.
+    public Optional<KeyEvidence> renewedAt(long later, KeySpace member) {
         if (member.read(List.of("00"), later) instanceof KeySpace.Lookup.Future) {
             return Optional.empty();
         }
@@ -54,8 +55,8 @@ public record Witness(long revision, List<KeyVersion> keys, SortedMap<Long, Set<
                 .toList();
         return Optional.of(
                 last.isEmpty()
-                        ? new Witness(revision, keys, recent, first)
-                        : new Witness(changes.getLast().modified(), last, listRecent(changes), first));
+                        ? new KeyEvidence(revision, keys, recent, first)
+                        : new KeyEvidence(changes.getLast().modified(), last, listRecent(changes), first));
     }
 
     /// A revision counts only with all of its keys.
@@ -76,11 +77,11 @@ public record Witness(long revision, List<KeyVersion> keys, SortedMap<Long, Set<
     }
 
     /// Returns the part that takes two small reads to compare, and no search.
-    public Witness abridged() {
-        return new Witness(revision, keys.stream().limit(2).toList(), new TreeMap<>(), OldestKeys.NONE);
+    public KeyEvidence abridged() {
+        return new KeyEvidence(revision, keys.stream().limit(2).toList(), new TreeMap<>(), OldestKeys.NONE);
     }
 
-    /// Tells whether this member's history contains the witness.
+    /// Tells whether this member's history contains the evidence.
     public Shared compareWith(KeySpace member) {
         var shared = keys.isEmpty() ? Shared.UNKNOWN : compareKeys(member);
         return shared == Shared.UNKNOWN && (hasForeignChange(member) || oldest.isContradictedBy(member))

@@ -1,0 +1,206 @@
+package dev.quorate.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.history.HistoryMark;
+import dev.quorate.core.history.KeyEvidence;
+import dev.quorate.core.history.MarkText;
+import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.Sample;
+import dev.quorate.core.testing.WallClock;
+import dev.quorate.etcd.connection.EtcdAccess;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.CompactOption;
+import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.PutOption;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tells two histories apart on a real etcd, before and after a compaction.
+@Tag("slow")
+@Tag("adapters")
+final class KeyEvidenceTest {
+    @AutoClose
+    private final Etcd seen = new Etcd();
+
+    /// One member, and a client of it.
+    private static final class Etcd implements AutoCloseable {
+        private final RealCluster cluster = RealCluster.start("http", 1, List.of("--bcrypt-cost=4"));
+        private final Url endpoint = cluster.endpoints().getFirst();
+        private final GrpcEtcd bot = as(Optional.empty());
+        private final Client client =
+                Client.builder().endpoints(URI.create(endpoint.toString())).build();
+        private long revision = 1;
+
+        Etcd() {
+            Await.until(
+                    "a leader",
+                    () -> bot.observe(endpoint, Await.DEADLINE) instanceof EndpointView.Answered view
+                            && view.isServing());
+        }
+
+        GrpcEtcd as(Optional<EtcdAccess.Login> login) {
+            return new GrpcEtcd(
+                    new EtcdAccess(Optional.empty(), login, cluster.directory().resolve("snapshots")), new WallClock());
+        }
+
+        /// `a` writes that key, `a=1` gives it a value, `a*3` writes it three times, `a#3` writes three keys with
+        /// that prefix, `a+3` does so in one transaction, `-a` deletes the prefix, and `!` compacts.
+        void play(String script) {
+            for (var word : script.split(" +", -1)) {
+                var parts = word.split("[=*#+]", 2);
+                var keys = client.getKVClient();
+                if (word.equals("!")) {
+                    keys.compact(
+                                    revision,
+                                    CompactOption.builder()
+                                            .withCompactPhysical(true)
+                                            .build())
+                            .join();
+                } else if (word.startsWith("-")) {
+                    revision = keys.delete(
+                                    bytes(word.substring(1)),
+                                    DeleteOption.builder().isPrefix(true).build())
+                            .join()
+                            .getHeader()
+                            .getRevision();
+                } else if (word.contains("+")) {
+                    var puts = IntStream.range(0, Integer.parseInt(parts[1]))
+                            .mapToObj(at -> Op.put(bytes(parts[0] + at), bytes(""), PutOption.DEFAULT));
+                    revision = keys.txn()
+                            .Then(puts.toArray(Op[]::new))
+                            .commit()
+                            .join()
+                            .getHeader()
+                            .getRevision();
+                } else if (word.contains("*") || word.contains("#")) {
+                    IntStream.range(0, Integer.parseInt(parts[1]))
+                            .forEach(at -> put(parts[0] + (word.contains("#") ? at : ""), ""));
+                } else {
+                    put(parts[0], parts.length > 1 ? parts[1] : "");
+                }
+            }
+        }
+
+        private void put(String key, String value) {
+            revision = client.getKVClient()
+                    .put(bytes(key), bytes(value))
+                    .join()
+                    .getHeader()
+                    .getRevision();
+        }
+
+        private static ByteSequence bytes(String text) {
+            return ByteSequence.from(text, UTF_8);
+        }
+
+        KeyEvidence renew(KeyEvidence earlier) {
+            return bot.readKeys(endpoint, Await.DEADLINE, keys -> earlier.renewedAt(revision, keys))
+                    .orElseThrow()
+                    .orElseThrow();
+        }
+
+        Shared compare(KeyEvidence evidence) {
+            return bot.readKeys(endpoint, Await.DEADLINE, evidence::compareWith).orElseThrow();
+        }
+
+        @Override
+        public void close() {
+            client.close();
+            bot.close();
+            cluster.close();
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        an empty cluster has not come as far          | config#5          | tick                  | NO
+        it has written other keys                     | config#5          | order#9               | NO
+        only the value of a counter differs           | n=1 n=2 n=3       | n=1 n=2 n=9 n=4       | NO
+        a rollback lost a key between two renewals    | lock a lock       | lock lock lock lock   | NO
+        a rollback lost a deletion                    | a b -a            | a b c d               | NO
+        compacted: a lock was created at another time | config#5 lock*20  | lock*40 !             | NO
+        compacted: a lock was written too often       | lock a#3 lock     | lock*9 !              | NO
+        compacted: a write of the last revisions      | a#40 b#3 -b       | a#40 c#9 !            | NO
+        compacted: only the oldest key is foreign     | config#60         | tick*90 !             | NO
+        compacted: a rollback has left no trace       | lock*3 a          | lock*9 -lock !        | UNKNOWN
+        """)
+    void another_history_is_told_from_the_one_that_was_seen(String what, String first, String second, Shared expected) {
+        seen.play(first);
+        var evidence = seen.renew(KeyEvidence.NONE);
+        try (var other = new Etcd()) {
+            other.play(second);
+            assertThat(other.compare(evidence)).as(what).isEqualTo(expected);
+        }
+        assertThat(seen.compare(evidence)).isEqualTo(Shared.YES);
+    }
+
+    @Test
+    void no_write_deletion_or_compaction_contradicts_evidence_of_the_same_history() {
+        var words = List.of(
+                "lock", "lock*3", "a=1", "a=2", "b#3", "c+3", "d+100", "-a", "-b", "-d", "-lock", "e !", "f -f !");
+        var random = new Random(71);
+        var taken = new ArrayList<>(List.of(KeyEvidence.NONE));
+        var answers = new HashSet<Shared>();
+        var played = new ArrayList<String>();
+        for (var round = 0; round < Sample.size(40, 400); round++) {
+            played.add(words.get(random.nextInt(words.size())));
+            seen.play(played.getLast());
+            for (var evidence : taken.reversed().stream().limit(6).toList()) {
+                answers.add(seen.compare(evidence));
+                assertThat(answers).as("%s after %s", evidence, played).doesNotContain(Shared.NO);
+            }
+            taken.add(seen.renew(taken.getLast()));
+        }
+        assertThat(answers).containsOnly(Shared.YES, Shared.UNKNOWN);
+    }
+
+    @Test
+    void evidence_is_read_with_a_password_and_survives_being_stored() {
+        seen.play("config#40 c+3 -config1");
+        Users.require(seen.endpoint);
+        try (var root = seen.as(Optional.of(Users.ROOT))) {
+            var evidence = root.readKeys(
+                            seen.endpoint, Await.DEADLINE, keys -> KeyEvidence.NONE.renewedAt(seen.revision, keys))
+                    .orElseThrow()
+                    .orElseThrow();
+            var sighting = new Sighting(new ClusterId(-2), seen.revision, 50, Instant.EPOCH);
+            var mark = new HistoryMark(sighting, 2, Set.of(new MemberId(-7)), evidence, Optional.of(sighting));
+
+            assertThat(evidence.keys()).hasSize(8);
+            assertThat(new MarkText(MarkText.of(mark, "").text()).toMark()).isEqualTo(mark);
+            assertThat(root.readKeys(seen.endpoint, Await.DEADLINE, evidence::compareWith))
+                    .contains(Shared.YES);
+        }
+    }
+
+    @Test
+    void a_member_that_is_down_gives_no_answer_at_all() {
+        seen.play("a");
+        var evidence = seen.renew(KeyEvidence.NONE);
+        seen.cluster.killMember(0);
+        assertThat(seen.bot.readKeys(seen.endpoint, Await.DEADLINE, evidence::compareWith))
+                .isEmpty();
+    }
+}

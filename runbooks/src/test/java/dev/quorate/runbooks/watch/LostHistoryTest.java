@@ -1,0 +1,319 @@
+package dev.quorate.runbooks.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.rehearsal.SimulatedMachines;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Lost data stays lost until somebody repairs it or accepts it, however much clients write.
+final class LostHistoryTest {
+    private static final String LOST = "The cluster has lost data";
+    private static final String HEALTHY = "prod is healthy";
+
+    @AutoClose
+    private final WatchingBot bot;
+
+    private final SimulatedMachines machines;
+    private final List<Integer> oldWrites = new ArrayList<>();
+
+    LostHistoryTest() throws InterruptedException {
+        bot = WatchingBot.withStaticList("prod");
+        machines = new SimulatedMachines(bot.cluster(), bot.clock);
+        oldWrites.addAll(write(30));
+        bot.seconds(10);
+    }
+
+    private List<Integer> write(int keys) {
+        return IntStream.range(0, keys)
+                .mapToObj(_ -> machines.write())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private void comeBackEmpty(int... members) {
+        bot.clock.advance(Duration.ofSeconds(2));
+        IntStream.of(members).forEach(machines::emptyDisk);
+        IntStream.of(members).forEach(bot.cluster()::revive);
+    }
+
+    private void rollBack(int... members) {
+        bot.clock.advance(Duration.ofSeconds(2));
+        IntStream.of(members).forEach(machines::putOldDiskBack);
+        IntStream.of(members).forEach(bot.cluster()::revive);
+    }
+
+    private String ask(String words) throws InterruptedException {
+        return bot.reply("alice", words).text();
+    }
+
+    private Plan preview(String words) throws InterruptedException {
+        return ((Notice.PlanPreviewed) bot.reply("alice", "preview " + words))
+                .card()
+                .request()
+                .plan();
+    }
+
+    private void assertOldWritesAreServed() {
+        assertThat(IntStream.of(machines.served().getFirst())).containsAll(oldWrites);
+        assertThat(machines.hostsIfAllServe()).hasSize(3);
+    }
+
+    @Test
+    void clients_that_write_on_do_not_end_the_incident_but_a_restore_does() throws InterruptedException {
+        bot.runs("save snapshot");
+        comeBackEmpty(1, 2, 3);
+        bot.seconds(20);
+        write(120);
+        machines.compact();
+        bot.restarts();
+        bot.seconds(120);
+
+        assertThat(bot.calls()).singleElement().asString().contains(LOST);
+        assertThat(bot.message().text()).doesNotContain("Resolved");
+        assertThat(ask("health"))
+                .startsWith("prod is up, but some of its data is missing")
+                .contains("restore cluster from latest", "`accept data loss`");
+
+        bot.runs("restore cluster from latest");
+        bot.seconds(30);
+        assertOldWritesAreServed();
+        assertThat(bot.calls()).hasSize(1);
+        assertThat(bot.message().text()).startsWith("Resolved. " + HEALTHY);
+    }
+
+    @ParameterizedTest(name = "compacted: {0}")
+    @ValueSource(booleans = {false, true})
+    void older_disks_show_although_the_bot_was_away_and_clients_have_passed_the_revision(boolean compacts)
+            throws InterruptedException {
+        machines.copyDisks();
+        write(5);
+        bot.seconds(10);
+        bot.restartsAfter(() -> {
+            rollBack(1, 2, 3);
+            write(50);
+            if (compacts) {
+                machines.compact();
+            }
+        });
+        bot.seconds(20);
+
+        assertThat(bot.calls()).singleElement().asString().contains(LOST, "The keys do not match");
+    }
+
+    @Test
+    void a_snapshot_that_the_cluster_has_outgrown_before_the_rollback_is_not_advised() throws InterruptedException {
+        bot.runs("save snapshot");
+        write(5);
+        machines.copyDisks();
+        write(5);
+        bot.seconds(10);
+        rollBack(1, 2, 3);
+        write(50);
+
+        assertThat(ask("diagnose"))
+                .contains("I know of no snapshot with newer data", "\n  accept data loss")
+                .doesNotContain("restore cluster from");
+    }
+
+    @Test
+    void a_snapshot_from_after_the_loss_is_not_taken_for_the_better_one() throws InterruptedException {
+        bot.runs("save snapshot");
+        var good = bot.cluster().listSnapshots().getFirst().fileName();
+        comeBackEmpty(1, 2, 3);
+        write(120);
+        bot.seconds(20);
+        bot.runs("save snapshot");
+
+        assertThat(ask("diagnose")).contains(LOST, "restore cluster from " + good);
+        assertThat(preview("restore cluster from latest").remarks())
+                .anyMatch(remark -> remark.contains("of the data that was lost"));
+    }
+
+    private void letAnEmptyPairOvertake() throws InterruptedException {
+        machines.cutOff(3);
+        bot.seconds(30);
+        bot.restartsAfter(() -> {
+            comeBackEmpty(1, 2);
+            write(60);
+        });
+        bot.seconds(20);
+    }
+
+    @Test
+    void a_member_that_is_cut_off_is_neither_removed_nor_brought_back_beside_an_empty_pair()
+            throws InterruptedException {
+        letAnEmptyPairOvertake();
+
+        assertThat(bot.calls().getLast())
+                .contains(LOST, "Stop etcd on 10.0.1.1 before you bring back 10.0.1.3")
+                .doesNotContain("catch up by itself");
+        assertThat(bot.reply("alice", "preview remove member 10.0.1.3")).isInstanceOf(Notice.Refused.class);
+
+        IntStream.of(1, 2).forEach(bot.cluster()::kill);
+        machines.reconnect(3);
+        assertThat(ask("diagnose"))
+                .contains("Do you want to keep the data of 10.0.1.3?", "recover cluster from 10.0.1.3");
+        assertThat(bot.reply("alice", "preview recover cluster from 10.0.1.1")).isInstanceOf(Notice.Refused.class);
+
+        bot.runs("recover cluster from 10.0.1.3");
+        assertOldWritesAreServed();
+        assertThat(ask("health")).startsWith(HEALTHY);
+    }
+
+    @Test
+    void the_only_member_with_all_keys_is_not_given_up_for_a_majority() throws InterruptedException {
+        letAnEmptyPairOvertake();
+        machines.reconnect(3);
+        write(3);
+
+        bot.seconds(20);
+        assertThat(bot.calls().getLast()).contains("10.0.1.3 holds different data");
+        assertThat(ask("diagnose"))
+                .contains("10.0.1.3 has 30 keys that the other side lacks", "Do you want to keep the data of 10.0.1.3?")
+                .doesNotContain("replace member");
+        assertThat(preview("replace member 10.0.1.3").typedRemarks().has(Remark.Kind.LOSES_WRITES, "10.0.1.3"))
+                .isTrue();
+        assertThat(bot.reply("alice", "preview accept data loss")).isInstanceOf(Notice.Refused.class);
+
+        bot.runs("recover cluster from 10.0.1.3");
+        assertOldWritesAreServed();
+        assertThat(ask("health")).startsWith(HEALTHY);
+    }
+
+    @Test
+    void accepting_a_loss_ends_its_incident_and_not_the_next_one() throws InterruptedException {
+        assertThat(ask("accept data loss")).contains("I have recorded no loss that is still open.");
+        bot.runs("save snapshot");
+        comeBackEmpty(1, 2, 3);
+        write(50);
+        bot.seconds(20);
+        assertThat(preview("accept data loss").remarks())
+                .anyMatch(remark -> remark.contains("(revision 31) has data that the cluster lacks"));
+        var before = bot.cluster().acts();
+
+        bot.runs("accept data loss");
+        bot.restarts();
+        bot.seconds(30);
+        assertThat(bot.cluster().acts()).isEqualTo(before);
+        assertThat(bot.message().text()).startsWith("Resolved. " + HEALTHY);
+
+        comeBackEmpty(1, 2, 3);
+        write(90);
+        bot.seconds(20);
+        assertThat(bot.calls()).hasSize(2).allMatch(call -> call.contains(LOST));
+    }
+
+    @Test
+    void an_approval_does_not_cover_a_loss_that_came_after_the_card() throws InterruptedException {
+        comeBackEmpty(1, 2, 3);
+        write(50);
+        machines.copyDisks();
+        bot.seconds(20);
+        var noticed = preview("accept data loss").acceptedLoss();
+        write(5);
+        bot.seconds(10);
+        rollBack(1, 2, 3);
+        write(20);
+        bot.seconds(20);
+
+        assertThat(bot.calls()).hasSize(2).last().asString().contains("The cluster lost data again.");
+        assertThat(preview("accept data loss").acceptedLoss()).isNotEqualTo(noticed);
+    }
+
+    @Test
+    void a_restore_by_hand_under_a_new_id_is_accepted_with_one_command() throws InterruptedException {
+        bot.runs("save snapshot");
+        machines.restoreByHand();
+        write(5);
+        bot.seconds(20);
+        assertThat(bot.calls()).singleElement().asString().contains("The cluster has a new id", "accept data loss");
+        assertThat(bot.reply("alice", "preview save snapshot")).isInstanceOf(Notice.Refused.class);
+
+        bot.runs("accept data loss");
+        bot.seconds(30);
+        assertThat(bot.message().text()).startsWith("Resolved. " + HEALTHY);
+        bot.runs("save snapshot");
+    }
+
+    @Test
+    void the_right_disks_end_a_break_if_nobody_wrote_meanwhile() throws InterruptedException {
+        machines.copyDisks();
+        comeBackEmpty(1, 2, 3);
+        bot.seconds(20);
+        rollBack(1, 2, 3);
+        bot.seconds(30);
+
+        assertThat(bot.calls()).singleElement().asString().contains(LOST);
+        assertThat(bot.message().text()).startsWith("Resolved. " + HEALTHY);
+    }
+
+    @Test
+    void a_break_that_the_store_did_not_take_is_found_again_after_a_restart() throws InterruptedException {
+        bot.disk.breakDown();
+        comeBackEmpty(1, 2, 3);
+        write(50);
+        bot.seconds(30);
+        bot.restartsAfter(bot.disk::repair);
+
+        assertThat(ask("health")).contains(LOST);
+    }
+
+    @Test
+    void the_mark_does_not_move_while_the_evidence_cannot_be_read() throws InterruptedException {
+        machines.copyDisks();
+        write(5);
+        bot.seconds(10);
+        bot.site().etcd().keysTimeOut = true;
+        rollBack(1, 2, 3);
+        write(50);
+        bot.seconds(120);
+        assertThat(bot.calls()).isEmpty();
+
+        bot.site().etcd().keysTimeOut = false;
+        bot.seconds(20);
+        assertThat(bot.calls()).singleElement().asString().contains(LOST);
+    }
+
+    @Test
+    void ordinary_life_is_no_break() throws InterruptedException {
+        bot.restartsAfter(() -> {
+            IntStream.of(1, 2, 3).forEach(bot.cluster()::kill);
+            bot.clock.advance(Duration.ofDays(7));
+            IntStream.of(1, 2, 3).forEach(bot.cluster()::revive);
+            write(200);
+            machines.compact();
+        });
+        for (var plan : List.of("restart members", "save snapshot", "restore cluster from latest")) {
+            write(3);
+            bot.seconds(20);
+            bot.runs(plan);
+            machines.compact();
+        }
+        bot.seconds(60);
+
+        assertThat(bot.told()).isEmpty();
+        assertThat(ask("health")).startsWith(HEALTHY);
+    }
+
+    @Test
+    void a_cluster_to_which_nobody_writes_is_not_asked_for_keys() throws InterruptedException {
+        var readings = bot.site().etcd().keyReadings;
+        readings.set(0);
+        bot.passes(Duration.ofMinutes(30));
+        assertThat(readings).hasValue(0);
+
+        write(1);
+        bot.passes(Duration.ofMinutes(5));
+        assertThat(readings).as("one write costs one reading, of the leader").hasValue(1);
+    }
+}
