@@ -115,9 +115,11 @@ record GrpcKeySpace(Channel channel, Deadline deadline) implements KeySpace {
         }
     }
 
-    /// Whether another try would fail in the same way: the bot may not read the keys, or they are too large.
+    /// Whether another try would fail in the same way: the bot may not read the keys, a proxy lacks the call, or the
+    /// answer is too large.
     static boolean isLasting(CallFailure failure) {
         return failure.code() == Status.Code.PERMISSION_DENIED
+                || failure.code() == Status.Code.UNIMPLEMENTED
                 || (failure.code() == Status.Code.RESOURCE_EXHAUSTED && !failure.isFromEtcd());
     }
 

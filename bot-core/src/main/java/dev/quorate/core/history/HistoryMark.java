@@ -53,7 +53,10 @@ public record HistoryMark(
         if (health.revision() < sighting.revision()) {
             return Optional.of(HistoryBreak.Sign.LOWER_REVISION);
         }
-        if (health.term() > 0 && health.term() < term) {
+        // A follower that has just received a snapshot can report an old term.
+        if (health.term() > 0
+                && health.term() < term
+                && seen.answeringAs(health.leader()).isPresent()) {
             return Optional.of(HistoryBreak.Sign.LOWER_TERM);
         }
         if (health.members().stream().anyMatch(member -> !member.started() && servedBy.contains(member.id()))) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// The stored form of a mark or a break: lines of words, each named by its first word. Lines of another name are
 /// ignored, so that a later release can add some. Reading a damaged text throws a RuntimeException.
 public record MarkText(String text) {
-    /// `after` is the last run that had replaced the cluster's history, or empty.
+    /// `after` names the last events that had changed the cluster's history, in one word.
     public static MarkText of(HistoryMark mark, String after) {
         var lines = new ArrayList<String>();
         var evidence = mark.evidence();

@@ -18,6 +18,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,24 +33,41 @@ import org.slf4j.LoggerFactory;
 /// The mark moves only after the cluster was checked against it. If the check fails, the old mark is stored as a
 /// break, and a new mark follows what the cluster serves since, so that a second loss shows too.
 ///
-/// Nothing is written to end a mark or a break. Each names the last run that had replaced the history, and is void
-/// once the audit record has a later one. `accept data loss` names the break that it ends.
+/// Nothing is written to end a mark or a break. Each names the last events that had changed the history, and is
+/// void once there is a later one. `accept data loss` names the break that it ends.
 public final class RevisionTracker {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionTracker.class);
 
     /// Another observation may store its result first. A break is then checked against that.
     private static final int MAX_CHECKS = 3;
 
+    /// The last events that have changed a cluster's history. A standby bot may have a mark from before them.
+    ///
+    /// - `replacedBy`: the last run after which writes may be missing by consent; empty if there is none
+    /// - `rebuiltBy`: the last run that has ended every break; empty if there is none
+    private record Epoch(String replacedBy, String rebuiltBy, Optional<Instant> lastBreak) {
+        String name() {
+            return replacedBy + "/" + lastBreak.map(Instant::toString).orElse("");
+        }
+
+        /// A new database knows of no event, and says nothing against a mark.
+        boolean allows(String name) {
+            return name.equals(name()) || (replacedBy.isEmpty() && lastBreak.isEmpty());
+        }
+
+        Epoch with(Optional<LostHistory> lost) {
+            return new Epoch(replacedBy, rebuiltBy, lost.map(LostHistory::latest));
+        }
+    }
+
     /// What is known of a cluster's past.
     ///
-    /// - `markEpoch`, `breakEpoch`: the last run that has voided a mark, and the last that has ended a break
     /// - `rebuilding`: the open runs that may serve another copy on trial, which says nothing about the history yet
     private record Memory(
             Lineage lineage,
             Optional<HistoryMark> mark,
             Optional<LostHistory> lost,
-            String markEpoch,
-            String breakEpoch,
+            Epoch epoch,
             List<PastRun> rebuilding) {}
 
     private final RevisionStore revisions;
@@ -87,6 +105,9 @@ public final class RevisionTracker {
                 var outcome = check(seen, memory, new HistoryChecker(cluster.etcd(), clock));
                 var isStored = storeIfUnchanged(outcome, memory, cluster.inventory());
                 memory = recall(cluster.inventory());
+                if (outcome.result() instanceof HistoryChecker.Undecided && canCheck(seen, memory)) {
+                    saveUnchecked(seen, memory);
+                }
                 if (isStored || !(outcome.result() instanceof HistoryChecker.Broke)) {
                     noteProcesses(seen, outcome.result(), isStored);
                     return addPast(seen, memory, !(outcome.result() instanceof HistoryChecker.Undecided));
@@ -124,7 +145,9 @@ public final class RevisionTracker {
                 ? Optional.of(lost)
                 : Optional.<LostHistory>empty();
         if (open == null) {
-            return new Checked(result, broke);
+            // A cluster that was never written to had nothing to lose.
+            return new Checked(
+                    result, broke.filter(lost -> lost.mark().sighting().revision() > 1));
         }
         // The lost history can return, as when the right disks are mounted again. Then only what came between is lost.
         var wasUnused = mark == null || mark.sighting().revision() <= 1;
@@ -159,23 +182,45 @@ public final class RevisionTracker {
             return false;
         }
         var name = cluster.name();
-        var mark = MarkText.of(next, memory.markEpoch());
+        var epoch = memory.epoch();
         if (checked.lost().equals(memory.lost())) {
-            marks.saveMark(name, mark);
+            marks.saveMark(name, MarkText.of(next, epoch.name()));
         } else {
-            checked.lost().ifPresent(lost -> LOG.warn("{} has left the history that it had: {}", name, lost.sign()));
-            var lost = checked.lost().map(one -> MarkText.of(one, memory.breakEpoch()));
-            marks.saveBreak(name, lost.orElse(new MarkText("")), mark);
+            checked.lost()
+                    .filter(_ -> checked.result() instanceof HistoryChecker.Broke)
+                    .ifPresent(lost -> {
+                        LOG.warn("{} has left the history that it had: {}", name, lost.sign());
+                        saveSighting(name, lost.mark().sighting(), memory);
+                    });
+            var lost = checked.lost().map(one -> MarkText.of(one, epoch.rebuiltBy()));
+            marks.saveBreak(
+                    name,
+                    lost.orElse(new MarkText("")),
+                    MarkText.of(next, epoch.with(checked.lost()).name()));
         }
-        // A restore must jump beyond the highest revision that any client has seen.
-        var reached = checked.lost()
-                .map(lost -> lost.mark().sighting())
-                .filter(lost -> lost.revision() > next.sighting().revision());
-        var sighting = reached.orElse(next.sighting());
-        if (memory.lineage().accepts(sighting.cluster()) && !memory.mark().equals(Optional.of(next))) {
-            revisions.save(name, sighting);
+        if (!memory.mark().equals(Optional.of(next))) {
+            saveSighting(name, next.sighting(), memory);
         }
         return true;
+    }
+
+    /// A restore must jump beyond the highest revision that any client has seen.
+    private void saveSighting(ClusterName cluster, Sighting sighting, Memory memory) {
+        if (memory.lineage().accepts(sighting.cluster())) {
+            revisions.save(cluster, sighting);
+        }
+    }
+
+    /// Where the keys can never be read, a lower revision must still show.
+    private synchronized void saveUnchecked(ClusterState seen, Memory memory) {
+        if (seen.health() instanceof ClusterHealth.Clear health
+                && memory.lost().isEmpty()
+                && memory.mark()
+                        .flatMap(mark -> mark.findContradiction(seen, health))
+                        .isEmpty()
+                && !revisions.last(seen.name()).map(Sighting::revision).equals(Optional.of(health.revision()))) {
+            saveSighting(seen.name(), HistoryMark.sight(seen, health), memory);
+        }
     }
 
     private void noteProcesses(ClusterState seen, HistoryChecker.Outcome result, boolean isStored) {
@@ -227,25 +272,25 @@ public final class RevisionTracker {
         var runs = lineages.readPastRuns(cluster.name());
         var lineage = LineageReader.derive(runs, cluster.id());
         var replacement = findLast(runs, PastRun::replacesHistory);
-        var markEpoch = replacement.map(PastRun::name).orElse("");
-        var breakEpoch =
-                findLast(runs, PastRun::rebuildsCluster).map(PastRun::name).orElse("");
-        var lost = marks.readBreak(cluster.name())
-                .filter(text -> breakEpoch.isEmpty() || text.after().equals(breakEpoch))
-                .flatMap(MarkText::toLostHistory)
-                .filter(open -> runs.stream().noneMatch(run -> run.hasAccepted(open.latest())));
-        var stored = marks.readMark(cluster.name());
-        var mark = stored.isPresent()
-                ? stored.filter(text -> markEpoch.isEmpty() || text.after().equals(markEpoch))
-                        .map(MarkText::toMark)
-                : revisions
-                        .last(cluster.name())
-                        .filter(then -> replacement
-                                .filter(run -> invalidatesSighting(run, then, lineage))
-                                .isEmpty())
-                        .map(HistoryMark::of);
-        // Whoever pins another id in the configuration has said that this is another cluster.
-        var valid = mark.or(() -> replacement.flatMap(RevisionTracker::markOfRestore))
+        var stored = marks.readBreak(cluster.name());
+        var lastBreak = stored.flatMap(MarkText::toLostHistory);
+        var epoch = new Epoch(
+                replacement.map(PastRun::name).orElse(""),
+                findLast(runs, PastRun::rebuildsCluster).map(PastRun::name).orElse(""),
+                lastBreak.map(LostHistory::latest));
+        var isRebuilt = !epoch.rebuiltBy().isEmpty()
+                && stored.filter(text -> text.after().equals(epoch.rebuiltBy())).isEmpty();
+        var lost =
+                lastBreak.filter(open -> !isRebuilt && runs.stream().noneMatch(run -> run.hasAccepted(open.latest())));
+        // Without a mark, a sighting is all there is. One from before a break that no rebuild has ended is not of
+        // today.
+        var mark = marks.readMark(cluster.name())
+                .filter(text -> epoch.allows(text.after()))
+                .map(MarkText::toMark)
+                .or(() -> lastBreak.isEmpty() || isRebuilt
+                        ? findSighting(cluster.name(), replacement, lineage).map(HistoryMark::of)
+                        : Optional.empty())
+                // Whoever pins another id in the configuration has said that this is another cluster.
                 .filter(known -> lost.isPresent()
                         || cluster.id().isEmpty()
                         || lineage.accepts(known.sighting().cluster()));
@@ -254,21 +299,26 @@ public final class RevisionTracker {
                         && run.touched()
                         && !run.state().isOver())
                 .toList();
-        return new Memory(lineage, valid, lost, markEpoch, breakEpoch, rebuilding);
+        return new Memory(lineage, mark, lost, epoch, rebuilding);
+    }
+
+    /// A sighting names no run, so its time decides whether it still counts. A restore sets one itself: it has
+    /// proven its id and its revision.
+    private Optional<Sighting> findSighting(ClusterName cluster, Optional<PastRun> replacement, Lineage lineage) {
+        return revisions
+                .last(cluster)
+                .filter(then -> replacement
+                        .filter(run -> invalidatesSighting(run, then, lineage))
+                        .isEmpty())
+                .or(() -> replacement
+                        .filter(run -> run.kind() == PastRun.Kind.RESTORE)
+                        .map(run -> new Sighting(run.id(), run.revision(), 0, run.at())));
     }
 
     private static Optional<PastRun> findLast(List<PastRun> runs, Predicate<PastRun> isWanted) {
         return runs.reversed().stream().filter(isWanted).findFirst();
     }
 
-    /// A restore has proven its id and its revision.
-    private static Optional<HistoryMark> markOfRestore(PastRun run) {
-        return run.kind() == PastRun.Kind.RESTORE
-                ? Optional.of(HistoryMark.of(new Sighting(run.id(), run.revision(), 0, run.at())))
-                : Optional.empty();
-    }
-
-    /// The sighting of an earlier release names no run, so its time decides.
     private static boolean invalidatesSighting(PastRun run, Sighting then, Lineage lineage) {
         var isEarlier = run.at().isAfter(then.at());
         return run.kind() == PastRun.Kind.RESTORE

@@ -42,6 +42,9 @@ final class Gauges implements ForwardingEtcd {
 
     final AtomicInteger keyReadings = new AtomicInteger();
     volatile boolean keysTimeOut;
+
+    /// As after a compaction, when clients have deleted the keys that the bot remembers.
+    volatile boolean keysAreGone;
     /// Running members for which the bot misses even its longer deadlines.
     final Set<String> tooSlowFor = ConcurrentHashMap.newKeySet();
     /// So many looks at an endpoint use up their time before the read, as those of a starved bot do.
@@ -73,6 +76,9 @@ final class Gauges implements ForwardingEtcd {
     @Override
     public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
         keyReadings.incrementAndGet();
+        if (keysAreGone) {
+            return Optional.of(reading.apply(KeySpace.NONE));
+        }
         return keysTimeOut ? Optional.empty() : cluster.readKeys(endpoint, deadline, reading);
     }
 

@@ -2,6 +2,8 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.history.MarkText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -282,6 +284,69 @@ final class LostHistoryTest {
         bot.site().etcd().keysTimeOut = false;
         bot.seconds(20);
         assertThat(bot.calls()).singleElement().asString().contains(LOST);
+    }
+
+    @Test
+    void a_lower_revision_shows_even_where_the_keys_can_never_be_read() throws InterruptedException {
+        bot.site().etcd().keysTimeOut = true;
+        bot.runs("save snapshot");
+        bot.runs("restore cluster from latest");
+        write(5);
+        machines.copyDisks();
+        write(5);
+        bot.seconds(20);
+        bot.restartsAfter(() -> rollBack(1, 2, 3));
+
+        assertThat(ask("health")).contains(LOST);
+    }
+
+    @Test
+    void the_old_mark_of_a_standby_does_not_reopen_a_loss_that_was_accepted() throws InterruptedException {
+        var name = new ClusterName("prod");
+        var files = bot.journal.toStore().revisions();
+        var mark = files.mark(name).orElseThrow();
+        var sighting = files.last(name).orElseThrow();
+        comeBackEmpty(1, 2, 3);
+        write(5);
+        bot.seconds(20);
+        bot.runs("accept data loss");
+        bot.restartsAfter(() -> {
+            files.saveMark(name, mark);
+            files.save(name, sighting);
+        });
+
+        assertThat(ask("health")).startsWith(HEALTHY);
+    }
+
+    @Test
+    void a_damaged_mark_is_made_anew() throws InterruptedException {
+        var name = new ClusterName("prod");
+        var files = bot.journal.toStore().revisions();
+        bot.restartsAfter(() -> files.saveMark(name, "after /\nseen 7"));
+
+        assertThat(ask("health")).startsWith(HEALTHY);
+        assertThat(new MarkText(files.mark(name).orElseThrow())
+                        .toMark()
+                        .evidence()
+                        .keys())
+                .isNotEmpty();
+    }
+
+    @Test
+    void evidence_that_is_gone_is_no_alarm_but_a_warning_before_an_unread_member_is_removed()
+            throws InterruptedException {
+        bot.cluster().powerOff(3);
+        bot.seconds(30);
+        assertThat(preview("remove member 10.0.1.3").typedRemarks().has(Remark.Kind.DATA_RISK))
+                .isFalse();
+
+        bot.site().etcd().keysAreGone = true;
+        bot.restarts();
+        bot.seconds(30);
+
+        assertThat(bot.calls()).singleElement().asString().doesNotContain(LOST);
+        assertThat(preview("remove member 10.0.1.3").remarks())
+                .anyMatch(remark -> remark.contains("I cannot confirm that the cluster still has the data"));
     }
 
     @Test
