@@ -5,7 +5,9 @@ import java.util.Optional;
 /// Whether a cluster still serves the history that the bot has seen.
 public sealed interface Continuity {
     /// The evidence was not read in this observation, as without a quorum.
-    Continuity UNCHECKED = new Unknown(Optional.empty());
+    static Continuity unchecked() {
+        return new Unknown(Optional.empty());
+    }
 
     record Same() implements Continuity {}
 

@@ -63,7 +63,7 @@ public record Lineage(
             Set<Address> heldDown,
             Map<String, ClusterId> setAside,
             RecordedSnapshotUses snapshots) {
-        this(had, own, reached, heldDown, setAside, snapshots, Continuity.UNCHECKED);
+        this(had, own, reached, heldDown, setAside, snapshots, Continuity.unchecked());
     }
 
     public Lineage with(Continuity found) {

@@ -147,7 +147,7 @@ public final class EndpointPoller {
                 && now.minus(lastHistoryCheck)
                                 .compareTo(pollScheduler.sampleInterval().dividedBy(HISTORY_CHECKS_PER_SAMPLE))
                         >= 0
-                && (known.lineage().continuity().equals(Continuity.UNCHECKED)
+                && (known.lineage().continuity().equals(Continuity.unchecked())
                         || known.before()
                                 .filter(mark -> mark.revision() >= health.revision())
                                 .isEmpty());
