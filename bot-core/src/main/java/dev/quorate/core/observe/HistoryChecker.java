@@ -160,8 +160,8 @@ public record HistoryChecker(EtcdReader etcd, Clock clock) {
     }
 
     /// Looks for the lost history on the members that have begun to serve since the last mark, or had it then. Raft
-    /// lets
-    /// such a member take the others' later entries on top of its own data, and then no number tells it from them.
+    /// lets such a member take the others' later entries on top of its own data, and then no number tells it from
+    /// them.
     public LostHistory findHolders(LostHistory lost, Set<MemberId> servedBefore, ClusterState seen)
             throws InterruptedException {
         var evidence = lost.mark().evidence();

@@ -221,8 +221,7 @@ public sealed interface DataCheck extends Check {
     }
 
     /// The cluster serves. A finished run with this check ends the break that the bot noticed at that time, and no
-    /// later
-    /// one. `lostAs` is the id that the cluster had before.
+    /// later one. `lostAs` is the id that the cluster had before.
     record LossAccepted(ClusterId lostAs, Instant noticed) implements DataCheck {
         @Override
         public String words() {

@@ -39,6 +39,9 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
     private boolean repaired;
     private boolean eventFailed;
 
+    /// As when the database is unreachable.
+    public volatile boolean refusesReads;
+
     /// - `fatal`: the number of the write that fails, counted from 1
     public FailingStore(Store store, int fatal, Manner manner) {
         this.store = store;
@@ -178,6 +181,9 @@ public final class FailingStore implements AuditRecord, Outbox, Inbox, IncidentR
 
     @Override
     public Optional<String> metadata(String chat, String key) {
+        if (refusesReads) {
+            throw new AuditRecord.StoreException("the database does not answer");
+        }
         return store.outbox().metadata(chat, key);
     }
 

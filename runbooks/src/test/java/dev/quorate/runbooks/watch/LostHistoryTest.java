@@ -271,6 +271,17 @@ final class LostHistoryTest {
     }
 
     @Test
+    void a_database_that_does_not_answer_ends_no_incident() throws InterruptedException {
+        comeBackEmpty(1, 2, 3);
+        write(50);
+        bot.seconds(20);
+        bot.disk.refusesReads = true;
+        bot.seconds(120);
+
+        assertThat(bot.message().text()).contains(LOST).doesNotContain("Resolved");
+    }
+
+    @Test
     void the_mark_does_not_move_while_the_evidence_cannot_be_read() throws InterruptedException {
         machines.copyDisks();
         write(5);

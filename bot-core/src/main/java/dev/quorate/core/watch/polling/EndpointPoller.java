@@ -175,13 +175,16 @@ public final class EndpointPoller {
         return toResult(seen, findings, signature, findDefragmenting(seen));
     }
 
-    /// A record that cannot be read must not hide an outage.
+    /// A record that cannot be read must neither hide an outage nor end a loss of data.
     private ClusterState withPast(ClusterState seen) {
         try {
             return environment.remembering().apply(seen);
         } catch (AuditRecord.StoreException e) {
             LOG.warn("I watch {} without its past: {}", seen.name(), e.getMessage());
-            return seen;
+            return lastPoll.map(PollResult::seen)
+                    .filter(known -> known.lineage().continuity() instanceof Continuity.Broken)
+                    .map(known -> seen.with(known.before()).with(known.lineage()))
+                    .orElse(seen);
         }
     }
 
