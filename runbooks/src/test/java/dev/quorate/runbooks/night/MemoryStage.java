@@ -44,6 +44,9 @@ class MemoryStage implements Stage {
     private static final Duration COMPACTIONS = Duration.ofSeconds(60);
     private static final Duration TICKS = Duration.ofSeconds(10);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(60);
+    /// No client catches up with the jump of a restore.
+    private static final long LONGEST_BURST = 1000;
+
     /// How long a fault takes to have its effect.
     private static final Duration EFFECT = Duration.ofSeconds(4);
 
@@ -199,7 +202,7 @@ class MemoryStage implements Stage {
     /// Busy clients write a cluster that has lost data past its old revision before the bot looks.
     private void overtake() {
         var missing = highestRevision - machines.servedRevisions().min().orElse(Long.MAX_VALUE);
-        if (clients != Clients.SLOW && missing > 0) {
+        if (clients != Clients.SLOW && missing > 0 && missing < LONGEST_BURST) {
             LongStream.rangeClosed(0, missing).forEach(_ -> write());
             if (clients == Clients.BUSY_AND_COMPACTING) {
                 machines.compact();
