@@ -2,6 +2,7 @@ package dev.quorate.runbooks.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +46,7 @@ class HardNightsTest {
         950872 | the only readable copy is an outdated one            | Its data may be outdated, but I could read no
         """)
     void it_ends_with_a_whole_cluster_and_without_harm(long seed, String what, String words) {
-        play(seed, MemoryStage.Clients.SLOW, what, words);
+        play(seed, MemoryStage.Clients.SLOW, _ -> {}, what, words);
     }
 
     @ParameterizedTest(name = "{1}")
@@ -55,12 +56,22 @@ class HardNightsTest {
         953742 | an empty pair overtakes a member that is cut off    | done: recover cluster prod-eu from 10.0.1.1
         """)
     void clients_cannot_write_a_loss_away(long seed, String what, String words) {
-        play(seed, MemoryStage.Clients.BUSY_AND_COMPACTING, what, words);
+        play(seed, MemoryStage.Clients.BUSY_AND_COMPACTING, _ -> {}, what, words);
     }
 
-    private static void play(long seed, MemoryStage.Clients clients, String what, String words) {
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        59853  | two histories meet, and etcd panics                  | because its write-ahead log conflicts
+        """)
+    void a_bot_without_a_mark_finds_the_second_history_on_the_hosts(long seed, String what, String words) {
+        play(seed, MemoryStage.Clients.SLOW, MemoryStage::forgetHistory, what, words);
+    }
+
+    private static void play(
+            long seed, MemoryStage.Clients clients, Consumer<MemoryStage> preparation, String what, String words) {
         var night = Night.draw(seed);
         try (var stage = new MemoryStage(night, false, clients)) {
+            preparation.accept(stage);
             var verdict = Operator.play(night, stage);
 
             assertThat(verdict.violations()).as(verdict::toString).isEmpty();

@@ -2,12 +2,14 @@ package dev.quorate.runbooks.night;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.store.HostOutputSpool;
+import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -69,6 +71,7 @@ class MemoryStage implements Stage {
     private final Queue<Line> room = new ArrayDeque<>();
     private final BitSet acknowledged = new BitSet();
     private final boolean isWatched;
+    private RevisionStore revisions = memory.revisions();
     private MemoryBot bot;
     private long highestRevision;
     private Duration lastNews = Duration.ZERO;
@@ -111,13 +114,44 @@ class MemoryStage implements Stage {
     }
 
     private MemoryBot startBot() {
-        var store = new Store(disk, disk, disk, Disk.UNLIMITED, HostOutputSpool.NONE, memory.revisions(), disk);
+        var store = new Store(disk, disk, disk, Disk.UNLIMITED, HostOutputSpool.NONE, revisions, disk);
         var started = new MemoryBot(cluster, store, clock, isWatched, line -> {
             noteLine(line);
             room.add(line);
         });
         started.start();
         return started;
+    }
+
+    /// Starts a bot that remembers only revisions, as one does that cannot read the keys.
+    void forgetHistory() {
+        revisions = new WithoutMarks(revisions);
+        bot = startBot();
+    }
+
+    private record WithoutMarks(RevisionStore store) implements RevisionStore {
+        @Override
+        public Optional<Sighting> last(ClusterName cluster) {
+            return store.last(cluster);
+        }
+
+        @Override
+        public Optional<Sighting> highest(ClusterName cluster) {
+            return store.highest(cluster);
+        }
+
+        @Override
+        public void save(ClusterName cluster, Sighting seen) {
+            store.save(cluster, seen);
+        }
+
+        @Override
+        public Optional<String> mark(ClusterName cluster) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void saveMark(ClusterName cluster, String text) {}
     }
 
     /// Runs when the bot posts a line.
