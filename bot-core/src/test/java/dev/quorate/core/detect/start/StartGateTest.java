@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
@@ -305,6 +306,20 @@ class StartGateTest {
         var scene = withSmallQuota().host(1, tight);
         assertThat(refusal(scene)).contains("is only 21 MiB");
         assertThat(verdict(scene.host(2, tight).host(3, tight))).isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void data_that_is_younger_and_has_less_may_be_of_a_second_history() {
+        var old = stoppedAt(90)
+                .andThen(host -> host.times = Optional.of(
+                        new DataTimes(Scene.AT.minusSeconds(600), Optional.of(Scene.AT.minusSeconds(9000)))));
+        var scene = withoutQuorum(old, old)
+                .host(
+                        1,
+                        host -> host.times =
+                                Optional.of(new DataTimes(Scene.AT, Optional.of(Scene.AT.minusSeconds(60)))));
+
+        assertThat(refusal(scene)).contains("10.0.1.1 may have started empty and accepted other writes");
     }
 
     private static Consumer<SceneHost> quota(String value) {
