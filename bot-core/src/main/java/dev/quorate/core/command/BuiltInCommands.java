@@ -36,7 +36,7 @@ final class BuiltInCommands {
             botQuestion("history", "recent incidents and plans", QuestionKind.HISTORY),
             botQuestion("check upgrade VERSION:VERSION", "whether an upgrade of etcd will work", QuestionKind.UPGRADE),
             botQuestion("clusters", "the clusters of this room", QuestionKind.CLUSTERS),
-            botQuestion("page", "a link to the web page, which only you see", QuestionKind.PAGE),
+            botQuestion("page", "a private link to the web page", QuestionKind.PAGE),
             botQuestion("approvers", "who can approve plans", QuestionKind.APPROVERS),
             botQuestion("whoami", "your name and groups", QuestionKind.WHOAMI),
             botQuestion("help COMMAND:COMMAND?", "this list, or one command", QuestionKind.HELP));

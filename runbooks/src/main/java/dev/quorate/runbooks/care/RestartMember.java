@@ -35,7 +35,7 @@ import java.util.Set;
 /// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it.
 public final class RestartMember extends BuiltInRunbook {
     public RestartMember() {
-        super("restart-member", "restart member X:MEMBER", "start or restart etcd on one member, with its data");
+        super("restart-member", "restart member X:MEMBER", "start or restart one member, with its data");
     }
 
     @Override

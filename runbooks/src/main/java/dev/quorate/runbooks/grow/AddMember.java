@@ -21,10 +21,7 @@ import java.util.function.Function;
 /// runtime reconfiguration.
 public final class AddMember extends BuiltInRunbook {
     public AddMember() {
-        super(
-                "add-member",
-                "add member NAME:NAME at ADDRESS:ADDRESS",
-                "add a new host as a learner, then promote it to voter");
+        super("add-member", "add member NAME:NAME at ADDRESS:ADDRESS", "add a host as a learner, then promote it");
     }
 
     @Override

@@ -32,7 +32,7 @@ import java.util.List;
 /// in the audit record is what closes the break.
 public final class AcceptDataLoss extends BuiltInRunbook {
     public AcceptDataLoss() {
-        super("accept-data-loss", "accept data loss", "go on with the data that the cluster has after it lost some");
+        super("accept-data-loss", "accept data loss", "go on without the lost writes");
     }
 
     @Override

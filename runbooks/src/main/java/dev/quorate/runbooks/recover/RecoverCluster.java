@@ -33,8 +33,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         super(
                 "recover-cluster",
                 "recover cluster from X:MEMBER [lost Y,Z:MEMBERS]",
-                "bring back a cluster without quorum: start its members together, or X alone and the"
-                        + " others as new members");
+                "regain quorum: start the members together, or rebuild them from X");
     }
 
     @Override
