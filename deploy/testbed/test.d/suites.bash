@@ -10,12 +10,27 @@ story_arguments=''
 
 suite_names() { awk '!/^#/ && $2 == "about" { print $1 }' "$suite_table"; }
 
-is_suite() { [[ $'\n'$(suite_names)$'\n' == *$'\n'"$1"$'\n'* ]]; }
+piece_names() { awk '!/^#/ && $2 == "takes" { print $1 }' "$suite_table"; }
 
-describe_suites() { sed -n 's/^\([a-z]* *\) about  */  \1 /p' "$suite_table"; }
+# A piece runs like a suite, so SUITE below may also be SUITE/PIECE.
+is_suite() { [[ $'\n'$(suite_names && piece_names)$'\n' == *$'\n'"$1"$'\n'* ]]; }
 
-# Prints the arguments of each row of this kind.
-rows() { sed -n "s/^$1  *$2\( \+\|$\)//p" "$suite_table"; } # SUITE KIND
+describe_suites() { sed -n 's/^\([a-z]*\)  *about  */\1\t/p' "$suite_table" | awk -F'\t' '{ printf "  %-12s %s\n", $1, $2 }'; }
+
+# Prints the arguments of each row of this kind, whose name matches the expression.
+own_rows() { sed -n "s,^$1  *$2\( \+\|$\),,p" "$suite_table"; } # NAME KIND
+
+# The same with the rows of a piece's suite, or of a suite's pieces. The options of a piece narrow its tests, so they
+# do not apply to the whole suite.
+rows() { # SUITE KIND
+  if [[ $1 == */* ]]; then
+    own_rows "${1%/*}" "$2" && own_rows "$1" "$2"
+  elif [[ $2 == options ]]; then
+    own_rows "$1" "$2"
+  else
+    own_rows "$1\(/[a-z-]*\)\?" "$2"
+  fi
+}
 
 # Prints the rows of this kind that start the script NAME, or all of them.
 stories_named() { # SUITE KIND [NAME]
@@ -25,17 +40,26 @@ stories_named() { # SUITE KIND [NAME]
     (name == "" || script == name) && !printed[row]++ { print row }'
 }
 
-# Prints the test sources with the suite's tag, or only those of this class.
-tagged_sources() { sources_of "${2:-*}" | xargs -r grep -lF "@Tag(\"$1\")" || true; } # SUITE [CLASS]
+# Prints the test sources of a suite or piece, or only those of this class.
+test_sources() { # SUITE [CLASS]
+  local suite=${1%/*} file class own named
+  own=" $(own_rows "$1" tests | paste -sd' ') " named=" $(rows "$suite" tests | paste -sd' ') "
+  for file in $(sources_of "${2:-*}" | xargs -r grep -lF "@Tag(\"$suite\")"); do
+    class=$(basename "$file" .java)
+    if [[ $1 == "$suite" || $own == *" $class "* ]] || [[ $own == *' others '* && $named != *" $class "* ]]; then echo "$file"; fi
+  done
+}
 
-has_member() { [[ -n $(stories_named "$1" story "$2")$(stories_named "$1" script "$2")$(tagged_sources "$@") ]]; } # SUITE NAME
+has_member() { [[ -n $(stories_named "$1" story "$2")$(stories_named "$1" script "$2")$(test_sources "$@") ]]; } # SUITE NAME
 
 run_suite() { # SUITE [NAME]
-  local file modules='' has_host_tests='' needs_lab options
-  read -ra options <<<"-Dtest.sample=large $(rows "$1" options | paste -sd' ') ${2:+-Dtest=$2}"
-  for file in $(tagged_sources "$@"); do
+  local tag=${1%/*} file classes='' modules='' has_host_tests='' needs_lab options
+  for file in $(test_sources "$@"); do
+    [[ $1 == "$tag" ]] || classes+=,$(basename "$file" .java)
     if grep -qF '@Tag("lab")' "$file"; then has_host_tests=yes; else modules+=,${file%%/src/*}; fi
   done
+  classes=${2:-${classes#,}}
+  read -ra options <<<"-Dtest.sample=large $(rows "$1" options | paste -sd' ') ${classes:+-Dtest=$classes}"
   needs_lab=$has_host_tests$(stories_named "$1" story "${2:-}")$(stories_named "$1" script "${2:-}")
   if [[ -n $needs_lab ]] && ! can_lab; then
     not_run "$1: real hosts" "they need root on Debian or Ubuntu."
@@ -46,11 +70,11 @@ run_suite() { # SUITE [NAME]
   fi
   if [[ -n $modules ]]; then
     download fetch_for_modules
-    threads=$(rows "$1" jobs) part "$1: tests" module_tests -pl "${modules#,}" -am "-Dtest.groups=$1" \
+    threads=$(rows "$1" jobs) part "$1: tests" module_tests -pl "${modules#,}" -am "-Dtest.groups=$tag" \
       -Dtest.excludedGroups=lab -Dtest.mustExist=false "${options[@]}"
   fi
   if [[ -n $needs_lab ]]; then
-    [[ -z $has_host_tests ]] || part "$1: tests on real hosts" host_tests "-Dtest.groups=lab & $1" "${options[@]}"
+    [[ -z $has_host_tests ]] || part "$1: tests on real hosts" host_tests "-Dtest.groups=lab & $tag" "${options[@]}"
     end_labs >/dev/null
     run_stories "$@"
     run_scripts "$@"
@@ -68,7 +92,7 @@ fetch_for_suite() { # SUITE
 
 # Each lab takes the next story that no other has taken.
 run_stories() { # SUITE [NAME]
-  local stories lab number code seconds players=() folder=$logs/$1
+  local stories lab number code seconds players=() folder=$logs/${1/\//-}
   mapfile -t stories < <(stories_named "$1" story "${2:-}")
   ((${#stories[@]} > 0)) || return 0
   mkdir "$folder"

@@ -2,7 +2,9 @@ package dev.quorate.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,11 +16,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// `deploy/test all` runs every test and every story. Like that script, this reads the tags from the sources.
 final class SuitesTest {
     /// The tags that keep a test out of the tests of its module.
     private static final Set<String> LEFT_OUT = Set.of("lab", "long");
+
+    /// The first is part of `deploy/test`, and the second measures.
+    private static final Set<String> NOT_IN_PIECES = Set.of("smoke", "benchmarks");
 
     private static final Set<String> KINDS = Set.of("lab", "long", "slow", "programs");
     /// The first is a server for tests, and the second a command line for ProceduresLabTest.
@@ -86,8 +93,9 @@ final class SuitesTest {
     @Test
     void every_row_is_one_that_the_script_reads() {
         assertThat(rows).allSatisfy(row -> {
-            assertThat(row.get(0)).isIn(suites);
-            assertThat(row.get(1)).isIn("about", "options", "fetch", "story", "jobs", "script");
+            assertThat(suiteOf(row.get(0))).isIn(suites);
+            assertThat(row.get(1))
+                    .isIn("about", "paths", "options", "fetch", "story", "jobs", "script", "takes", "tests");
         });
         assertThat(column(2, "story", "script", "fetch"))
                 .filteredOn(command -> command.contains("/"))
@@ -95,14 +103,89 @@ final class SuitesTest {
     }
 
     @Test
-    void every_suite_has_something_to_run_and_a_row_in_contributing() {
-        var used = new HashSet<>(column(0, "story", "script"));
+    void every_suite_has_something_to_run() {
+        var used = new HashSet<String>();
+        column(0, "story", "script").forEach(name -> used.add(suiteOf(name)));
         sources.forEach(file -> used.addAll(tags(Tree.text(file))));
-        var contributing = Tree.text(Tree.root().resolve("CONTRIBUTING.md"));
+
+        assertThat(suites).isNotEmpty().isSubsetOf(used);
+    }
+
+    @Test
+    void the_pieces_cover_every_suite_that_ci_chooses_from() {
+        var pieces = column(0, "takes");
+        var tagged =
+                sources.stream().flatMap(file -> tags(Tree.text(file)).stream()).collect(Collectors.toSet());
+
+        assertThat(column(0, "story", "script", "tests"))
+                .filteredOn(name -> !name.equals("benchmarks"))
+                .isSubsetOf(pieces);
+        assertThat(suites).filteredOn(suite -> !NOT_IN_PIECES.contains(suite)).isSubsetOf(column(0, "paths"));
         assertThat(suites)
-                .isNotEmpty()
-                .isSubsetOf(used)
-                .allMatch(suite -> contributing.contains("| `" + suite + "` |"));
+                .filteredOn(
+                        suite -> tagged.contains(suite) && !NOT_IN_PIECES.contains(suite) && !pieces.contains(suite))
+                .allSatisfy(
+                        suite -> assertThat(arguments(suite, "tests")).as(suite).containsOnlyOnce("others"));
+    }
+
+    @Test
+    void every_class_of_a_piece_has_the_tag_of_its_suite() {
+        for (var suite : suites) {
+            var tagged = sources.stream()
+                    .filter(file -> tags(Tree.text(file)).contains(suite))
+                    .map(file -> file.getFileName().toString().replace(".java", ""))
+                    .toList();
+
+            assertThat(arguments(suite, "tests"))
+                    .filteredOn(name -> !name.equals("others"))
+                    .isSubsetOf(tagged);
+        }
+    }
+
+    @Test
+    void every_pattern_of_paths_matches_a_file() throws IOException {
+        var files = new ArrayList<String>();
+        for (var module : Tree.modules()) {
+            try (var all = Files.walk(module)) {
+                all.map(file -> Tree.root().relativize(file).toString())
+                        .filter(file -> !file.contains("/target/"))
+                        .forEach(files::add);
+            }
+        }
+
+        assertThat(suites.stream().flatMap(suite -> arguments(suite, "paths").stream()))
+                .filteredOn(pattern -> files.stream()
+                        .noneMatch(Pattern.compile(pattern.replace("*", ".*")).asMatchPredicate()))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maintenance, space", "clients, real-clients"})
+    void the_pieces_of_a_script_name_all_its_stories(String suite, String script)
+            throws IOException, InterruptedException {
+        var file = Tree.root().resolve("deploy/testbed/" + script).toString();
+        var listing = new ProcessBuilder(
+                        "bash", "-c", "eval $(grep ^all_stories= \"$0\"); echo ${all_stories[*]}", file)
+                .start();
+        var stories = new String(listing.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .strip()
+                .split(" ", -1);
+
+        assertThat(Await.exitCode("the list of stories", listing)).isZero();
+        assertThat(arguments(suite, "story", "script")).containsOnlyOnce(stories);
+    }
+
+    private static String suiteOf(String name) {
+        return name.split("/", -1)[0];
+    }
+
+    /// Returns the arguments of these kinds of rows, of a suite and its pieces.
+    private List<String> arguments(String suite, String... kinds) {
+        return rows.stream()
+                .filter(row ->
+                        suiteOf(row.get(0)).equals(suite) && List.of(kinds).contains(row.get(1)))
+                .flatMap(row -> row.stream().skip(2))
+                .toList();
     }
 
     /// The formatter puts an empty line between methods, and none between the annotations of one.

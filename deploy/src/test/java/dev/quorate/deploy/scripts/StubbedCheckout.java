@@ -26,7 +26,7 @@ record StubbedCheckout(Path root) {
         for (var name : List.of("prepare", "java", "download", "deadline")) {
             checkout.copy("tools/" + name + ".bash");
         }
-        for (var name : List.of("parts", "fetch", "maven", "suites")) {
+        for (var name : List.of("parts", "fetch", "maven", "suites", "choice")) {
             checkout.copy("testbed/test.d/" + name + ".bash");
         }
         for (var name : List.of("etcd-binary", "backup-tool", "prometheus-binary")) {
