@@ -170,8 +170,7 @@ final class DoorsTest {
                 .check(CompiledClasses.everyone());
     }
 
-    /// With no constructor that others can call, the compiler does the rest: running without approval does
-    /// not compile.
+    /// `PermitRulesTest` checks that nothing acts without one.
     @Test
     void a_permit_is_made_in_the_approval_package_only() {
         assertThat(CompiledClasses.core().contain(PERMIT))

@@ -4,8 +4,8 @@ import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import java.util.List;
 
-/// The right to run one plan once. Only this package creates one, from a request and its votes. The runner cannot
-/// start without it, so "execute without approval" does not compile.
+/// The right to run one plan. Only this package creates one, from a request and its votes. `runner.ClusterPorts`, the
+/// only holder of the ports that change a cluster or a host, asks for it with every action.
 public final class Permit {
     private final Request request;
     private final List<Vote.Yes> votes;

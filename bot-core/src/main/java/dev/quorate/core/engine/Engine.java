@@ -30,7 +30,7 @@ import dev.quorate.core.intake.VoteHandler;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.PlanFactory;
@@ -52,6 +52,7 @@ import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.ApproverVerifier;
+import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.core.runner.RunContext;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
@@ -122,7 +123,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var policy = parts.policy();
         grammar = new Grammar(parts.runbooks());
         notifier = new Notifier(store.outbox(), clock);
-        endpointChooser = EndpointChooser.forClusters(parts.clusters());
+        endpointChooser = EndpointChooser.forClusters(
+                parts.clusters().stream().map(ClusterPorts::reader).toList());
         recorder = new RunRecorder(
                 store.auditRecord(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
         throttle = new MessageThrottle(parts.rateLimit(), people, clock);
@@ -197,7 +199,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         runResumer = new RunResumer(rooms, recorder, votes, policy, expiry, clock);
     }
 
-    private List<ClusterPorts> clusters() {
+    private List<ClusterReader> clusters() {
         return rooms.queues().stream().map(RunQueue::cluster).toList();
     }
 

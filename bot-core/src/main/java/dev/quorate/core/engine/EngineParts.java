@@ -2,12 +2,12 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.intake.RateLimit;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Store;
+import dev.quorate.core.runner.ClusterPorts;
 import java.util.List;
 
 /// Everything the engine needs, supplied by the code that wires the bot.

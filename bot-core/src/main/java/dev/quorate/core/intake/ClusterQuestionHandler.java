@@ -11,7 +11,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
@@ -50,7 +50,7 @@ public record ClusterQuestionHandler(
         }
     }
 
-    private void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command, ClusterPorts cluster)
+    private void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command, ClusterReader cluster)
             throws InterruptedException {
         var question = command.question();
         var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), question.details());

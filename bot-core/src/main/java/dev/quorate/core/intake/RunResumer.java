@@ -8,6 +8,7 @@ import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -54,7 +55,10 @@ public record RunResumer(
                 : " It may lack a later denial, `stop` or step of this plan. Say `diagnose`, and ask again if the plan"
                         + " is still needed.";
         var state = found.hasChangedAnything() ? RunState.FAILED : RunState.VOID;
-        recorder.append(found.run(), new RunEvent.Closed(state, Card.OLDER_RECORD_PREFIX + consequence));
+        recorder.appendHalt(
+                found.run(),
+                new RunEvent.Closed(state, Card.OLDER_RECORD_PREFIX + consequence),
+                HaltCode.RECORD_OUTDATED);
     }
 
     /// Resumes runs that are recorded as running but that nothing has executed since a write failed. Synchronized, so
@@ -79,6 +83,7 @@ public record RunResumer(
                             + found.request().asker() + " must agree.";
             markNeedsPerson(
                     recorder.append(found.run(), recoveredEvent(found, AFTER_RESTART_TEXT)),
+                    HaltCode.APPROVAL_LAPSED,
                     why,
                     List.of("retry", "abort"));
             return Optional.empty();
@@ -95,10 +100,10 @@ public record RunResumer(
         } else if (queue.isEmpty()) {
             var why = "The cluster of this run is not in my configuration. Add it again, and run `systemctl reload"
                     + " quorate`.";
-            markNeedsPerson(now, why, List.of());
+            markNeedsPerson(now, HaltCode.CONFIGURATION_CHANGED, why, List.of());
         } else if (now.choices().isEmpty()) {
             var why = "The cluster of this run is in my configuration again." + HaltedRunText.describeAbort(now);
-            markNeedsPerson(now, why, List.of("retry", "abort"));
+            markNeedsPerson(now, HaltCode.CONFIGURATION_CHANGED, why, List.of("retry", "abort"));
         }
         return Optional.empty();
     }
@@ -119,7 +124,10 @@ public record RunResumer(
             return Optional.of(permit);
         }
         var why = "The approvals in the audit record do not permit this run. I leave everything as it is. ";
-        recorder.append(found.run(), new RunEvent.Closed(RunState.FAILED, why + HaltedRunText.of(found)));
+        recorder.appendHalt(
+                found.run(),
+                new RunEvent.Closed(RunState.FAILED, why + HaltedRunText.of(found)),
+                HaltCode.APPROVAL_LAPSED);
         return Optional.empty();
     }
 
@@ -130,13 +138,13 @@ public record RunResumer(
         if (!policy.ruleFor(waiting.plan()).equals(waiting.request().rule())) {
             var why = "The approval rule for " + risk.word() + " plans changed while this plan waited. Nothing was"
                     + " changed. Ask again for a plan under the current rule.";
-            recorder.append(waiting.run(), new RunEvent.Closed(RunState.VOID, why));
+            recorder.appendHalt(waiting.run(), new RunEvent.Closed(RunState.VOID, why), HaltCode.CONFIGURATION_CHANGED);
         } else {
             votes.revalidateVotes(waiting);
         }
     }
 
-    private void markNeedsPerson(RunProgress progress, String why, List<String> choices) {
-        recorder.append(progress.run(), new RunEvent.NeedsPerson(why, choices));
+    private void markNeedsPerson(RunProgress progress, HaltCode code, String why, List<String> choices) {
+        recorder.appendHalt(progress.run(), new RunEvent.NeedsPerson(why, choices), code);
     }
 }

@@ -17,6 +17,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -162,7 +163,8 @@ public record VoteHandler(
     }
 
     private void voidPlan(RunProgress progress, String why) {
-        closePlan(progress, RunState.VOID, why + " Nothing was changed. Ask again for a new plan.");
+        var summary = why + " Nothing was changed. Ask again for a new plan.";
+        recorder.appendHalt(progress.run(), new RunEvent.Closed(RunState.VOID, summary), HaltCode.APPROVAL_LAPSED);
     }
 
     private void closePlan(RunProgress progress, RunState state, String summary) {

@@ -1,21 +1,30 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.plan.Remark;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /// A labeled line of a card. A phase has one part for each step; every other row has one part.
 ///
 /// - `isWarning`: the row quotes a warning of the plan. It is never shortened: it is shown, or counted as not shown
+/// - `quotes`: the other remarks that the row shows in full, each with the position at which it ends
+public record CardRow(String label, List<Line> parts, boolean isWarning, Map<Remark, Integer> quotes) {
+    /// What a shortened line ends with takes at most this many characters.
+    private static final int CUT_MARK_LENGTH = 6;
 
-public record CardRow(String label, List<Line> parts, boolean isWarning) {
     public CardRow {
         parts = List.copyOf(parts);
+        quotes = Map.copyOf(quotes);
     }
 
     CardRow(String label, List<Line> parts) {
-        this(label, parts, false);
+        this(label, parts, false, Map.of());
     }
 
     static CardRow ofWarning(String label, String words) {
-        return new CardRow(label, List.of(Line.fromProse(words)), true);
+        return new CardRow(label, List.of(Line.fromProse(words)), true, Map.of());
     }
 
     CardRow(String label, Line text) {
@@ -33,9 +42,30 @@ public record CardRow(String label, List<Line> parts, boolean isWarning) {
                 .orElseThrow();
     }
 
+    /// Returns this row, marked as showing these remarks. They count as shown only while the row is whole.
+    CardRow quoting(List<Remark> remarks) {
+        return quoting(remarks, joinParts(CardSymbols.SEPARATOR).length());
+    }
+
+    /// The same for remarks that end at this position.
+    CardRow quoting(List<Remark> remarks, int end) {
+        return new CardRow(
+                label,
+                parts,
+                isWarning,
+                remarks.stream().distinct().collect(Collectors.toMap(remark -> remark, _ -> end)));
+    }
+
     CardRow truncate(int most) {
-        return isWarning
-                ? this
-                : new CardRow(label, joinParts(CardSymbols.SEPARATOR).truncate(most));
+        if (isWarning) {
+            return this;
+        }
+        var whole = joinParts(CardSymbols.SEPARATOR);
+        var cut = whole.truncate(most);
+        var kept = new HashMap<>(quotes);
+        if (whole.length() > most) {
+            kept.values().removeIf(end -> end > cut.length() - CUT_MARK_LENGTH);
+        }
+        return new CardRow(label, List.of(cut), false, kept);
     }
 }

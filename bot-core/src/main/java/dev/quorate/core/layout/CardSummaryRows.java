@@ -19,9 +19,7 @@ import java.util.stream.Stream;
 record CardSummaryRows(Card card) {
 
     static final String WHO_LABEL = "Who";
-    static final String WHY_LABEL = "Why";
-    static final String MILDER_CURE_LABEL = "Milder cure";
-    static final String DATA_LOSS_LABEL = "Data loss";
+    private static final String DATA_LOSS_LABEL = "Data loss";
 
     private static final String RISK_LABEL = "Risk";
     private static final Set<Remark.Kind> KINDS_OF_LOSS = Set.of(Remark.Kind.LOSES_WRITES, Remark.Kind.DELETED_KEYS);
@@ -74,27 +72,57 @@ record CardSummaryRows(Card card) {
         return rows;
     }
 
-    private Optional<String> findRemark(Remark.Kind kind) {
-        return plan().typedRemarks().wordsOfKind(kind).findFirst();
+    private Optional<Remark> findRemark(Remark.Kind kind) {
+        return plan().typedRemarks().ofKind(kind).findFirst();
     }
 
     private List<CardRow> rowsWhileWaiting() {
         var rows = new ArrayList<CardRow>();
-        plan().denials().forEach(denial -> rows.add(new CardRow("Denied before", Line.of(denial))));
+        plan().typedRemarks()
+                .ofKind(Remark.Kind.DENIED)
+                .forEach(denial ->
+                        rows.add(new CardRow("Denied before", Line.of(denial.words())).quoting(List.of(denial))));
         findRemark(Remark.Kind.MILDER)
-                .ifPresent(cure -> rows.add(new CardRow(MILDER_CURE_LABEL, Line.fromProse(cure))));
+                .ifPresent(cure ->
+                        rows.add(new CardRow("Milder cure", Line.fromProse(cure.words())).quoting(List.of(cure))));
         rows.addAll(announcedLossRows());
         rows.add(reasonRow(findRemark(Remark.Kind.CAUSE)));
         rows.addAll(riskRows());
-        describeReadiness().ifPresent(ready -> rows.add(new CardRow("Ready", Line.fromProse(ready))));
+        readinessRow().ifPresent(rows::add);
         rows.addAll(voteRows());
         return rows;
     }
 
-    private Optional<String> describeReadiness() {
-        var restoreTest = plan().typedRemarks().ofKind(Remark.Kind.PROVEN).findFirst();
-        return Stream.concat(findRemark(Remark.Kind.READY).stream(), restoreTest.map(Remark::text).stream())
-                .reduce((first, second) -> first + " " + second);
+    private Optional<CardRow> readinessRow() {
+        var ready = findRemark(Remark.Kind.READY);
+        var restoreTest = findRemark(Remark.Kind.PROVEN);
+        return Stream.concat(ready.map(Remark::words).stream(), restoreTest.map(Remark::text).stream())
+                .reduce((first, second) -> first + " " + second)
+                .map(text -> new CardRow("Ready", Line.fromProse(text))
+                        .quoting(Stream.concat(ready.stream(), restoreTest.stream())
+                                .toList()));
+    }
+
+    /// Returns the remarks that go below the steps: all but the warnings, and what these rows show already.
+    List<Line> notesBelow(List<CardRow> facts) {
+        var shown =
+                facts.stream().flatMap(row -> row.quotes().keySet().stream()).toList();
+        var risk = new PlanRiskText(plan());
+        var showsLoss = facts.stream().anyMatch(row -> row.label().equals(DATA_LOSS_LABEL));
+        return plan().typedRemarks().all().stream()
+                .filter(remark -> !remark.isWarning() && !shown.contains(remark))
+                .filter(remark -> shown.stream().noneMatch(cause -> explains(cause, remark)))
+                .map(remark -> Line.fromProse(showsLoss ? risk.withoutRecoveryLoss(remark.text()) : remark.text()))
+                .toList();
+    }
+
+    /// A runbook says that its member is down. A cause that names the member's host also says why.
+    private static boolean explains(Remark cause, Remark note) {
+        return note.kind() == Remark.Kind.MEMBER_DOWN
+                && (cause.kind() == Remark.Kind.CAUSE || cause.kind() == Remark.Kind.MILDER)
+                && note.host()
+                        .filter(List.of(cause.words().split(" ", -1))::contains)
+                        .isPresent();
     }
 
     /// A loss that only a warning knows of is told in the words of that warning.
@@ -109,16 +137,18 @@ record CardSummaryRows(Card card) {
 
     private List<CardRow> riskRows() {
         var after = plan().membersAfter(plan().steps().size());
-        var rows = new ArrayList<>(riskRowsAround(new PlanRiskText(plan()).describeRisk()));
+        var summary = new CardRow(RISK_LABEL, Line.fromProse(new PlanRiskText(plan()).describeRisk()))
+                .quoting(findRemark(Remark.Kind.DEPENDENTS).stream().toList());
+        var rows = new ArrayList<>(riskRowsAround(summary));
         rows.add(new CardRow("Now", Line.of(CardSymbols.drawMembers(plan().start()))));
         rows.add(new CardRow("After", Line.of(CardSymbols.drawMembers(after))));
         return rows;
     }
 
     /// Returns what may damage data, then the summary, then the other warnings.
-    private List<CardRow> riskRowsAround(String summary) {
+    private List<CardRow> riskRowsAround(CardRow summary) {
         var rows = new ArrayList<>(warningRows(RISK_LABEL, kind -> kind == Remark.Kind.DATA_RISK));
-        rows.add(new CardRow(RISK_LABEL, Line.fromProse(summary)));
+        rows.add(summary);
         if (isBeforeFirstChange()) {
             rows.addAll(
                     warningRows(RISK_LABEL, kind -> kind != Remark.Kind.DATA_RISK && !KINDS_OF_LOSS.contains(kind)));
@@ -148,8 +178,9 @@ record CardSummaryRows(Card card) {
         membersRow().ifPresent(rows::add);
         var isFragile =
                 card.now().quorum().filter(seen -> seen.failureTolerance() == 0).isPresent();
-        rows.addAll(riskRowsAround((isFragile ? "One more failure stops the cluster. " : "")
-                + new PlanRiskText(plan()).describeIrreversible()));
+        var risk = (isFragile ? "One more failure stops the cluster. " : "")
+                + new PlanRiskText(plan()).describeIrreversible();
+        rows.addAll(riskRowsAround(new CardRow(RISK_LABEL, Line.fromProse(risk))));
         latestStatusRow().ifPresent(rows::add);
         if (card.state() == RunState.PAUSED) {
             rows.add(new CardRow(
@@ -223,11 +254,14 @@ record CardSummaryRows(Card card) {
         return new PlanRiskText(plan()).describeLoss(verb).map(loss -> new CardRow(DATA_LOSS_LABEL, Line.of(loss)));
     }
 
-    private CardRow reasonRow(Optional<String> cause) {
+    private CardRow reasonRow(Optional<Remark> cause) {
         var asker = card.request().asker();
-        var lead = cause.map(text -> text + (text.endsWith(".") ? " " : ". ")).orElse("");
+        var lead = cause.map(Remark::words)
+                .map(text -> text + (text.endsWith(".") ? " " : ". "))
+                .orElse("");
         var reason = plan().ask().reason().map(why -> asker + ": \"" + why + "\"");
-        return new CardRow(WHY_LABEL, Line.fromProse(lead).and(reason.orElse(asker + " gave no reason.")));
+        return new CardRow("Why", Line.fromProse(lead).and(reason.orElse(asker + " gave no reason.")))
+                .quoting(cause.stream().toList(), Line.fromProse(lead.strip()).length());
     }
 
     /// Only the numbers of the last observation are stored. Where they are as expected, the plan knows the members'

@@ -3,14 +3,11 @@ package dev.quorate.core.layout;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ToIntFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,16 +23,6 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     private static final int LONGEST_FACT = 900;
     private static final int SHORTEST_FACT = 20;
     private static final int LONGEST_STATUS = 150;
-
-    private static final Pattern MEMBER_DOWN_REMARK = Pattern.compile("(\\S+) is down: ");
-
-    private static final Set<Remark.Kind> KINDS_IN_FACTS = Set.of(
-            Remark.Kind.DENIED,
-            Remark.Kind.MILDER,
-            Remark.Kind.CAUSE,
-            Remark.Kind.PROVEN,
-            Remark.Kind.DEPENDENTS,
-            Remark.Kind.READY);
 
     /// Reserved for `missing`.
     private static final int HIDDEN_NOTE_CHARS = 250;
@@ -202,41 +189,11 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
                     IntStream.rangeClosed(phase.first(), phase.last()).boxed().toList();
             details.add(new DetailRow(rows.rowOf(phase), steps));
         }
-        if (new CardSummaryRows(card).isBeforeFirstChange()) {
-            plan.typedRemarks().all().stream()
-                    .filter(remark -> !remark.isWarning() && !isShownInFacts(facts, remark))
-                    .filter(remark -> !repeatsCause(facts, remark.text()))
-                    .map(remark -> new CardRow("Note", Line.fromProse(dropRepeatedLoss(facts, remark.text()))))
-                    .forEach(row -> details.add(new DetailRow(row, List.of())));
+        var summary = new CardSummaryRows(card);
+        if (summary.isBeforeFirstChange()) {
+            summary.notesBelow(facts).forEach(note -> details.add(new DetailRow(new CardRow("Note", note), List.of())));
         }
         return details;
-    }
-
-    /// A runbook says that its member is down. The diagnosis at the top also says why.
-    private static boolean repeatsCause(List<CardRow> facts, String remark) {
-        var down = MEMBER_DOWN_REMARK.matcher(remark);
-        return down.lookingAt()
-                && facts.stream()
-                        .filter(row -> row.label().equals(CardSummaryRows.WHY_LABEL)
-                                || row.label().equals(CardSummaryRows.MILDER_CURE_LABEL))
-                        .map(row -> row.toLine().toPlainText().split(": \"", 2)[0])
-                        .anyMatch(cause -> cause.contains(" " + down.group(1) + " "));
-    }
-
-    /// Drops the first of several sentences, if the row of the loss has it already.
-    private static String dropRepeatedLoss(List<CardRow> facts, String remark) {
-        var parts = remark.split("(?<= lost\\.) ", 2);
-        var isSaid = facts.stream()
-                .anyMatch(row -> row.label().equals(CardSummaryRows.DATA_LOSS_LABEL)
-                        && row.toLine().toPlainText().contains(parts[0]));
-        return isSaid && parts.length > 1 ? parts[1] : remark;
-    }
-
-    /// Whether a fact shows this remark in full. One that was cut there is repeated below.
-    private static boolean isShownInFacts(List<CardRow> facts, Remark remark) {
-        var words = Line.fromProse(remark.words()).toPlainText();
-        return KINDS_IN_FACTS.contains(remark.kind())
-                && facts.stream().anyMatch(row -> row.toLine().toPlainText().contains(words));
     }
 
     /// Returns how many of the leading details fit.

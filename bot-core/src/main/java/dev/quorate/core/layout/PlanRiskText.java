@@ -68,11 +68,25 @@ record PlanRiskText(Plan plan) {
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
         var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
                 || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
-        return "Writes that never reached " + host + " " + verb + " lost. That includes "
+        return describeUnreplicatedWrites(host, verb) + "That includes "
                 + (plan.start().quorum().holds()
                         ? "everything that clients wrote to the other members after those members lost their data."
                         : "acknowledged writes.")
                 + (keepsLog ? "" : " The last writes in the write-ahead log of " + host + " may be lost too.");
+    }
+
+    private static String describeUnreplicatedWrites(String host, String verb) {
+        return "Writes that never reached " + host + " " + verb + " lost. ";
+    }
+
+    /// Returns a remark without the sentence with which `describeLoss` begins. A recovery's remark begins with it
+    /// too, and is covered by the plan's digest as one text.
+    String withoutRecoveryLoss(String remark) {
+        if (plan.survivor().isEmpty() || !plan.hostsBySplitSide().isEmpty()) {
+            return remark;
+        }
+        var loss = describeUnreplicatedWrites(plan.survivor().orElseThrow().value(), "will be");
+        return remark.startsWith(loss) ? remark.substring(loss.length()) : remark;
     }
 
     /// No step shows that a member which leaves has more data than the others. Only the plan's warning does.

@@ -41,7 +41,13 @@ public final class EventNotices {
             case RunEvent.Voted(var vote) -> List.of(voteNotice(now, vote));
             case RunEvent.VoteRefused(var person, var account, var refusal) ->
                 List.of(new Notice.VoteCast(
-                        now.run(), shortDigest(now), person.isEmpty() ? account : person, false, refusal.text()));
+                        now.run(),
+                        shortDigest(now),
+                        person.isEmpty() ? account : person,
+                        false,
+                        refusal.text(),
+                        Notice.Audience.ROOM,
+                        refusal.code()));
             case RunEvent.VoteLapsed(var person, _, var why) ->
                 List.of(new Notice.VoteCast(
                         now.run(), shortDigest(now), person, false, why + " The plan waits for another vote."));

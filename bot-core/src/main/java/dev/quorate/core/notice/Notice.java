@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -14,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// A message for people. Its text is plain English without chat markup, and text from people or hosts is escaped.
 /// `text()` alone is enough to understand it.
@@ -75,16 +78,30 @@ public sealed interface Notice {
         }
     }
 
-    /// A vote that was cast; `counted` says whether it counts.
-    record VoteCast(RunId run, String plan, String person, boolean counted, String text, Audience audience)
+    /// A vote that was cast; `counted` says whether it counts. `code` says why it was refused, and is not stored.
+    record VoteCast(
+            RunId run, String plan, String person, boolean counted, String text, Audience audience, RefusalCode code)
             implements Notice {
+        public VoteCast(RunId run, String plan, String person, boolean counted, String text, Audience audience) {
+            this(run, plan, person, counted, text, audience, RefusalCode.UNSPECIFIED);
+        }
+
         public VoteCast(RunId run, String plan, String person, boolean counted, String text) {
             this(run, plan, person, counted, text, Audience.ROOM);
         }
     }
 
-    /// The run as a whole went from one state to another.
-    record RunChanged(RunId run, String plan, RunState state, String text) implements Notice {}
+    /// The run as a whole went from one state to another. `halt` says why it has just halted or become void, and is
+    /// not stored.
+    record RunChanged(RunId run, String plan, RunState state, String text, Optional<HaltCode> halt) implements Notice {
+        public RunChanged(RunId run, String plan, RunState state, String text) {
+            this(run, plan, state, text, Optional.empty());
+        }
+
+        public RunChanged withHalt(Optional<HaltCode> code) {
+            return new RunChanged(run, plan, state, text, code);
+        }
+    }
 
     /// One step changed; `state` is one word of StepState.
     record StepChanged(RunId run, String plan, Mark mark, StepState state, String text) implements Notice {}

@@ -231,7 +231,7 @@ public final class Observer {
         }
         if (details.contains(Detail.WRITES)) {
             var checks = step.orElseThrow(() -> new IllegalArgumentException("only a step may try a write"));
-            seen = new WriteProber(checks.etcd()).probeAll(seen);
+            seen = new WriteProber(checks.writeTest()).probeAll(seen);
         }
         return details.contains(Detail.HASHES) ? new HashReader(cluster, clock).addHashes(seen) : seen;
     }

@@ -4,9 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.CallOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +55,14 @@ public sealed interface Purpose {
     /// Reads all endpoints again after an action, which has returned this view of its host.
     record AfterAction(ClusterState earlier, List<HostFocus> focus, HostView host) implements Purpose {}
 
-    /// Adds what the checks of a step need. They may try a write, hence the port.
-    record StepChecks(ClusterState earlier, Step step, Optional<HostFocus> focus, EtcdPort etcd) implements Purpose {}
+    /// Adds what the checks of a step need.
+    record StepChecks(ClusterState earlier, Step step, Optional<HostFocus> focus, WriteTest writeTest)
+            implements Purpose {}
+
+    /// Tries a write at one endpoint. That takes a permit, so only a run can supply it.
+    interface WriteTest {
+        CallOutcome tryWrite(Url endpoint, Duration deadline);
+    }
 
     /// Adds what decides whether etcd may start: the stored data on all hosts, where each log ends, and the quotas.
     record StartCheck(ClusterState earlier) implements Purpose {}

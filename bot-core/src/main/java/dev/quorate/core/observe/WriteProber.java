@@ -4,13 +4,11 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.port.CallOutcome;
-import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.EtcdPort;
 import java.time.Duration;
 
 /// Tries a write on each member that can read through a quorum. A member that accepts no write is unhealthy. This is
 /// the one observation that goes through etcd's log, so only a run has it.
-record WriteProber(EtcdPort etcd) {
+record WriteProber(Purpose.WriteTest test) {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
     ClusterState probeAll(ClusterState seen) {
@@ -23,7 +21,7 @@ record WriteProber(EtcdPort etcd) {
                 || hasNoSpaceAlarm(current)) {
             return view;
         }
-        return switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
+        return switch (test.tryWrite(view.endpoint(), DEADLINE)) {
             case CallOutcome.Done _ -> view;
             case CallOutcome.Refused(var why) -> asNotWritable(answered, why);
             case CallOutcome.NotNow(var why) -> asNotWritable(answered, why);

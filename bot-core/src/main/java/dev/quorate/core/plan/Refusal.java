@@ -2,11 +2,22 @@ package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Remedy;
 
-/// An expected refusal: what was not done and why, in whole sentences, and what the reader can do next.
-public record Refusal(String what, String why, Remedy remedy) implements Planned {
+/// An expected refusal: what was not done and why, in whole sentences, and what the reader can do next. The
+/// code is not stored.
+public record Refusal(RefusalCode code, String what, String why, Remedy remedy) implements Planned {
     /// For a remedy that holds no command which asks for a plan.
+    public Refusal(RefusalCode code, String what, String why, String instead) {
+        this(code, what, why, Remedy.byHand(instead));
+    }
+
+    /// For a runbook that names no code. Quorate's own code always names one.
+    public Refusal(String what, String why, Remedy remedy) {
+        this(RefusalCode.UNSPECIFIED, what, why, remedy);
+    }
+
+    /// For a runbook that names no code.
     public Refusal(String what, String why, String instead) {
-        this(what, why, Remedy.byHand(instead));
+        this(RefusalCode.UNSPECIFIED, what, why, instead);
     }
 
     /// The remedy as it is printed.

@@ -39,6 +39,8 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         LOSES_WRITES(WARNING_LABEL),
         /// A recovery discards nothing of the log on `host`.
         KEEPS_ALL_WRITES(""),
+        /// The member on `host` is down. The card leaves it out if the cause says so already.
+        MEMBER_DOWN(""),
         /// It compares a cluster that serves with the snapshot, and is shown with the data loss.
         REVISIONS(""),
         /// It is about a snapshot that the plan can do without.

@@ -31,7 +31,8 @@ final class StoredRemarkParser {
             new Form(Kind.REVISIONS, "", "The cluster was at revision "),
             new Form(Kind.SAVES_FIRST, "", "I save a snapshot of the present data first\\. "),
             new Form(Kind.STRANDED_WRITES, "", "writes that clients made during an aborted recovery may be only in "),
-            new Form(Kind.KEEPS_ALL_WRITES, "", ".*?All writes on (\\S+) are kept"));
+            new Form(Kind.KEEPS_ALL_WRITES, "", ".*?All writes on (\\S+) are kept"),
+            new Form(Kind.MEMBER_DOWN, "", "(\\S+) is down: "));
 
     private StoredRemarkParser() {}
 

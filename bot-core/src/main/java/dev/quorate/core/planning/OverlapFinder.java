@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /// Takes the observations that tell whether two entries of the configuration are one etcd.
 public record OverlapFinder(Clock clock) {
-    public record ObservedCluster(ClusterPorts cluster, ClusterOverlap.Entry entry) {
+    public record ObservedCluster(ClusterReader cluster, ClusterOverlap.Entry entry) {
         ClusterName name() {
             return entry.seen().name();
         }
@@ -34,7 +34,7 @@ public record OverlapFinder(Clock clock) {
         }
     }
 
-    public ClusterOverlap compare(ClusterPorts one, ClusterPorts other) throws InterruptedException {
+    public ClusterOverlap compare(ClusterReader one, ClusterReader other) throws InterruptedException {
         var observer = new Observer(clock);
         var first = toEntry(one, observer.observe(one, Purpose.DECISION));
         var second = toEntry(other, observer.observe(other, Purpose.DECISION));
@@ -88,7 +88,7 @@ public record OverlapFinder(Clock clock) {
     }
 
     /// Adds the resolved endpoints to an observation.
-    public static ClusterOverlap.Entry toEntry(ClusterPorts cluster, ClusterState seen) throws InterruptedException {
+    public static ClusterOverlap.Entry toEntry(ClusterReader cluster, ClusterState seen) throws InterruptedException {
         var endpoints = cluster.names().configured().endpoints();
         var dns = cluster.names().resolve(endpoints.stream().map(Url::address).toList());
         var sockets = endpoints.stream()

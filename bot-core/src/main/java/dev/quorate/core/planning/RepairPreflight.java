@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.observe.PreflightRunner;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -75,7 +75,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
     private record Scenario(Repair repair, Optional<Member> member, ClusterState state) {}
 
     /// `lineage` is what the audit record knows of the cluster's ids, if it can be read.
-    public Result check(ClusterPorts cluster, ClusterState observed, Optional<Lineage> lineage)
+    public Result check(ClusterReader cluster, ClusterState observed, Optional<Lineage> lineage)
             throws InterruptedException {
         var seen = lineage.map(observed::with).orElse(observed);
         var manager = PlanFactory.findManagingDistro(cluster.inventory(), seen);
@@ -115,7 +115,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         return all;
     }
 
-    private List<ScenarioResult> checkScenarios(ClusterPorts cluster, List<Scenario> all) throws InterruptedException {
+    private List<ScenarioResult> checkScenarios(ClusterReader cluster, List<Scenario> all) throws InterruptedException {
         var tools = new RestoreToolSelector(cluster.hosts());
         var planned = new ArrayList<Planned>();
         for (var one : all) {
@@ -135,7 +135,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         for (var at = 0; at < all.size(); at++) {
             var readiness = switch (planned.get(at)) {
                 case Plan _ -> results.next();
-                case Refusal(_, var why, var remedy) ->
+                case Refusal(_, _, var why, var remedy) ->
                     new Readiness(List.of(new Readiness.Obstacle(why, remedy.inOneLine())), List.of(), List.of());
             };
             cases.add(new ScenarioResult(

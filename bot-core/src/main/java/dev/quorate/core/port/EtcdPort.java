@@ -3,7 +3,7 @@ package dev.quorate.core.port;
 import dev.quorate.core.cluster.Url;
 import java.time.Duration;
 
-/// One cluster's whole etcd API, for whoever carries out an approved plan. Everybody else takes an [EtcdReader].
+/// One cluster's whole etcd API, which only `runner.ClusterPorts` may call. Everybody else takes an [EtcdReader].
 public interface EtcdPort extends SnapshotReader {
     /// Makes the call once. An error that does not prove that nothing happened is Unknown.
     CallOutcome call(EtcdCall call, Url via, Duration deadline);

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.AuditCheckpoint;
@@ -35,7 +35,7 @@ public final class EndpointChooser {
     }
 
     /// A plan has the members' names for its hosts, and a person needs the configured one.
-    public static EndpointChooser forClusters(List<ClusterPorts> clusters) {
+    public static EndpointChooser forClusters(List<? extends ClusterReader> clusters) {
         var chooserByCluster = new HashMap<ClusterName, Function<Plan, Url>>();
         for (var cluster : clusters) {
             Function<Plan, Url> unaffected =

@@ -7,6 +7,7 @@ import dev.quorate.core.notice.ThreadNoticeFilter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
@@ -90,7 +91,7 @@ public final class RunRecorder {
         var run = new RunId(RUN_ID_TIME_FORMAT.format(plan.observedAt()) + "-"
                 + plan.digest().brief());
         var entry = new RunEntry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
-        var proposed = writeAndNotify(entry, RunProgress.of(List.of(entry)));
+        var proposed = writeAndNotify(entry, RunProgress.of(List.of(entry)), Optional.empty());
         onProposed.accept(proposed);
         return proposed;
     }
@@ -105,12 +106,21 @@ public final class RunRecorder {
     }
 
     public synchronized RunProgress append(RunId run, RunEvent event) {
+        return append(run, event, Optional.empty());
+    }
+
+    /// Appends an event that halts or voids the run. The code goes only into the notice.
+    public synchronized RunProgress appendHalt(RunId run, RunEvent event, HaltCode code) {
+        return append(run, event, Optional.of(code));
+    }
+
+    private RunProgress append(RunId run, RunEvent event, Optional<HaltCode> halt) {
         var before = progress(run);
         if (before.state().isOver()) {
             throw new IllegalStateException("run " + run + " is over; nothing can happen to it any more");
         }
         var entry = new RunEntry(run, before.sequence() + 1, clock.now(), event);
-        return writeAndNotify(entry, before.withEntry(entry));
+        return writeAndNotify(entry, before.withEntry(entry), halt);
     }
 
     /// Appends the intention to do a step. Returns false instead if somebody has said `stop`.
@@ -127,12 +137,14 @@ public final class RunRecorder {
         return progress(run).state().isOver() ? Optional.empty() : Optional.of(append(run, event));
     }
 
-    private RunProgress writeAndNotify(RunEntry entry, RunProgress after) {
+    private RunProgress writeAndNotify(RunEntry entry, RunProgress after, Optional<HaltCode> halt) {
         var notified = new ArrayList<Notice>();
         var attested = new ArrayList<Notice>();
         uncertainRuns.add(entry.run());
         audit.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
-            var notices = endpointChooser.createNotices(entry.event(), after, end);
+            var notices = endpointChooser.createNotices(entry.event(), after, end).stream()
+                    .map(notice -> notice instanceof Notice.RunChanged line ? line.withHalt(halt) : notice)
+                    .toList();
             var before = openRunsById.getOrDefault(entry.run(), after);
             notified.addAll(ThreadNoticeFilter.abridgeForTerminal(entry.event(), before, after, notices));
             attested.addAll(checkpoints.createNotices(after, end));

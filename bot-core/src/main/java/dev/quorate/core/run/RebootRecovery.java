@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 /// - Where the run holds etcd down, the steps since the mask run again, as far as they do not hold any more.
 /// - Elsewhere nothing of ours was lost.
 public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
+    /// Stands between the planned suffix and the boot id, in the name of data that is set aside again.
+    public static final String BOOT_INFIX = "-boot-";
+
     /// An approved step that runs again. `action` is the step's own, but never overwrites what that has set aside.
     public record RepeatedStep(int step, Check before, Action action, Check after) {}
 
@@ -240,7 +243,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
         return new Action.SetAside(
                 host,
                 aside.dataDirectory(),
-                aside.suffix() + "-boot-" + bootId().substring(0, Math.min(8, bootId().length())));
+                aside.suffix() + BOOT_INFIX + bootId().substring(0, Math.min(8, bootId().length())));
     }
 
     /// Returns the last step that is done. A rename counts even if the boot came before its verification.

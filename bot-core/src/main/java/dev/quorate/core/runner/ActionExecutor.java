@@ -1,19 +1,13 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.notice.HealthText;
-import dev.quorate.core.observe.ElectionTimeout;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.port.CallOutcome;
-import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.HostPort.ActionResult;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.run.Mark;
@@ -23,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Passes actions to the ports, each once. Stops at the first one that does not succeed. It is the only way to a host,
-/// and lets no action that can start etcd through without the gate.
-record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
+/// Passes the actions of a run to [ClusterPorts], each once, and stops at the first one that does not succeed. It
+/// lets no action that can start etcd through without the gate.
+record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
 
     interface StartCheck {
         /// Returns the verdict that keeps the action from running now, if there is one. `current` is the
@@ -57,7 +51,6 @@ record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
             Mark mark,
             List<Action> actions,
             ClusterState seen,
-            List<HostFocus> focus,
             Duration deadline,
             SnapshotReader.TransferListener saving)
             throws InterruptedException {
@@ -71,10 +64,10 @@ record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
             if (objection.isPresent()) {
                 action.as(Action.Starts.class)
                         .filter(gate::needsMask)
-                        .ifPresent(start -> maskIfStopped(start, focus, deadline));
+                        .ifPresent(start -> maskIfStopped(start, seen, deadline));
                 return new Blocked(action, objection.get());
             }
-            var actionResult = execute(action, seen, focus, deadline, saving);
+            var actionResult = ports.execute(permit, action, seen, deadline, saving);
             if (!(actionResult.outcome() instanceof CallOutcome.Done(var said))) {
                 return new Sent(actionResult);
             }
@@ -86,15 +79,14 @@ record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
     }
 
     /// Observes the host first, since a fence would stop an etcd that somebody has started meanwhile.
-    private void maskIfStopped(Action.Starts start, List<HostFocus> focus, Duration deadline) {
-        var view = cluster.hosts().observe(start.host(), findFocus(start.host(), focus), deadline);
+    private void maskIfStopped(Action.Starts start, ClusterState seen, Duration deadline) {
+        var focus = permit.plan().focus().stream()
+                .filter(known -> known.address().equals(start.host()))
+                .findFirst();
+        var view = ports.reader().hosts().observe(start.host(), focus, deadline);
         if (view.unit().filter(HostView.UnitFacts::stopped).isPresent()) {
-            var _ = cluster.hosts().execute(new Action.Fence(start.host(), start.unit()), deadline);
+            var _ = ports.execute(permit, new Action.Fence(start.host(), start.unit()), seen, deadline, _ -> true);
         }
-    }
-
-    private static Optional<HostFocus> findFocus(Address host, List<HostFocus> focus) {
-        return focus.stream().filter(known -> known.address().equals(host)).findFirst();
     }
 
     /// A masked unit shows neither its settings nor its version, and the gate needs both. Lifting a mask starts
@@ -114,41 +106,5 @@ record ActionExecutor(ClusterPorts cluster, StartCheck gate) {
             all.add(action);
         }
         return all;
-    }
-
-    private ActionResult execute(
-            Action action,
-            ClusterState seen,
-            List<HostFocus> focus,
-            Duration deadline,
-            SnapshotReader.TransferListener saving) {
-        return switch (action) {
-            case Action.Look _ -> ActionResult.withoutView(new CallOutcome.Done(List.of()));
-            case Action.OnHost onHost ->
-                findFocus(onHost.host(), focus)
-                        .map(known -> cluster.hosts().executeAndObserve(onHost, known, deadline))
-                        .orElseGet(
-                                () -> ActionResult.withoutView(cluster.hosts().execute(onHost, deadline)));
-            case Action.OnCluster onCluster ->
-                ActionResult.withoutView(
-                        seen.health() instanceof ClusterHealth.Clear health
-                                ? callEtcd(onCluster, seen, health, deadline, saving)
-                                : new CallOutcome.Refused(HealthText.explainUnclearHealth(seen)));
-        };
-    }
-
-    private CallOutcome callEtcd(
-            Action.OnCluster action,
-            ClusterState seen,
-            ClusterHealth.Clear health,
-            Duration deadline,
-            SnapshotReader.TransferListener saving) {
-        var isPrompt = action.effects().pace() == Effects.Pace.PROMPT;
-        var callDeadline = isPrompt ? ElectionTimeout.longestOn(seen.hosts()).callDeadline() : deadline;
-        return ResolvedCall.resolve(action, seen, health)
-                .map(found -> found.call() instanceof EtcdCall.Save save
-                        ? cluster.etcd().save(save, found.via(), deadline, saving)
-                        : cluster.etcd().call(found.call(), found.via(), callDeadline))
-                .orElseGet(() -> new CallOutcome.Refused("I cannot find the member or the leader in the cluster"));
     }
 }

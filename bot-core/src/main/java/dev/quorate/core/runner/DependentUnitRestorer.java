@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /// Ends an abort with the approved steps that start the units which depend on etcd. They cannot be undos: the way
 /// back may end before it reaches the stop, and a unit that fails must not keep the next member from starting. Each
@@ -50,8 +49,8 @@ record DependentUnitRestorer(
 
     private String restore(Mark mark, Action.StartDependents planned) throws InterruptedException {
         var host = planned.host();
-        var units = Stream.concat(planned.units().stream(), planned.onlyAfterAbort().stream())
-                .toList();
+        var start = Safeguard.afterAbort(planned);
+        var units = start.units();
         var seen = observer.observeAll();
         var etcd = seen.unit(host);
         if (etcd.isEmpty()) {
@@ -61,7 +60,7 @@ record DependentUnitRestorer(
         var isDown = etcd.get().stopped() && !etcd.get().awaitsManifest();
         if (!isDown && !check.findMissingUnits(seen).isEmpty()) {
             var wait = new PollTimer(clock, TIMEOUT);
-            var start = new Action.StartDependents(host, units, List.of());
+
             var isSent = tryAction(mark, "starting " + String.join(", ", units), start, seen);
             seen = observer.observeAll();
             while (isSent && !check.findMissingUnits(seen).isEmpty() && wait.hasTimeLeft()) {
@@ -99,7 +98,7 @@ record DependentUnitRestorer(
             return false;
         }
         recorder.append(progress.run(), new RunEvent.Advanced(mark, what + " on " + action.host()));
-        return executor.execute(mark, List.of(action), seen, plan().focus(), TIMEOUT, _ -> true)
+        return executor.execute(mark, List.of(action), seen, TIMEOUT, _ -> true)
                         instanceof ActionExecutor.Sent(var actionResult)
                 && !(actionResult.outcome() instanceof CallOutcome.Refused);
     }

@@ -27,6 +27,7 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
@@ -42,8 +43,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends a run's work: hands it to a person with the cause and the commands that can work, or voids a plan that has
-/// changed nothing. Each method returns whether the run continues, which it does only to take itself back, or to skip
-/// an undo.
+/// changed nothing. The run continues only to take itself back, or to skip an undo.
 record HaltHandler(
         RunId run,
         RunRecorder recorder,
@@ -53,23 +53,23 @@ record HaltHandler(
         Clock clock) {
     private static final int MAX_FINDINGS = 2;
 
-    /// The step at the mark has failed. `isPermanent` is the verdict of its check that waiting will not help.
-    /// `isAbortAdvised` keeps a failure that says to abort from ending with `retry`.
-    boolean onStepFailed(RunProgress progress, ClusterState seen, boolean isPermanent, boolean isAbortAdvised)
-            throws InterruptedException {
+    /// The step at the mark has failed.
+    StepOutcome onStepFailed(RunProgress progress, ClusterState seen, StepFailure failure) throws InterruptedException {
         if (failsLikeSkippedUndo(progress, seen) || repeatsSkippedRefusal(progress)) {
             recorder.append(run, new RunEvent.Skipped(progress.mark()));
-            return true;
+            return new StepOutcome.Continue();
         }
-        var advice = diagnose(progress, seen, !isPermanent);
-        var step = advice.isEmpty() && isAbortAdvised
+        var retryCanWork = failure.advice() != StepFailure.Advice.NO_RETRY;
+        var advice = diagnose(progress, seen, retryCanWork);
+        var step = advice.isEmpty() && failure.advice() == StepFailure.Advice.ABORT
                 ? "\nEnd this run first. Ask me:\n`abort " + progress.digest().brief() + "`"
                 : advice;
         var quote = LogQuote.quoteFromRun(recorder.entries(run), progress.mark())
                 .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");
-        var failure = HaltedRunText.describeFailure(progress) + quote;
-        return askPerson(Sentences.joinLines(failure, HaltedRunText.of(progress, seen)), !isPermanent, step);
+        var why = HaltedRunText.describeFailure(progress) + quote;
+        return askPerson(
+                failure.code(), Sentences.joinLines(why, HaltedRunText.of(progress, seen)), retryCanWork, step);
     }
 
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
@@ -112,7 +112,7 @@ record HaltHandler(
                 .noneMatch(RunEvent.Intended.class::isInstance);
     }
 
-    boolean onDrift(RunProgress progress, ClusterState seen, List<Fingerprint.Difference> unexplained)
+    StepOutcome onDrift(RunProgress progress, ClusterState seen, List<Fingerprint.Difference> unexplained)
             throws InterruptedException {
         if (StateDrift.isQuorumBack(unexplained)
                 && progress.hasChangedAnything()
@@ -123,8 +123,8 @@ record HaltHandler(
                 // lost. An undo would then stop a working cluster and set its data aside.
                 var why = "The cluster regained its quorum while Quorate was not running. Somebody may have finished"
                         + " this run by hand, so I neither continue nor undo it. Say `diagnose` to see what is left.";
-                recorder.append(run, new RunEvent.Closed(RunState.FAILED, why));
-                return false;
+                recorder.appendHalt(run, new RunEvent.Closed(RunState.FAILED, why), HaltCode.CLUSTER_CHANGED);
+                return new StepOutcome.AtRest();
             }
             // Clients write again, and nobody has approved the loss of that.
             var failure = "the cluster has a quorum again, and this plan is only for a cluster without one";
@@ -140,13 +140,17 @@ record HaltHandler(
                         : "")
                 + LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)).orElse("");
         if (!progress.hasChangedAnything()) {
-            return halt(progress, why);
+            return halt(progress, HaltCode.CLUSTER_CHANGED, why);
         }
         var retryCanWork = !StateDrift.isPermanent(unexplained) && !hasFallenBack;
         var advice = diagnose(progress, seen, retryCanWork);
         var condition =
                 retryCanWork && advice.isEmpty() ? " The run can continue only if that change is reversed." : "";
-        return askPerson(Sentences.joinLines(why + condition, HaltedRunText.of(progress, seen)), retryCanWork, advice);
+        return askPerson(
+                HaltCode.CLUSTER_CHANGED,
+                Sentences.joinLines(why + condition, HaltedRunText.of(progress, seen)),
+                retryCanWork,
+                advice);
     }
 
     /// Whether the bot has been away since the run last acted.
@@ -157,10 +161,10 @@ record HaltHandler(
     }
 
     /// Before anything was changed the plan is simply void; later a person has to decide.
-    boolean halt(RunProgress progress, String why) {
+    StepOutcome halt(RunProgress progress, HaltCode code, String why) {
         return progress.hasChangedAnything()
-                ? askPerson(Sentences.joinLines(why, HaltedRunText.of(progress)))
-                : voidPlan(why + " Nothing was changed. Ask again for a new plan.");
+                ? askPerson(code, Sentences.joinLines(why, HaltedRunText.of(progress)), true)
+                : voidPlan(code, why + " Nothing was changed. Ask again for a new plan.");
     }
 
     /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is
@@ -193,26 +197,22 @@ record HaltHandler(
     }
 
     /// Undoes the steps of a plan whose reason is gone.
-    boolean abortRun() {
+    StepOutcome abortRun() {
         recorder.append(run, RunEvent.AbortAsked.BY_QUORATE);
-        return true;
+        return new StepOutcome.Continue();
     }
 
-    boolean voidPlan(String why) {
-        recorder.append(run, new RunEvent.Closed(RunState.VOID, why));
-        return false;
+    StepOutcome voidPlan(HaltCode code, String why) {
+        recorder.appendHalt(run, new RunEvent.Closed(RunState.VOID, why), code);
+        return new StepOutcome.AtRest();
     }
 
-    /// Halts an undo for good. The next `abort` leaves everything as it is.
-    boolean haltUndo(String why) {
-        return askPerson(why, false, "");
+    /// If no retry can work during an undo, the next `abort` leaves everything as it is.
+    StepOutcome askPerson(HaltCode code, String why, boolean retryCanWork) {
+        return askPerson(code, why, retryCanWork, "");
     }
 
-    boolean askPerson(String why) {
-        return askPerson(why, true, "");
-    }
-
-    private boolean askPerson(String why, boolean retryCanWork, String nextStep) {
+    private StepOutcome askPerson(HaltCode code, String why, boolean retryCanWork, String nextStep) {
         var progress = recorder.progress(run);
         var abort = HaltedRunText.describeAbort(progress);
         var text = Sentences.joinLines(
@@ -220,8 +220,8 @@ record HaltHandler(
                 (retryCanWork ? HaltedRunText.describeContinuation(progress, "retry") : "")
                         + (abort.isEmpty() ? " `abort` ends the run." : abort));
         var choices = retryCanWork ? List.of("retry", "abort") : List.of("abort");
-        recorder.append(run, new RunEvent.NeedsPerson(text + nextStep, choices));
-        return false;
+        recorder.appendHalt(run, new RunEvent.NeedsPerson(text + nextStep, choices), code);
+        return new StepOutcome.AtRest();
     }
 
     /// Returns the hosts whose logs may explain the halt: those of members that have gone silent, then the step's own.

@@ -5,18 +5,18 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.ForwardingEtcdReader;
+import dev.quorate.core.port.SnapshotReader;
 import java.time.Duration;
 import java.util.List;
 
 /// Remembers the member list that an endpoint reported last, for completion while typing. No decision uses it.
-final class MemberListCache implements EtcdPort, ForwardingEtcdReader {
-    private final EtcdPort etcd;
+final class MemberListCache implements SnapshotReader, ForwardingEtcdReader {
+    private final SnapshotReader etcd;
     private volatile List<Member> members = List.of();
 
-    MemberListCache(EtcdPort etcd) {
+    MemberListCache(SnapshotReader etcd) {
         this.etcd = etcd;
     }
 
@@ -46,11 +46,6 @@ final class MemberListCache implements EtcdPort, ForwardingEtcdReader {
     @Override
     public EndpointView poll(Url endpoint, Duration deadline) {
         return cacheMembers(etcd.poll(endpoint, deadline));
-    }
-
-    @Override
-    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
-        return etcd.call(call, via, deadline);
     }
 
     @Override

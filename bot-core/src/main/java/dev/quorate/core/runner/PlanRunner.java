@@ -10,12 +10,13 @@ import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.NextRunAction;
 import dev.quorate.core.run.RunEvent;
@@ -40,12 +41,12 @@ final class PlanRunner {
     private final StepRunner stepRunner;
     private final HaltHandler haltHandler;
     private final ApproverVerifier approvers;
-    private final ClusterPorts cluster;
+    private final ClusterReader cluster;
     private final BooleanSupplier isShuttingDown;
     /// The sequence number of the last event when the plan's supporters were last checked.
     private long approvedSequence;
 
-    PlanRunner(Permit permit, RunId run, ClusterPorts cluster, RunContext context) {
+    PlanRunner(Permit permit, RunId run, ClusterPorts ports, ClusterReader cluster, RunContext context) {
         this.permit = permit;
         this.run = run;
         this.cluster = cluster;
@@ -54,19 +55,23 @@ final class PlanRunner {
         clock = context.clock();
         isShuttingDown = context.goingDown();
         haltHandler = new HaltHandler(run, recorder, cluster, context.revisionTracker(), context.planners(), clock);
-        stepRunner = new StepRunner(permit.plan(), run, cluster, context, haltHandler);
+        stepRunner = new StepRunner(permit, run, ports, cluster, context, haltHandler);
     }
 
     /// Returns when the run is over, waits for a person, or was parked because the bot goes down.
     void execute() {
         try (stepRunner) {
             var lastEvent = recorder.entries(run).getLast().event();
-            var onward = isShuttingDown.getAsBoolean() || passesApproverCheck(recorder.progress(run));
-            if (onward && (lastEvent instanceof RunEvent.RetryAsked || lastEvent instanceof RunEvent.Resumed)) {
+            if (!isShuttingDown.getAsBoolean()
+                    && checkApprovers(recorder.progress(run)) instanceof StepOutcome.AtRest) {
+                return;
+            }
+            if (lastEvent instanceof RunEvent.RetryAsked || lastEvent instanceof RunEvent.Resumed) {
                 stepRunner.prepareResume(recorder.progress(run));
             }
-            for (var isRetry = lastEvent instanceof RunEvent.RetryAsked; onward; isRetry = false) {
-                onward = continueRun(recorder.progress(run), isRetry);
+            var outcome = continueRun(new StepOutcome.Continue(), lastEvent instanceof RunEvent.RetryAsked);
+            while (!(outcome instanceof StepOutcome.AtRest)) {
+                outcome = continueRun(outcome, false);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -80,53 +85,61 @@ final class PlanRunner {
         } catch (RuntimeException e) {
             LOG.error("run {} met a bug", run, e);
             var _ = haltHandler.askPerson(
-                    "I hit an internal error (" + e.getClass().getSimpleName() + "), and stopped the run.");
+                    HaltCode.INTERNAL_ERROR,
+                    "I hit an internal error (" + e.getClass().getSimpleName() + "), and stopped the run.",
+                    true);
         }
     }
 
     /// Checks the approvers again, whether the run got here by a vote, a command or after a crash. Giving up and
     /// leaving everything as it is needs no approval.
-    private boolean passesApproverCheck(RunProgress progress) {
+    private StepOutcome checkApprovers(RunProgress progress) {
         var objection = NextRunAction.of(progress) instanceof NextRunAction.EndRollback
                 ? Optional.<String>empty()
                 : approvers.findObjection(progress, cluster.inventory().rooms());
-        objection.ifPresent(why -> haltHandler.halt(progress, why));
         approvedSequence = progress.sequence();
-        return objection.isEmpty();
+        return objection.isPresent()
+                ? haltHandler.halt(progress, HaltCode.APPROVAL_LAPSED, objection.get())
+                : new StepOutcome.Continue();
     }
 
-    /// Repeats the check right before the first change, if anything has happened since execution began.
-    private boolean mayBegin(RunProgress progress, Mark mark) {
-        return mark.isUndo()
-                || !progress.isFirstChange(mark)
-                || progress.sequence() == approvedSequence
-                || passesApproverCheck(progress);
+    /// Checks the approvers again right before the first change, if anything has happened since execution began.
+    private StepOutcome beginStep(RunProgress progress, Mark mark) throws InterruptedException {
+        var isCheckDue = !mark.isUndo() && progress.isFirstChange(mark) && progress.sequence() != approvedSequence;
+        if (isCheckDue && checkApprovers(progress) instanceof StepOutcome.AtRest halted) {
+            return halted;
+        }
+        return stepRunner.begin(progress, mark);
     }
 
-    private boolean continueRun(RunProgress progress, boolean isRetry) throws InterruptedException {
+    /// Takes one turn of the run loop. `previous` is the outcome of the turn before.
+    private StepOutcome continueRun(StepOutcome previous, boolean isRetry) throws InterruptedException {
+        var progress = recorder.progress(run);
         if (!permit.digest().equals(progress.digest())) {
             throw new IllegalStateException("the permit is for another plan");
         }
         var next = NextRunAction.of(progress);
         if (isShuttingDown.getAsBoolean() && !isIdle(next)) {
             parkForShutdown();
-            return false;
+            return new StepOutcome.AtRest();
         }
         return switch (next) {
-            case NextRunAction.BeginStep(var mark) -> mayBegin(progress, mark) && stepRunner.begin(progress, mark);
+            case NextRunAction.BeginStep(var mark) -> beginStep(progress, mark);
             case NextRunAction.VerifyStep(var mark) ->
                 isRetry ? stepRunner.verifyAfterRetry(mark) : stepRunner.verify(mark);
             case NextRunAction.ResolveUnknown(var mark) -> stepRunner.resolveUnknown(mark);
             case NextRunAction.Stop _ -> {
                 recorder.append(run, new RunEvent.Stopped(HaltedRunText.describeStop(progress)));
-                yield false;
+                yield new StepOutcome.AtRest();
             }
             case NextRunAction.AskPerson(var mark) when isPlanReasonGone(progress, mark) -> haltHandler.abortRun();
-            case NextRunAction.AskPerson _ -> stepRunner.escalateFailure(progress);
+            case NextRunAction.AskPerson _ ->
+                stepRunner.escalateFailure(
+                        progress, previous instanceof StepOutcome.Failed(var failure) ? failure : StepFailure.RECORDED);
             case NextRunAction.Finish _ ->
                 closeRun(RunState.DONE, CompletedRunText.describe(progress, recorder.entries(run), clock.now()));
             case NextRunAction.EndRollback _ -> finishAbort(progress);
-            case NextRunAction.WaitForPerson _, NextRunAction.Nothing _ -> false;
+            case NextRunAction.WaitForPerson _, NextRunAction.Nothing _ -> new StepOutcome.AtRest();
         };
     }
 
@@ -168,7 +181,7 @@ final class PlanRunner {
 
     /// Ends an aborted run. It reports members that must not be started now, because undoing steps may leave a
     /// majority that lacks data which another host has.
-    private boolean finishAbort(RunProgress progress) throws InterruptedException {
+    private StepOutcome finishAbort(RunProgress progress) throws InterruptedException {
         var seen = observeWithData();
         var stopped = stepRunner.findLeftStopped(progress, seen);
         BooleanSupplier mayAct = () -> progress.phase() != RunProgress.StepPhase.GIVEN_UP
@@ -176,15 +189,17 @@ final class PlanRunner {
                         .findObjection(progress, cluster.inventory().rooms())
                         .isEmpty();
         var dependents = stepRunner.restoreDependents(progress, mayAct);
-        return closeRun(
-                isFullySelfAborted(progress) ? RunState.VOID : RunState.FAILED,
-                Sentences.joinLines(
-                        AbortedRunText.describeAfterAbort(progress, stopped.keySet()) + " "
-                                + HealthText.describeNow(seen) + describeSelfAbort() + dependents,
-                        SetAsideDataText.of(permit.plan(), recorder.entries(run))
-                                + AbortedRunText.describeWorkAfterAbort(progress)
-                                + AbortedRunText.describeHostOnlyData(seen, stopped)
-                                + SetAsideDataText.describeStrandedWrites(seen)));
+        var summary = Sentences.joinLines(
+                AbortedRunText.describeAfterAbort(progress, stopped.keySet()) + " " + HealthText.describeNow(seen)
+                        + describeSelfAbort() + dependents,
+                SetAsideDataText.of(permit.plan(), recorder.entries(run))
+                        + AbortedRunText.describeWorkAfterAbort(progress)
+                        + AbortedRunText.describeHostOnlyData(seen, stopped)
+                        + SetAsideDataText.describeStrandedWrites(seen));
+        if (isFullySelfAborted(progress)) {
+            return haltHandler.voidPlan(HaltCode.CLUSTER_CHANGED, summary);
+        }
+        return closeRun(RunState.FAILED, summary);
     }
 
     private static boolean isIdle(NextRunAction next) {
@@ -193,9 +208,9 @@ final class PlanRunner {
                 || next instanceof NextRunAction.Stop;
     }
 
-    private boolean closeRun(RunState state, String summary) {
+    private StepOutcome closeRun(RunState state, String summary) {
         recorder.append(run, new RunEvent.Closed(state, summary));
-        return false;
+        return new StepOutcome.AtRest();
     }
 
     private void parkForShutdown() {

@@ -29,8 +29,14 @@ public final class PollTimer {
     }
 
     public void pause() throws InterruptedException {
-        clock.pause(pause);
+        clock.pause(nextPause());
+    }
+
+    /// Returns the next pause, for a caller that waits itself.
+    Duration nextPause() {
+        var next = pause;
         var longer = pause.multipliedBy(3).dividedBy(2);
         pause = longer.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : longer;
+        return next;
     }
 }

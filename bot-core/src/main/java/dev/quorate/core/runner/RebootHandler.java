@@ -134,22 +134,26 @@ final class RebootHandler {
         }
     }
 
-    /// An election, as after a reboot, may hand the lead back to the member that the last step took it from. Moves it
-    /// again, and returns whether that worked.
-    boolean moveLeaderAgain(RunProgress progress, ClusterState seen) throws InterruptedException {
+    /// Whether an election, as after a reboot, has handed the lead back to the member that the last step took it
+    /// from, and the guards allow moving it again.
+    static boolean hasLeadReturned(RunProgress progress, ClusterState seen) {
         var number = progress.mark().step() - 1;
-        if (progress.mark().isUndo() || number < 1 || !(seen.health() instanceof ClusterHealth.Clear health)) {
-            return false;
-        }
+        return !progress.mark().isUndo()
+                && number >= 1
+                && seen.health() instanceof ClusterHealth.Clear health
+                && progress.plan().step(number).effects().quorum() instanceof Change.MoveLeader(var from, _)
+                && health.leader().equals(from)
+                && new StepAttempt(progress.plan(), Mark.forward(number))
+                        .findObjection(seen)
+                        .isEmpty();
+    }
+
+    /// Repeats the last step, and returns whether that worked.
+    boolean moveLeaderAgain(RunProgress progress) throws InterruptedException {
+        var number = progress.mark().step() - 1;
         var step = plan.step(number);
         var repeat = new RebootRecovery.RepeatedStep(number, step.before(), step.action(), step.after());
-        return step.effects().quorum() instanceof Change.MoveLeader(var from, _)
-                && health.leader().equals(from)
-                && new StepAttempt(plan, Mark.forward(number))
-                        .findObjection(seen)
-                        .isEmpty()
-                && ++tries <= MAX_TRIES_PER_STEP
-                && repeatStep(progress, repeat).isEmpty();
+        return ++tries <= MAX_TRIES_PER_STEP && repeatStep(progress, repeat).isEmpty();
     }
 
     private static String joinHosts(List<RebootRecovery> reboots) {
@@ -179,7 +183,7 @@ final class RebootHandler {
         var actions = List.of(repeat.action());
         observer.beforeActions(actions);
         var deadline = Duration.ofSeconds(step.waitSeconds());
-        var result = executor.execute(progress.mark(), actions, seen, plan.focus(), deadline, _ -> true);
+        var result = executor.execute(progress.mark(), actions, seen, deadline, _ -> true);
         return switch (result) {
             case ActionExecutor.Sent(var actionResult) -> awaitVerified(repeat, actionResult);
             case ActionExecutor.Blocked blocked ->

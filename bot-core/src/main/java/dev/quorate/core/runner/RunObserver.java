@@ -9,13 +9,12 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.run.Mark;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,7 +44,7 @@ final class RunObserver implements AutoCloseable {
     private final Plan plan;
     private final AbsentHostPoller absent;
     private final Observer observer;
-    private final EtcdPort etcd;
+    private final Purpose.WriteTest writeTest;
     private final Clock clock;
     /// The host of the step under way, or of the last one that had one.
     private Optional<HostFocus> focus;
@@ -69,11 +68,11 @@ final class RunObserver implements AutoCloseable {
     /// The step that the observations are for.
     private Optional<Step> step = Optional.empty();
 
-    RunObserver(Plan plan, ClusterPorts cluster, Clock clock) {
+    RunObserver(Plan plan, ClusterReader cluster, Purpose.WriteTest writeTest, Clock clock) {
         this.plan = plan;
         this.absent = new AbsentHostPoller(cluster, clock);
         this.observer = new Observer(clock);
-        this.etcd = cluster.etcd();
+        this.writeTest = writeTest;
         this.clock = clock;
         this.focus = plan.focus().stream().findFirst();
     }
@@ -124,7 +123,7 @@ final class RunObserver implements AutoCloseable {
 
     private ClusterState withStepDetails(ClusterState seen) throws InterruptedException {
         return step.isPresent()
-                ? observer.observe(absent, new Purpose.StepChecks(seen, step.get(), focus, etcd))
+                ? observer.observe(absent, new Purpose.StepChecks(seen, step.get(), focus, writeTest))
                 : seen;
     }
 

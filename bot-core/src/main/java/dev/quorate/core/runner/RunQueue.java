@@ -3,7 +3,8 @@ package dev.quorate.core.runner;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
@@ -28,16 +29,19 @@ public final class RunQueue {
     private static final Duration RESTART_INTERVAL = Duration.ofMinutes(1);
 
     private final MemberListCache memberCache;
-    private final ClusterPorts cluster;
+    private final ClusterPorts ports;
+    private final ClusterReader cluster;
     private final RunContext context;
     private final Clock clock;
     private volatile Optional<Thread> runnerThread = Optional.empty();
     /// When a run was last started, or a start was attempted.
     private Duration lastStartAt;
 
-    public RunQueue(ClusterPorts cluster, RunContext context) {
-        memberCache = new MemberListCache(cluster.etcd());
-        this.cluster = new ClusterPorts(cluster.names(), memberCache, cluster.hosts());
+    public RunQueue(ClusterPorts ports, RunContext context) {
+        var reader = ports.reader();
+        memberCache = new MemberListCache(reader.etcd());
+        this.ports = ports;
+        this.cluster = new ReadOnlyCluster(reader.names(), memberCache, reader.hosts());
         this.context = context;
         this.clock = context.clock();
         this.lastStartAt = clock.elapsed();
@@ -51,7 +55,7 @@ public final class RunQueue {
         return cluster.inventory();
     }
 
-    public ClusterPorts cluster() {
+    public ClusterReader cluster() {
         return cluster;
     }
 
@@ -138,7 +142,7 @@ public final class RunQueue {
 
     /// Runs the plan in a thread of its own.
     public synchronized void execute(Permit permit, RunId run) {
-        var runner = new PlanRunner(permit, run, cluster, context);
+        var runner = new PlanRunner(permit, run, ports, cluster, context);
         var planned = permit.plan().fingerprint();
         runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
             cluster.names().pinNames(planned);

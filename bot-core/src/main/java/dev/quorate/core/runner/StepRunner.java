@@ -1,5 +1,6 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -8,480 +9,226 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.notice.HaltedRunText;
-import dev.quorate.core.notice.RefusedStartText;
-import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.PreflightRunner;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.SnapshotReader;
-import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.RebootRecovery;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.StateDrift;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
-/// Executes one step at a time: observe, check, record the intention, act, record the outcome, observe until the step
-/// is verified. Each method returns whether the run continues.
+/// Runs the steps of one plan, and their undos. [PlanRunner] calls it once for each turn of the run loop.
+///
+/// The audit record is the only state that counts. It says in which of three phases a step is, and each phase begins
+/// with an observation, so a bot that was killed goes on in the same way as one that was not.
+///
+/// | the record ends with          | method           | who decides          |
+/// |-------------------------------|------------------|----------------------|
+/// | no intention for this step    | `begin`          | [StepDecider]        |
+/// | an intention without a result | `resolveUnknown` | [UnknownOutcomeWait] |
+/// | a success                     | `verify`         | [PostconditionWait]  |
+///
+/// A decision is a [StepDecision], such as act, wait or halt. Those who decide only read, and report how long they
+/// wait. `carryOut` is the one place that turns a decision into an action, a pause or a result in the record. It
+/// returns a [StepOutcome], which tells the run loop whether to go on.
+///
+/// Three rules hold throughout:
+///
+/// - The intention is on disk before the action is sent, and the action is sent once. A lost answer is settled by
+///   observing, never by repeating.
+/// - A step counts as done when its check holds, whatever the action has answered.
+/// - A `stop` takes effect between steps, or during a step that only reads. A shutdown ends any wait.
 public final class StepRunner implements AutoCloseable {
     /// How long a difference may last before it counts as real. It may be an election, or a unit between two
     /// states.
     public static final Duration DRIFT_GRACE = Duration.ofSeconds(5);
 
-    /// How long the check before a step may take to become true.
-    private static final Duration PRECONDITION_WAIT = Duration.ofSeconds(10);
-    /// The same before a member is blocked: somebody's own defragmentation, or a snapshot, has to end first.
-    private static final Duration BLOCKING_STEP_WAIT = Duration.ofMinutes(5);
-
-    /// How long to investigate an unknown outcome before asking a person.
-    private static final Duration OUTCOME_TIMEOUT = Duration.ofSeconds(60);
-
-    /// How often to try a step whose action had an unknown outcome and is proven not to have happened. Repeating does
-    /// not fix something that fails the same way each time.
-    private static final int MAX_TRIES = 3;
-
-    /// How often a wait for a blocked member reports that its reason has changed.
-    private static final int MAX_WAIT_REPORTS = 5;
-
     private final Plan plan;
-    private final RunId run;
-    private final RunRecorder recorder;
     private final Clock clock;
-    private final BooleanSupplier isShuttingDown;
     private final RunObserver observer;
+    private final StepContext run;
+    private final StepDecider decider;
     private final StartGuard startGuard;
     private final ActionExecutor executor;
-    private final PreflightGate preflight;
     private final JournalRecorder journal;
-    private final AbsenceWait absenceWait;
     private final RebootHandler rebootHandler;
     private final HaltHandler haltHandler;
-    private final NotNowPauses retryBackoff;
-    /// Whether the check that has just failed will not hold by waiting.
-    private boolean isFailurePermanent;
-    /// Whether a start was just refused to protect data. The cure for that is another plan.
-    private boolean isAbortAdvised;
+    private final NotNowPauses notNowPauses;
 
-    /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
-    private Optional<PollTimer> preconditionTimer = Optional.empty();
-
-    StepRunner(Plan plan, RunId run, ClusterPorts cluster, RunContext context, HaltHandler haltHandler) {
-        this.plan = plan;
-        this.run = run;
-        this.recorder = context.recorder();
+    StepRunner(
+            Permit permit,
+            RunId id,
+            ClusterPorts ports,
+            ClusterReader cluster,
+            RunContext context,
+            HaltHandler haltHandler) {
+        var recorder = context.recorder();
+        this.plan = permit.plan();
         this.clock = context.clock();
-        this.isShuttingDown = context.goingDown();
-        this.observer = new RunObserver(plan, cluster, clock);
+        this.observer = new RunObserver(
+                plan, cluster, (endpoint, deadline) -> ports.tryWrite(permit, endpoint, deadline), clock);
+        var absenceWait = new AbsenceWait(
+                clock,
+                how -> recorder.append(
+                        id, new RunEvent.Advanced(recorder.progress(id).mark(), how)));
+        this.run = new StepContext(id, recorder, observer, absenceWait, clock, context.goingDown());
+        this.notNowPauses = new NotNowPauses(clock);
+        var preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
+        this.decider = new StepDecider(run, preflight, notNowPauses);
         var past = context.revisionTracker();
         this.startGuard = new StartGuard(
-                plan,
-                observer,
-                seen -> past.addClusterHistory(seen, cluster.inventory()),
-                clock,
-                this::isStopRequested);
-        this.executor = new ActionExecutor(cluster, startGuard);
-        this.retryBackoff = new NotNowPauses(clock);
-        this.preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
+                plan, observer, seen -> past.addClusterHistory(seen, cluster.inventory()), clock, run::isStopRequested);
+        this.executor = new ActionExecutor(permit, ports, startGuard);
         this.journal = new JournalRecorder(
-                run, cluster.hosts(), recorder, context.store().spool());
+                id, cluster.hosts(), recorder, context.store().spool());
         this.haltHandler = haltHandler;
-        this.absenceWait = new AbsenceWait(
-                clock, how -> reportProgress(recorder.progress(run).mark(), how));
-        this.rebootHandler = new RebootHandler(plan, run, recorder, observer, executor, clock);
+        this.rebootHandler = new RebootHandler(plan, id, recorder, observer, executor, clock);
     }
 
     /// Begins a step that has not been attempted yet.
-    boolean begin(RunProgress progress, Mark mark) throws InterruptedException {
+    StepOutcome begin(RunProgress progress, Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
         var seen = awaitNoDrift(progress, mark);
-        if (RebootHandler.hasReboot(progress, seen)) {
-            return handleReboot(mark);
-        }
-        var unexplained = StateDrift.findBlocking(progress, seen.fingerprint());
-        if (!unexplained.isEmpty()) {
-            return isStopRequested() || haltHandler.onDrift(progress, seen, unexplained);
-        }
-        if (attempt.hasNothingToUndo()) {
-            return recordVerified(mark, "nothing to undo", seen, true);
-        }
-        if (attempt.requiredHoldTime().isZero() && attempt.verify(seen) instanceof Verdict.Holds(var words)) {
-            return recordVerified(mark, words, seen, attempt.step().changes());
-        }
-        return attempt.isReadOnly() ? verify(mark) : checkAndAct(progress, attempt, seen);
+        return carryOut(attempt, decider.beforeAction(progress, attempt, seen));
     }
 
-    private boolean checkAndAct(RunProgress progress, StepAttempt attempt, ClusterState seen)
-            throws InterruptedException {
-        if (attempt.undoesRestore() && attempt.hasRestoreServed(observer.withAllData(observer.observeAll()))) {
-            return haltHandler.haltUndo(
-                    "The restored cluster has had a leader, so clients may have written to it. An undo"
-                            + " would lose those writes, so I do not continue the rollback.");
+    /// Finds out what happened to an intended action with an unknown outcome. Only reads.
+    StepOutcome resolveUnknown(Mark mark) throws InterruptedException {
+        var attempt = moveTo(mark);
+        var wait = new UnknownOutcomeWait(run, attempt);
+        var since = clock.elapsed();
+        var decision = wait.decide(observer.observeDuringWait(since));
+        while (decision instanceof StepDecision.Poll(var pause)) {
+            decision = wait.decide(observeAfter(pause, attempt.action(), since));
         }
-        var objection = attempt.findObjection(seen);
-        if (objection.isPresent()) {
-            return rebootHandler.moveLeaderAgain(progress, seen)
-                    || pauseIfHostAway(seen)
-                    || failOrVoid(progress, attempt.mark(), objection.get(), false);
-        }
-        if (!attempt.mark().isUndo()
-                && RebootRecovery.evaluateNextPrecondition(progress, seen) instanceof Verdict.Not(var why, var never)) {
-            return (never ? hasRebooted() : pauseForRetry(attempt, why, seen))
-                    || failOrVoid(progress, attempt.mark(), why, never);
-        }
-        if (preflight.isDue(progress, attempt.mark())) {
-            return runPreflight(progress, attempt.mark(), seen);
-        }
-        return isStopRequested() || act(attempt, seen);
-    }
-
-    /// A preflight check takes time, so the run loop begins the step again, with a new observation if this one has
-    /// aged.
-    private boolean runPreflight(RunProgress progress, Mark mark, ClusterState seen) throws InterruptedException {
-        var readiness = preflight.checkFrom(mark, seen);
-        var why = "a preflight check failed, so the plan could not finish. " + readiness.causes() + " "
-                + readiness.cures();
-        return readiness.isReady()
-                || pauseIfHostAway(observer.observeAll())
-                || failOrVoid(progress, mark, why.substring(0, why.length() - 1), false);
-    }
-
-    /// Pauses so that the run loop observes again and repeats all checks of the step. Returns false once the time
-    /// for that is up.
-    private boolean pauseForRetry(StepAttempt attempt, String why, ClusterState seen) throws InterruptedException {
-        if (attempt.blocksMember() && preconditionTimer.isEmpty()) {
-            reportProgress(attempt.mark(), "waiting up to " + Amounts.inWords(BLOCKING_STEP_WAIT) + ": " + why);
-        }
-        var wait = preconditionTimer.orElseGet(
-                () -> new PollTimer(clock, attempt.blocksMember() ? BLOCKING_STEP_WAIT : PRECONDITION_WAIT));
-        preconditionTimer = Optional.of(wait);
-        if (!wait.hasTimeLeft()) {
-            return pauseIfHostAway(seen);
-        }
-        wait.pause();
-        observer.invalidate();
-        return true;
-    }
-
-    /// Pauses if the obstacle in this observation may come from a host that is away or has rebooted.
-    private boolean pauseIfHostAway(ClusterState seen) throws InterruptedException {
-        if (hasRebooted()) {
-            return true;
-        }
-        if (!absenceWait.shouldWait(recorder.progress(run), seen)) {
-            return false;
-        }
-        clock.pause(AbsenceWait.POLL_PAUSE);
-        observer.invalidate();
-        return true;
-    }
-
-    /// Reads all hosts, because a reboot of any of them may be why a step fails.
-    private boolean hasRebooted() throws InterruptedException {
-        var progress = recorder.progress(run);
-        return !progress.mark().isUndo() && RebootHandler.hasReboot(progress, observer.observeWithLostHosts());
-    }
-
-    private boolean handleReboot(Mark mark) throws InterruptedException {
-        journal.finishStep(mark);
-        var progress = recorder.progress(run);
-        return switch (rebootHandler.redoLostSteps(progress, absenceWait)) {
-            case RebootHandler.Continue _ -> true;
-            case RebootHandler.Stuck(var why) -> haltHandler.halt(progress, why);
-        };
-    }
-
-    /// An observation takes time, and somebody may have said stop meanwhile. The run loop then halts on its next
-    /// iteration.
-    private boolean isStopRequested() {
-        return isShuttingDown.getAsBoolean() || recorder.progress(run).stopAsked();
-    }
-
-    /// After `retry`, a unit that has ended for good since its start is started again. Waiting would not bring it up.
-    boolean verifyAfterRetry(Mark mark) throws InterruptedException {
-        var effects = moveTo(mark).action().effects();
-        var seen = observer.observeAgain();
-        var started = effects.starts().flatMap(_ -> effects.host());
-        var ended = started.flatMap(seen::unit).filter(UnitFacts::stopped);
-        return ended.isPresent()
-                ? recordAndContinue(new RunEvent.NotDone(mark, ended.get().name() + " is not running"))
-                : verify(mark);
+        return carryOut(attempt, decision);
     }
 
     /// Waits for the postcondition after the action, and follows the host's journal meanwhile if the step calls for
     /// it.
-    boolean verify(Mark mark) throws InterruptedException {
+    StepOutcome verify(Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
-        var step = attempt.step();
-        journal.startFollowing(mark, step.action());
-        Optional<StepTimeout> begun = Optional.empty();
-        Optional<Duration> holdsSince = Optional.empty();
+        var action = attempt.step().action();
+        journal.startFollowing(mark, action);
         var since = clock.elapsed();
-        while (true) {
-            var seen = observer.observeDuringWait(since);
-            var wait = begun.orElseGet(() -> new StepTimeout(step, seen, clock, how -> reportProgress(mark, how)));
-            begun = Optional.of(wait);
+        var seen = observer.observeDuringWait(since);
+        var wait = new PostconditionWait(run, attempt, seen);
+        journal.flush(mark);
+        var decision = wait.decide(seen);
+        while (decision instanceof StepDecision.Poll(var pause)) {
+            seen = observeAfter(pause, action, since);
             journal.flush(mark);
-            switch (attempt.verifyAfterSuccess(seen)) {
-                case Verdict.Holds(var words) -> {
-                    holdsSince = holdsSince.or(() -> Optional.of(clock.elapsed()));
-                    if (clock.elapsed().minus(holdsSince.get()).compareTo(attempt.requiredHoldTime()) >= 0) {
-                        return recordVerified(mark, words, seen, false);
-                    }
-                    if (isStopRequested()) {
-                        return true;
-                    }
-                }
-                case Verdict.Not(var why, var never) -> {
-                    holdsSince = Optional.empty();
-                    // A step that only reads leaves nothing half done, even after an hour's wait for a learner.
-                    if (attempt.isReadOnly() ? isStopRequested() : isShuttingDown.getAsBoolean()) {
-                        return true;
-                    }
-                    var progress = recorder.progress(run);
-                    var awaitsReturn = absenceWait.shouldWait(progress, seen) && !progress.stopAsked();
-                    // A learner may take an hour to catch up, but not while nobody serves.
-                    var isOutage = attempt.isReadOnly() && absenceWait.isQuorumOverdue(progress, seen);
-                    var over = never || isOutage || (!wait.hasTimeLeft(seen) && !awaitsReturn);
-                    if (RebootHandler.hasReboot(progress, seen) || (over && hasRebooted())) {
-                        return handleReboot(mark);
-                    }
-                    if (over) {
-                        journal.finishStep(mark);
-                        isFailurePermanent = never;
-                        var late = never || isOutage ? why : why + wait.describeTimeout();
-                        return recordAndContinue(new RunEvent.Failed(mark, late, step.changes()));
-                    }
-                }
+            decision = wait.decide(seen);
+        }
+        if (decision instanceof StepDecision.Fail) {
+            journal.finishStep(mark);
+        }
+        return carryOut(attempt, decision);
+    }
+
+    /// After `retry`, a unit that has ended for good since its start is started again. Waiting would not bring it up.
+    StepOutcome verifyAfterRetry(Mark mark) throws InterruptedException {
+        var effects = moveTo(mark).action().effects();
+        var seen = observer.observeAgain();
+        var ended = effects.host().flatMap(seen::unit).filter(UnitFacts::stopped);
+        return effects.starts().isPresent() && ended.isPresent()
+                ? record(new RunEvent.NotDone(mark, ended.get().name() + " is not running"))
+                : verify(mark);
+    }
+
+    private StepOutcome carryOut(StepAttempt attempt, StepDecision decision) throws InterruptedException {
+        var mark = attempt.mark();
+        return switch (decision) {
+            case StepDecision.Act(var seen) -> carryOut(attempt, act(attempt, seen));
+            case StepDecision.Verify _ -> verify(mark);
+            case StepDecision.Verified verified -> recordVerified(mark, verified);
+            case StepDecision.Report(var event) -> record(event);
+            case StepDecision.Defer(var why, var pause) -> {
+                var outcome = record(new RunEvent.Deferred(mark, why, pause));
+                clock.pause(pause);
+                yield outcome;
             }
-            observer.invalidateHost(step.action());
-            wait.pause();
-        }
-    }
-
-    /// Finds out what happened to an intended action with an unknown outcome. Only reads.
-    boolean resolveUnknown(Mark mark) throws InterruptedException {
-        var attempt = moveTo(mark);
-        var wait = new PollTimer(
-                clock,
-                attempt.blocksMember() ? Duration.ofSeconds(attempt.step().waitSeconds()) : OUTCOME_TIMEOUT);
-        var since = clock.elapsed();
-        Optional<Duration> clearSince = Optional.empty();
-        var told = 0;
-        while (true) {
-            var seen = observer.observeDuringWait(since);
-            switch (attempt.verify(seen)) {
-                case Verdict.Holds(var words) -> {
-                    return recordVerified(mark, words, seen, false);
-                }
-                case Verdict.Not(var why, _) -> {
-                    var progress = recorder.progress(run);
-                    if (RebootHandler.hasReboot(progress, seen)) {
-                        return handleReboot(mark);
-                    }
-                    clearSince = attempt.canObserveEffect(seen)
-                            ? clearSince.or(() -> Optional.of(clock.elapsed()))
-                            : Optional.empty();
-                    var notDoneAt = clearSince.map(clear -> clear.plus(attempt.noEffectTimeout(seen)));
-                    if (notDoneAt.isPresent() && clock.elapsed().compareTo(notDoneAt.get()) >= 0) {
-                        var started = attempt.describeStartedUnit(seen);
-                        return started.isPresent()
-                                ? recordAndContinue(new RunEvent.Acted(mark, List.of(started.get())))
-                                : retryOrFail(mark, why);
-                    }
-                    if (isShuttingDown.getAsBoolean()) {
-                        return true;
-                    }
-                    if (attempt.blocksMember()
-                            && !why.equals(progress.last())
-                            && !attempt.canObserveEffect(seen)
-                            && ++told <= MAX_WAIT_REPORTS) {
-                        reportProgress(mark, why);
-                    }
-                    if ((attempt.blocksMember() || !absenceWait.shouldWait(progress, seen)) && !wait.hasTimeLeft()) {
-                        var doubt = "I cannot tell whether " + mark + " happened: " + why + ".";
-                        return haltHandler.askPerson(Sentences.joinLines(doubt, HaltedRunText.of(progress, seen)));
-                    }
-                }
+            case StepDecision.Wait(var pause, var then) -> {
+                clock.pause(pause);
+                observer.invalidate();
+                yield carryOut(attempt, then);
             }
-            observer.invalidateHost(attempt.action());
-            wait.pause();
-        }
-    }
-
-    /// Retries a few times. Then a person decides, and is shown the last answer.
-    private boolean retryOrFail(Mark mark, String why) {
-        var progress = recorder.progress(run);
-        if (new StepAttempt(plan, mark).blocksMember() && wasCallInterrupted()) {
-            var failure = "the defragmentation was interrupted: " + why
-                    + ". Read the journal of etcd on that host before you say `retry`";
-            return recordAndContinue(new RunEvent.Failed(mark, failure, false));
-        }
-        if (progress.misses() + 1 < MAX_TRIES) {
-            return recordAndContinue(new RunEvent.NotDone(mark, why));
-        }
-        var answered = progress.phase() == RunProgress.StepPhase.UNKNOWN ? "; last answer: " + progress.last() : "";
-        return recordAndContinue(
-                new RunEvent.Failed(mark, "it had no effect in " + MAX_TRIES + " tries: " + why + answered, false));
-    }
-
-    /// Whether our call went out and got no result, and nobody has asked for another since. It may be what has killed
-    /// the member, so it is not repeated unasked.
-    private boolean wasCallInterrupted() {
-        return recorder.eventsNewestFirst(run)
-                .takeWhile(event -> !(event instanceof RunEvent.Intended || event instanceof RunEvent.RetryAsked))
-                .anyMatch(RunEvent.Unknown.class::isInstance);
-    }
-
-    private void reportProgress(Mark mark, String how) {
-        recorder.append(run, new RunEvent.Advanced(mark, how));
-    }
-
-    /// Reports the snapshot's progress, and cancels the transfer once somebody says stop.
-    private SnapshotReader.TransferListener transferListener(Mark mark, ClusterState seen) {
-        var report = new TransferProgress(clock);
-        var total = TransferProgress.databaseBytes(seen);
-        return bytes -> {
-            report.reportIfDue(bytes, total).ifPresent(how -> reportProgress(mark, how));
-            return !isStopRequested();
+            case StepDecision.Poll _ -> throw new IllegalStateException("a wait has ended without a decision");
+            case StepDecision.Yield _ -> new StepOutcome.Continue();
+            case StepDecision.RedoAfterReboot _ -> redoAfterReboot(mark);
+            case StepDecision.MoveLeaderAgain(var seen, var why) ->
+                rebootHandler.moveLeaderAgain(run.progress())
+                        ? new StepOutcome.Continue()
+                        : carryOut(attempt, decider.onObjection(run.progress(), seen, why));
+            case StepDecision.Fail(var failure, var why, var acted) -> {
+                record(new RunEvent.Failed(mark, why, acted));
+                yield new StepOutcome.Failed(failure);
+            }
+            case StepDecision.Drift(var seen, var unexplained) ->
+                haltHandler.onDrift(run.progress(), seen, unexplained);
+            case StepDecision.VoidPlan(var code, var why) -> haltHandler.voidPlan(code, why);
+            case StepDecision.Halt(var code, var why, var retryCanWork) ->
+                haltHandler.askPerson(code, why, retryCanWork);
         };
     }
 
-    private StepAttempt moveTo(Mark mark) {
-        var attempt = new StepAttempt(plan, mark);
-        observer.moveToStep(attempt.step());
-        return attempt;
-    }
-
-    private boolean act(StepAttempt attempt, ClusterState seen) throws InterruptedException {
+    /// Records the intention, sends the actions, and returns what follows from their answer.
+    private StepDecision act(StepAttempt attempt, ClusterState seen) throws InterruptedException {
         var mark = attempt.mark();
-        var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
         journal.startFollowing(mark, attempt.action());
-        preconditionTimer = Optional.empty();
+        decider.endPreconditionWait();
         var aside = attempt.action().as(Action.SetAside.class);
         var extent = aside.isPresent()
                 ? SetAsideDataText.describeDataExtent(
                         observer.withHostData(seen), aside.get().host())
                 : Optional.<String>empty();
-        if (!recorder.appendUnlessStopped(run, new RunEvent.Intended(mark))) {
-            return true;
+        if (!run.recorder().appendUnlessStopped(run.id(), new RunEvent.Intended(mark))) {
+            return new StepDecision.Yield();
         }
         var actions = attempt.actions(seen);
         observer.beforeActions(actions);
-        return switch (executor.execute(mark, actions, seen, plan.focus(), deadline, transferListener(mark, seen))) {
-            case ActionExecutor.Sent(var actionResult) -> recordOutcome(attempt, actionResult, extent);
-            case ActionExecutor.Blocked blocked -> onStartBlocked(attempt, blocked);
-        };
-    }
-
-    /// An undo ends without its start, so that the run can end and another plan can help. The last message says so.
-    private boolean onStartBlocked(StepAttempt attempt, ActionExecutor.Blocked blocked) throws InterruptedException {
-        var mark = attempt.mark();
-        var why = RefusedStartText.describeHalt(blocked.host(), blocked.verdict());
-        journal.finishStep(mark);
-        var seen = observer.observeAgain();
-        var isMissing = blocked.verdict() instanceof StartVerdict.Unknown;
-        isAbortAdvised = !mark.isUndo() && RefusedStartText.advisesAbort(blocked.verdict());
-        if (isMissing && isStopRequested()) {
-            return recordAndContinue(new RunEvent.NotDone(mark, why));
-        }
-        if (mark.isUndo()
-                && attempt.actions().getLast().equals(blocked.action())
-                && seen.unit(blocked.host()).isPresent()) {
-            return recordVerified(mark, RefusedStartText.describeSkippedStart(blocked.host()), seen, false);
-        }
-
-        return (isMissing && pauseIfHostAway(seen))
-                ? retryOrFail(mark, why)
-                : recordAndContinue(new RunEvent.Failed(mark, why, false));
-    }
-
-    private boolean recordOutcome(StepAttempt attempt, HostPort.ActionResult actionResult, Optional<String> extent)
-            throws InterruptedException {
-        var mark = attempt.mark();
-        actionResult.view().ifPresent(observer::rememberHostView);
-        journal.flush(mark);
-        return switch (actionResult.outcome()) {
-            case CallOutcome.Done(var notes) ->
-                recordAndContinue(new RunEvent.Acted(
-                        mark, Stream.concat(notes.stream(), extent.stream()).toList()));
-            case CallOutcome.Unknown(var why) -> recordAndContinue(new RunEvent.Unknown(mark, why));
-            case CallOutcome.NotNow(var why) ->
-                isStopRequested() ? recordAndContinue(new RunEvent.NotDone(mark, why)) : retryLater(mark, why);
-            case CallOutcome.Refused(var why) -> {
-                journal.finishStep(mark);
-                var after = observer.observeAgain();
-                if (attempt.verify(after) instanceof Verdict.Holds) {
-                    yield recordAndContinue(new RunEvent.Acted(mark, List.of(why)));
+        var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
+        return switch (executor.execute(mark, actions, seen, deadline, transferListener(mark, seen))) {
+            case ActionExecutor.Sent(var result) -> {
+                result.view().ifPresent(observer::rememberHostView);
+                journal.flush(mark);
+                if (result.outcome() instanceof CallOutcome.Refused) {
+                    journal.finishStep(mark);
                 }
-                // A member that is away after a failed defragmentation may have crashed because of it.
-                yield (!attempt.blocksMember() && pauseIfHostAway(after))
-                        ? retryOrFail(mark, why)
-                        : recordAndContinue(new RunEvent.Failed(mark, why, false));
+                yield decider.afterAction(
+                        attempt, result.outcome(), extent.stream().toList());
+            }
+            case ActionExecutor.Blocked blocked -> {
+                journal.finishStep(mark);
+                yield decider.afterBlockedStart(attempt, blocked, observer.observeAgain());
             }
         };
     }
 
-    private boolean retryLater(Mark mark, String why) throws InterruptedException {
-        var earlier = recorder.progress(run).deferrals();
-        var pause = retryBackoff.nextPause(earlier);
-        if (pause.isEmpty()) {
-            return recordAndContinue(new RunEvent.Failed(mark, why + ", " + (earlier + 1) + " times", false));
-        }
-        recordAndContinue(new RunEvent.Deferred(mark, why, pause.get()));
-        clock.pause(pause.get());
-        return true;
+    private StepOutcome redoAfterReboot(Mark mark) throws InterruptedException {
+        journal.finishStep(mark);
+        var progress = run.progress();
+        return switch (rebootHandler.redoLostSteps(progress, run.absenceWait())) {
+            case RebootHandler.Continue _ -> new StepOutcome.Continue();
+            case RebootHandler.Stuck(var why) -> haltHandler.halt(progress, HaltCode.HOST_REBOOTED, why);
+        };
     }
 
-    /// Before anything was changed the plan is simply void; later a person has to decide.
-    private boolean failOrVoid(RunProgress progress, Mark mark, String why, boolean never) {
-        isFailurePermanent = never;
-        return (progress.hasChangedAnything() || mark.isUndo())
-                ? recordAndContinue(new RunEvent.Failed(mark, why, false))
-                : haltHandler.voidPlan("Nothing was changed: " + why + ". Ask again for a new plan.");
-    }
-
-    /// Prepares the first step after `resume` or `retry`.
-    void prepareResume(RunProgress progress) throws InterruptedException {
-        rebootHandler.restartStoppedEtcd(progress, this::isStopRequested);
-    }
-
-    Map<Address, StartVerdict> findLeftStopped(RunProgress progress, ClusterState seen) {
-        return startGuard.findLeftStopped(progress, seen);
-    }
-
-    String restoreDependents(RunProgress progress, BooleanSupplier mayAct) throws InterruptedException {
-        return new DependentUnitRestorer(progress, mayAct, recorder, observer, executor, clock).restore();
-    }
-
-    /// Asks a person what to do about the step that has failed.
-    boolean escalateFailure(RunProgress progress) throws InterruptedException {
-        return haltHandler.onStepFailed(progress, observer.observeAll(), isFailurePermanent, isAbortAdvised);
-    }
-
-    private boolean recordAndContinue(RunEvent event) {
-        preconditionTimer = Optional.empty();
-        recorder.append(run, event);
-        return true;
-    }
-
-    private boolean recordVerified(Mark mark, String words, ClusterState seen, boolean already)
-            throws InterruptedException {
+    private StepOutcome recordVerified(Mark mark, StepDecision.Verified verified) throws InterruptedException {
+        var seen = verified.seen();
         if (plan.step(mark.step()).effects().starts().isPresent()) {
-            retryBackoff.onMemberStarted();
+            notNowPauses.onMemberStarted();
         }
         journal.finishStep(mark);
         var hostsRead = seen.hosts().stream()
@@ -490,9 +237,10 @@ public final class StepRunner implements AutoCloseable {
         var sources = seen.endpoints().size() + " endpoints and " + Amounts.count(hostsRead, "host");
         var evidence = new Evidence(seen.at(), sources, observer.age());
         var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
-        absenceWait.onStepVerified(recorder.progress(run), seen);
+        run.absenceWait().onStepVerified(run.progress(), seen);
         rebootHandler.resetTries();
-        return recordAndContinue(new RunEvent.Verified(mark, words, evidence, seen.fingerprint(), quorum, already));
+        return record(new RunEvent.Verified(
+                mark, verified.proof(), evidence, seen.fingerprint(), quorum, verified.already()));
     }
 
     /// A renewal also asks the members from their own hosts, where the bot's certificate plays no part.
@@ -503,6 +251,25 @@ public final class StepRunner implements AutoCloseable {
         return quorum.holds() ? quorum : new Quorum(0, 0);
     }
 
+    private StepOutcome record(RunEvent event) {
+        decider.endPreconditionWait();
+        run.recorder().append(run.id(), event);
+        return new StepOutcome.Continue();
+    }
+
+    private StepAttempt moveTo(Mark mark) {
+        var attempt = new StepAttempt(plan, mark);
+        observer.moveToStep(attempt.step());
+        return attempt;
+    }
+
+    /// Takes the next observation of a wait that has lasted since `since`.
+    private ClusterState observeAfter(Duration pause, Action action, Duration since) throws InterruptedException {
+        observer.invalidateHost(action);
+        clock.pause(pause);
+        return observer.observeDuringWait(since);
+    }
+
     /// Returns an observation without drift, one that shows a reboot, or the last observation if the drift did not
     /// go away.
     private ClusterState awaitNoDrift(RunProgress progress, Mark mark) throws InterruptedException {
@@ -510,8 +277,8 @@ public final class StepRunner implements AutoCloseable {
         var seen = observer.observeBefore(mark);
         while ((!StateDrift.findBlocking(progress, seen.fingerprint()).isEmpty() || isRestartHostAway(mark, seen))
                 && !RebootHandler.hasReboot(progress, seen)
-                && !isStopRequested()
-                && (absenceWait.shouldWait(progress, seen) || wait.hasTimeLeft())) {
+                && !run.isStopRequested()
+                && (run.absenceWait().shouldWait(progress, seen) || wait.hasTimeLeft())) {
             wait.pause();
             seen = observer.observeWithLostHosts();
         }
@@ -527,6 +294,34 @@ public final class StepRunner implements AutoCloseable {
                         .host()
                         .filter(host -> seen.facts(host).isEmpty())
                         .isPresent();
+    }
+
+    /// Reports the snapshot's progress, and cancels the transfer once somebody says stop.
+    private SnapshotReader.TransferListener transferListener(Mark mark, ClusterState seen) {
+        var report = new TransferProgress(clock);
+        var total = TransferProgress.databaseBytes(seen);
+        return bytes -> {
+            report.reportIfDue(bytes, total).ifPresent(how -> run.reportProgress(mark, how));
+            return !run.isStopRequested();
+        };
+    }
+
+    /// Prepares the first step after `resume` or `retry`.
+    void prepareResume(RunProgress progress) throws InterruptedException {
+        rebootHandler.restartStoppedEtcd(progress, run::isStopRequested);
+    }
+
+    /// Asks a person what to do about the step that has failed.
+    StepOutcome escalateFailure(RunProgress progress, StepFailure failure) throws InterruptedException {
+        return haltHandler.onStepFailed(progress, observer.observeAll(), failure);
+    }
+
+    Map<Address, StartVerdict> findLeftStopped(RunProgress progress, ClusterState seen) {
+        return startGuard.findLeftStopped(progress, seen);
+    }
+
+    String restoreDependents(RunProgress progress, BooleanSupplier mayAct) throws InterruptedException {
+        return new DependentUnitRestorer(progress, mayAct, run.recorder(), observer, executor, clock).restore();
     }
 
     @Override

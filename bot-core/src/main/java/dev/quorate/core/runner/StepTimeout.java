@@ -77,8 +77,8 @@ final class StepTimeout {
         return Math.max(0, peakBytes - EMPTY_WAL_BYTES);
     }
 
-    void pause() throws InterruptedException {
-        timer.pause();
+    Duration nextPause() {
+        return timer.nextPause();
     }
 
     /// Describes the unsuccessful wait, as a suffix for the text that says what is missing.

@@ -32,7 +32,7 @@ public interface SnapshotProvider {
             return switch (planned) {
                 case Plan plan -> plan.remarking(remarks);
                 // Without a login, a refusal carries the steps that somebody then types.
-                case Refusal(var what, var why, var remedy) ->
+                case Refusal(_, var what, var why, var remedy) ->
                     new Refusal(what, remarks.stream().reduce(why, (text, one) -> text + " " + one), remedy);
             };
         }

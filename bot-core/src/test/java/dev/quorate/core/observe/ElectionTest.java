@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -101,11 +101,11 @@ final class ElectionTest {
                                 reading)
                         : view);
         return new Observer(clock)
-                .observe(new ClusterPorts(cluster.inventory(List.of("console:ops")), etcd, cluster), purpose);
+                .observe(new ReadOnlyCluster(cluster.inventory(List.of("console:ops")), etcd, cluster), purpose);
     }
 
     private ClusterHealth look(EtcdPort etcd) throws InterruptedException {
-        var clusterPorts = new ClusterPorts(cluster.inventory(List.of("console:ops")), etcd, cluster);
+        var clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of("console:ops")), etcd, cluster);
         return new Observer(clock).observe(clusterPorts, Purpose.DECISION).health();
     }
 

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -56,8 +56,8 @@ final class HashReaderTest {
         var early = new AlteredEtcd(cluster, view -> behind(view, 4, 1), _ -> new DataHash.Behind());
         var later = new AlteredEtcd(
                 cluster, view -> behind(view, missing, 0), revision -> new DataHash.Hashed(revision, 0, 7));
-        var seen = new Observer(clock).observe(new ClusterPorts(inventory, early, cluster), Purpose.DECISION);
-        var hashed = new HashReader(new ClusterPorts(inventory, later, cluster), clock).addHashes(seen);
+        var seen = new Observer(clock).observe(new ReadOnlyCluster(inventory, early, cluster), Purpose.DECISION);
+        var hashed = new HashReader(new ReadOnlyCluster(inventory, later, cluster), clock).addHashes(seen);
         return DataComparison.of(hashed, (ClusterHealth.Clear) hashed.health());
     }
 
@@ -90,8 +90,8 @@ final class HashReaderTest {
 
     private DataComparison compared(EtcdPort afterTheLook) throws InterruptedException {
         var inventory = cluster.inventory(List.of("console:ops"));
-        var seen = new Observer(clock).observe(new ClusterPorts(inventory, cluster, cluster), Purpose.DECISION);
-        var hashed = new HashReader(new ClusterPorts(inventory, afterTheLook, cluster), clock).addHashes(seen);
+        var seen = new Observer(clock).observe(new ReadOnlyCluster(inventory, cluster, cluster), Purpose.DECISION);
+        var hashed = new HashReader(new ReadOnlyCluster(inventory, afterTheLook, cluster), clock).addHashes(seen);
         return DataComparison.of(hashed, (ClusterHealth.Clear) hashed.health());
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.WalResult;
@@ -29,7 +29,7 @@ final class StoppedWalReaderTest {
         cluster.breakEtcd(1);
         List.of(1, 2, 3).forEach(cluster::kill);
         cluster.revive(1);
-        var clusterPorts = new ClusterPorts(cluster.inventory(List.of()), cluster, cluster);
+        var clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of()), cluster, cluster);
         var seen = new Observer(clock).observe(clusterPorts, Purpose.DECISION);
         var host = new Address("10.0.1.1");
         assertThat(seen.unit(host)).get().matches(HostView.UnitFacts::crashLoops);

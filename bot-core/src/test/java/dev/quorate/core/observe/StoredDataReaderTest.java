@@ -12,7 +12,7 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.history.KeySpace;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
@@ -45,7 +45,7 @@ final class StoredDataReaderTest {
         cluster.write();
         cluster.kill(3);
         cluster.write();
-        var clusterPorts = new ClusterPorts(
+        var clusterPorts = new ReadOnlyCluster(
                 cluster.inventory(List.of()),
                 new HasEveryKey(cluster),
                 new Hosts(cluster, new ArrayDeque<>(List.of(first, second))));

@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
@@ -38,7 +38,7 @@ final class TimeoutPolicyTest {
     private final AtomicInteger visits = new AtomicInteger();
     private volatile Duration forHost = Duration.ZERO;
     private volatile UnaryOperator<EndpointView> change = view -> view;
-    private final ClusterPorts clusterPorts = new ClusterPorts(
+    private final ReadOnlyCluster clusterPorts = new ReadOnlyCluster(
             cluster.inventory(List.of("console:ops")), new AlteredEtcd(cluster, this::told), new Hosts());
 
     @Test
@@ -99,7 +99,7 @@ final class TimeoutPolicyTest {
 
     @Test
     void a_bot_that_needs_three_seconds_for_every_answer_still_sees_the_quorum() throws Exception {
-        var overloaded = new ClusterPorts(clusterPorts.inventory(), new SlowEtcd(cluster), cluster);
+        var overloaded = new ReadOnlyCluster(clusterPorts.inventory(), new SlowEtcd(cluster), cluster);
 
         assertThat(new Observer(clock).observe(overloaded, Purpose.DECISION).health())
                 .isInstanceOf(ClusterHealth.Clear.class);

@@ -14,7 +14,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.cluster.Vitals.Part;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -35,7 +35,7 @@ final class VitalsReaderTest {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final Scene scene = Scene.of(3);
     private final VitalsReader exams =
-            new VitalsReader(new ClusterPorts(cluster.inventory(List.of()), new Noting(), cluster), clock);
+            new VitalsReader(new ReadOnlyCluster(cluster.inventory(List.of()), new Noting(), cluster), clock);
 
     @Test
     void the_first_answer_does_not_wait_again_for_a_dead_host() throws InterruptedException {

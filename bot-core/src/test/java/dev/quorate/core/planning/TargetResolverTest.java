@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -68,6 +68,6 @@ final class TargetResolverTest {
     private TargetResolver names() {
         var cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
         return new TargetResolver(
-                new ClusterPorts(cluster.inventory(List.of()), cluster, cluster).names(), scene.state());
+                new ReadOnlyCluster(cluster.inventory(List.of()), cluster, cluster).names(), scene.state());
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.approval.Permits;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
@@ -9,8 +10,8 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.observe.ElectionTimeout;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plans;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -18,7 +19,6 @@ import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Mark;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,16 +72,13 @@ final class ElectionTimeoutTest {
     private static Duration deadline(Scene scene) throws InterruptedException {
         var cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
         var etcd = new Waiting();
-        var executor = new ActionExecutor(
-                new ClusterPorts(cluster.inventory(List.of("console:ops")), etcd, cluster),
-                (_, _, _) -> Optional.empty());
-        executor.execute(
-                Mark.forward(1),
-                List.of(new Action.RemoveMember(Scene.id(3))),
-                scene.state(),
-                List.of(),
-                Duration.ofMinutes(1),
-                SnapshotReader.TransferListener.ALWAYS_CONTINUE);
+        new ClusterPorts(cluster.inventory(List.of("console:ops")), etcd, cluster)
+                .execute(
+                        Permits.of(Plans.replace()),
+                        new Action.RemoveMember(Scene.id(2)),
+                        scene.state(),
+                        Duration.ofMinutes(1),
+                        SnapshotReader.TransferListener.ALWAYS_CONTINUE);
         return etcd.deadlines.getFirst();
     }
 

@@ -11,13 +11,14 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
@@ -120,7 +121,7 @@ final class LostHostObservationTest {
     }
 
     private RunObserver afterFirstLook(Risk risk) throws InterruptedException {
-        var clusterPorts = new ClusterPorts(cluster.inventory(List.of()), ports, ports);
+        var clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of()), ports, ports);
         cluster.powerOff(3);
         var plan = Plans.of(
                 Plans.ask("alice", Optional.empty()),
@@ -130,7 +131,8 @@ final class LostHostObservationTest {
                         step(risk, new Action.StartAlone(Plans.HOST, Plans.UNIT, Plans.PEER)),
                         step(risk, new Action.Look()).sealing("clients have written")));
         cluster.kill(2);
-        var runObserver = new RunObserver(plan, clusterPorts, new PretendedRealTime(time));
+        var runObserver = new RunObserver(
+                plan, clusterPorts, (_, _) -> new CallOutcome.Done(List.of()), new PretendedRealTime(time));
         runObserver.observeBefore(STOP);
         ports.waitedFor.set(0);
         return runObserver;

@@ -6,12 +6,13 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
@@ -169,8 +170,8 @@ final class RunObserverTest {
     }
 
     private RunObserver looks(Plan plan, Clock watch) {
-        var clusterPorts = new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, visitors);
-        return new RunObserver(plan, clusterPorts, watch);
+        var clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of("console:ops")), cluster, visitors);
+        return new RunObserver(plan, clusterPorts, (_, _) -> new CallOutcome.Done(List.of()), watch);
     }
 
     private String visitsBefore(RunObserver runObserver, Mark mark) throws InterruptedException {

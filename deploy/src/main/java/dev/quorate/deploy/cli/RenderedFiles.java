@@ -42,7 +42,9 @@ public record RenderedFiles(NewHost host, RenderedHostFiles rendering, Optional<
     }
 
     public static ObjectNode toJson(Instant at, Refusal refusal) {
-        return newJsonObject(at, "refusal").put("text", refusal.text());
+        return newJsonObject(at, "refusal")
+                .put("text", refusal.text())
+                .put("code", refusal.code().id());
     }
 
     private static ObjectNode newJsonObject(Instant at, String kind) {

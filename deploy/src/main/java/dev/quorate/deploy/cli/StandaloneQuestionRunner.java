@@ -10,7 +10,8 @@ import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
@@ -49,7 +50,7 @@ record StandaloneQuestionRunner(
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
     /// `changeKey` leaves out values that change in normal operation.
-    private record ClusterAnswer(ClusterPorts cluster, ClusterState seen, Report report) {
+    private record ClusterAnswer(ClusterReader cluster, ClusterState seen, Report report) {
         String changeKey() {
             var causes = report.findings().stream()
                     .map(finding -> finding.code().id() + finding.subject().word());
@@ -141,7 +142,7 @@ record StandaloneQuestionRunner(
         }
     }
 
-    private List<ClusterAnswer> observeAndAnswer(Observer observer, List<ClusterPorts> clusters)
+    private List<ClusterAnswer> observeAndAnswer(Observer observer, List<ReadOnlyCluster> clusters)
             throws InterruptedException {
         try (var _ = streams.showProgress("checking")) {
             return BatchRunner.mapThrottled(clusters, cluster -> {
@@ -173,7 +174,7 @@ record StandaloneQuestionRunner(
         return later;
     }
 
-    private Planner plannerFor(ClusterPorts cluster) {
+    private Planner plannerFor(ClusterReader cluster) {
         var planner = new PlanFactory(Runbooks.all()).plannerForAnswer(cluster, clock, question);
         return call.watch() ? planner.withoutClusterReads() : planner;
     }

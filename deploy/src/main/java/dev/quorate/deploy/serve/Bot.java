@@ -10,11 +10,11 @@ import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.ConnectionBlocked;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.CheckpointRecipients;
+import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.core.watch.PagingTargets;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
@@ -108,7 +108,12 @@ final class Bot {
         engine = closeOnStop(new Engine(parts, configuration.watch(), openPaging()));
         site = configuration.page().map(this::createSite);
         site.map(WebSite::signInLinks).ifPresent(engine::connect);
-        snapshots = new SnapshotThread(configuration, clusters, engine, this::mayChangeClusters, clock);
+        snapshots = new SnapshotThread(
+                configuration,
+                clusters.stream().map(ClusterPorts::reader).toList(),
+                engine,
+                this::mayChangeClusters,
+                clock);
         consoles = configuration.chats().console().stream()
                 .map(console ->
                         closeOnStop(new ConsoleWiring(configuration, clock).createChat(console, engine::complete)))
@@ -303,7 +308,7 @@ final class Bot {
     private ClusterPorts connectCluster(ClusterSettings cluster) {
         var ports = clusterConnector.connect(cluster);
         ports.open().forEach(openResources::push);
-        return ClusterPorts.of(
+        return new ClusterPorts(
                 cluster.inventory(),
                 new LeaderOnlyEtcd(ports.etcd(), this::mayChangeClusters),
                 new LeaderOnlyHosts(ports.hosts(), this::mayChangeClusters),

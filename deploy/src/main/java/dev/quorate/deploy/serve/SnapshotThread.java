@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotScheduler;
@@ -35,7 +35,7 @@ final class SnapshotThread implements AutoCloseable {
 
     SnapshotThread(
             Configuration configuration,
-            List<ClusterPorts> clusters,
+            List<ReadOnlyCluster> clusters,
             Engine engine,
             BooleanSupplier leads,
             Clock clock) {

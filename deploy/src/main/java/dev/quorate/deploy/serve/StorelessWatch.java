@@ -10,12 +10,12 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.core.watch.QuietPeriods;
 import dev.quorate.core.watch.polling.WatchStore;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
@@ -126,7 +126,7 @@ final class StorelessWatch implements AutoCloseable {
     private ClusterPorts connectReadOnly(ClusterSettings cluster) {
         var ports = clusterConnector.connect(cluster);
         ports.open().forEach(openResources::push);
-        return ClusterPorts.of(
+        return new ClusterPorts(
                 cluster.inventory(),
                 new LeaderOnlyEtcd(ports.etcd(), () -> false),
                 new LeaderOnlyHosts(ports.hosts(), () -> false),

@@ -3,7 +3,6 @@ package dev.quorate.deploy.forgery;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
@@ -21,6 +20,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -76,8 +76,8 @@ public final class ForgeryStage implements AutoCloseable {
         return cluster;
     }
 
-    private static ClusterPorts watched(HeldCluster held, List<String> rooms) {
-        return new ClusterPorts(held.cluster().inventory(rooms), held, held);
+    private static TestCluster watched(HeldCluster held, List<String> rooms) {
+        return new TestCluster(held.cluster().inventory(rooms), held, held);
     }
 
     public Engine engine() {

@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -17,6 +16,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import dev.quorate.store.SqliteAuditRecord;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,8 +79,8 @@ final class BotWithBothChats implements AutoCloseable {
         start();
     }
 
-    private static ClusterPorts watched(BusyCluster cluster) {
-        return new ClusterPorts(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
+    private static TestCluster watched(BusyCluster cluster) {
+        return new TestCluster(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
     }
 
     private void fill(List<Incident> incidents) {

@@ -2,13 +2,13 @@ package dev.quorate.deploy.kept;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -57,8 +57,8 @@ public final class KeptCluster {
         return cluster;
     }
 
-    public ClusterPorts watched(List<String> rooms) {
-        return new ClusterPorts(cluster.inventory(rooms), ports(), ports());
+    public TestCluster watched(List<String> rooms) {
+        return new TestCluster(cluster.inventory(rooms), ports(), ports());
     }
 
     public Ports ports() {

@@ -13,7 +13,6 @@ import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.IncomingMessage;
@@ -47,6 +46,7 @@ import dev.quorate.http.page.PageSessions;
 import dev.quorate.http.page.ProxyLogin;
 import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -178,15 +178,18 @@ final class PageStage implements WatchStatus, AutoCloseable {
         return held(name).cluster();
     }
 
-    private ClusterPorts watched(String name) {
-        return new ClusterPorts(Objects.requireNonNull(inventories.get(name)), held(name), held(name));
+    private TestCluster watched(String name) {
+        return new TestCluster(Objects.requireNonNull(inventories.get(name)), held(name), held(name));
     }
 
     /// Puts the cluster on the board as it is now.
     ClusterStatus look(String name) {
         try {
             var seen = new Observer(clock)
-                    .observe(watched(name), new Purpose.ForAnswer(List.of(), same -> same), Set.of(Detail.CAUSES));
+                    .observe(
+                            watched(name).reader(),
+                            new Purpose.ForAnswer(List.of(), same -> same),
+                            Set.of(Detail.CAUSES));
             var findings = Findings.detect(seen);
             return show(new ClusterStatus(
                     watched(name).inventory(),

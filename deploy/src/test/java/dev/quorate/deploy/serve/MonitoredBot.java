@@ -1,7 +1,6 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -16,6 +15,7 @@ import dev.quorate.http.Routes;
 import dev.quorate.http.monitoring.LeaderResources;
 import dev.quorate.http.monitoring.LoopHeartbeat;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -57,7 +57,7 @@ final class MonitoredBot implements AutoCloseable {
         files.put("metrics-token", METRICS_TOKEN + "\n", "rw-------");
         var read = ConfigurationFile.read(files.write(
                 ConfigurationFolder.CONSOLE_ONLY + "defaults: {watch: true}\nhttp: {listen: " + port + keys + "}\n"));
-        bot.entries = own -> List.of(new ClusterPorts(own.inventory(), cluster, cluster));
+        bot.entries = own -> List.of(new TestCluster(own.inventory(), cluster, cluster));
         bot.configuration.policy(read.policy()).people(read.people()).watch(read.watch());
         bot.start();
         engine = bot.engine();

@@ -4,7 +4,6 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
@@ -23,6 +22,7 @@ import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.runbooks.stage.AwayChat;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
@@ -119,7 +119,7 @@ final class ReleasedStore {
 
     static Engine served(String release, Path folder, Store store, WatchSettings watch, Clock clock)
             throws IOException {
-        var watched = new ArrayList<ClusterPorts>();
+        var watched = new ArrayList<TestCluster>();
         for (var name : CLUSTERS) {
             watched.add(watched(release, folder, name, clock));
         }
@@ -148,7 +148,7 @@ final class ReleasedStore {
         }
     }
 
-    private static ClusterPorts watched(String release, Path folder, String name, Clock clock) throws IOException {
+    private static TestCluster watched(String release, Path folder, String name, Clock clock) throws IOException {
         var world = Files.write(folder.resolve(name + ".txt"), bytes(release, name + ".txt"));
         var cluster = KeptCluster.ofThree(world, name, clock);
         var slack = "slack:C0" + name.toUpperCase(Locale.ROOT).replace("-", "");

@@ -16,7 +16,6 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.Store;
@@ -28,6 +27,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -172,7 +172,7 @@ final class ReleasedThreadsTest {
                 .build();
     }
 
-    private ClusterPorts watched(String name) throws IOException {
+    private TestCluster watched(String name) throws IOException {
         var cluster = KeptCluster.ofThree(unpacked(name + ".txt", name), name, clock);
         return cluster.watched(List.of("slack:" + IN_SLACK, "discord:" + IN_DISCORD));
     }

@@ -13,6 +13,7 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.DataLossGuards;
@@ -164,7 +165,8 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
         var remarks = new Remarks.Builder();
         for (var member : dead) {
             if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
-                remarks.add(member.where() + " is down: " + why + ".");
+                remarks.add(Remark.aboutHost(
+                        member.where(), Remark.Kind.MEMBER_DOWN, member.where() + " is down: " + why + "."));
             }
             DataLossGuards.warnOfUnconfirmedWrites(now, member, "The old data is not deleted.")
                     .ifPresent(remarks::add);

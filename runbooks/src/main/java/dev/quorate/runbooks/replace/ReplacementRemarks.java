@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
@@ -23,7 +24,8 @@ final class ReplacementRemarks {
             remarks.addAll(describeDivergentData(now, failed));
         }
         if (!now.health().healthy(failed)) {
-            remarks.add(describeCause(now.health(), failed, place.unit()));
+            remarks.add(Remark.aboutHost(
+                    failed.where(), Remark.Kind.MEMBER_DOWN, describeCause(now.health(), failed, place.unit())));
         }
         if (!ReplacementGuards.hasDivergentData(now, failed)) {
             place.dataFacts()

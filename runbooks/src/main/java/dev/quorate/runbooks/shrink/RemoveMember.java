@@ -19,6 +19,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.DataLossGuards;
@@ -217,7 +218,8 @@ public final class RemoveMember extends BuiltInRunbook {
     private static Remarks remarks(PlanContext now, Member member, List<Step> steps, boolean onHost) {
         var remarks = new Remarks.Builder();
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
-            remarks.add(member.where() + " is down: " + why + ".");
+            remarks.add(Remark.aboutHost(
+                    member.where(), Remark.Kind.MEMBER_DOWN, member.where() + " is down: " + why + "."));
         }
         DataLossGuards.warnOfUnconfirmedWrites(
                         now, member, "This plan moves the old data aside, and does not delete it.")

@@ -18,6 +18,7 @@ import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,23 @@ import java.util.stream.Collectors;
 /// The refusals that all runbooks share. `what` is the sentence that says what was not done.
 public record RefusalFactory(String what) {
     private static final int MAX_CAUSES = 4;
+
+    public Refusal refuse(RefusalCode code, String why, Remedy remedy) {
+        return new Refusal(code, what, why, remedy);
+    }
+
+    /// For a remedy that holds no command which asks for a plan.
+    public Refusal refuse(RefusalCode code, String why, String instead) {
+        return refuse(code, why, Remedy.byHand(instead));
+    }
+
+    public Optional<Refusal> refuseIf(boolean holds, RefusalCode code, String why, Remedy remedy) {
+        return holds ? Optional.of(refuse(code, why, remedy)) : Optional.empty();
+    }
+
+    public Optional<Refusal> refuseIf(boolean holds, RefusalCode code, String why, String instead) {
+        return refuseIf(holds, code, why, Remedy.byHand(instead));
+    }
 
     public Refusal refuse(String why, Remedy remedy) {
         return new Refusal(what, why, remedy);

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -75,11 +75,11 @@ class LeastLossTest {
         }
     }
 
-    private static ClusterPorts withEndpoint(ClusterPorts ports, Url endpoint) {
+    private static TestCluster withEndpoint(TestCluster ports, Url endpoint) {
         var old = ports.inventory();
         var endpoints =
                 Stream.concat(old.endpoints().stream(), Stream.of(endpoint)).toList();
-        return new ClusterPorts(
+        return new TestCluster(
                 new Inventory(old.name(), endpoints, List.of(), old.rooms()), ports.etcd(), ports.hosts());
     }
 

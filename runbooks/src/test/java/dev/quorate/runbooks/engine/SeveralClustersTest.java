@@ -2,7 +2,6 @@ package dev.quorate.runbooks.engine;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -11,6 +10,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -29,8 +29,8 @@ final class SeveralClustersTest {
     private final ScriptedChat chat = bot.chat;
     private int heard;
 
-    private static ClusterPorts watched(SimulatedCluster cluster) {
-        return new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, cluster);
+    private static TestCluster watched(SimulatedCluster cluster) {
+        return new TestCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
     }
 
     @BeforeEach

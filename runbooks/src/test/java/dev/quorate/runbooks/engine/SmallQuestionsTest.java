@@ -102,7 +102,7 @@ final class SmallQuestionsTest {
                     .mapToObj(number -> new LogLine(bot.clock.now(), "error " + number + " x".repeat(number)))
                     .toList();
             var seen = new Observer(bot.clock)
-                    .observe(bot.watched(), Purpose.DECISION)
+                    .observe(bot.watched().reader(), Purpose.DECISION)
                     .with(new Examination(Map.of(new Address("10.0.1.2"), new HostExam(lines)), Map.of(), List.of()));
             var logs = Questions.all().stream()
                     .filter(question -> question.phrase().head().equals("logs"))

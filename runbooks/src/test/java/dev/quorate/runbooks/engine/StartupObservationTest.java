@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
@@ -13,6 +12,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +38,7 @@ final class StartupObservationTest {
         var together = new CyclicBarrier(4);
         var clusters = List.of("a", "b", "c", "d").stream()
                 .map(name -> new SimulatedCluster(new ClusterName(name), 1, clock))
-                .map(cluster -> new ClusterPorts(
+                .map(cluster -> new TestCluster(
                         cluster.inventory(List.of("console:ops")),
                         new Slow(cluster, view -> after(together, view)),
                         cluster))
@@ -62,7 +62,7 @@ final class StartupObservationTest {
                             view -> view instanceof EndpointView.Answered one && asked.add(one.endpoint())
                                     ? late(one)
                                     : view);
-                    return new ClusterPorts(cluster.inventory(List.of("console:ops")), cold, cluster);
+                    return new TestCluster(cluster.inventory(List.of("console:ops")), cold, cluster);
                 })
                 .toList();
         try (var engine = TestBot.builder(clock, new MemoryAuditRecord().toStore())

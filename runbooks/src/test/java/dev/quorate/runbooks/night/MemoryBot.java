@@ -136,7 +136,8 @@ final class MemoryBot implements ChatPort.Live {
             }
             case Notice.StepChanged(_, var plan, var mark, var state, var text) ->
                 room.accept(new Line("step", THREAD, brief(plan), mark.step(), state.label(), text, 0, 0, List.of()));
-            case Notice.RunChanged(_, var plan, var state, var text) -> post("run", plan, state.label(), text);
+            case Notice.RunChanged(_, var plan, var state, var text, _) ->
+                post("run", plan, state.label(), text);
             case Notice.VoteCast vote ->
                 post("vote", vote.plan(), vote.counted() ? "counted" : "not-counted", vote.text());
             case Notice.Refused refused -> post("refusal", "", "", refused.text());

@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.ForwardingHosts;
@@ -16,6 +15,7 @@ import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class RenewalRunTest {
                     was.id(),
                     was.manager(),
                     Optional.of("renew"));
-            return List.of(new ClusterPorts(inventory, entry.etcd(), new Hosts()));
+            return List.of(new TestCluster(inventory, entry.etcd(), new Hosts()));
         };
         bot.dieAndReturn();
     }

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox.Outgoing;
@@ -17,6 +16,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.runbooks.stage.Story;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -127,13 +127,13 @@ final class World {
                 .orElse(0);
     }
 
-    private ClusterPorts watchedBy(SimulatedProcess bot) {
+    private TestCluster watchedBy(SimulatedProcess bot) {
         var inventory = cluster.inventory(List.of("slack:C1", "discord:1"));
         var network = new FaultyNetwork(this, bot);
         var early = new EarlyNetwork(network);
         return draw.triesHosts()
-                ? new ClusterPorts(inventory, network, network)
-                : new ClusterPorts(inventory, early, early);
+                ? new TestCluster(inventory, network, network)
+                : new TestCluster(inventory, early, early);
     }
 
     private SimulatedProcess begun() {

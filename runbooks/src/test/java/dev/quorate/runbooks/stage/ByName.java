@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
@@ -16,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -38,13 +38,13 @@ public final class ByName {
     }
 
     /// The entry as a bot that has just started sees it.
-    public ClusterPorts before(ClusterPorts real) {
+    public TestCluster before(TestCluster real) {
         var dialed = new ConcurrentHashMap<Address, Address>();
-        return ClusterPorts.of(
+        return new TestCluster(
                 inventory,
                 port(EtcdPort.class, real.etcd(), Map.of(), dialed),
                 port(HostPort.class, real.hosts(), dialed, dialed),
-                this::resolve);
+                Optional.of(this::resolve));
     }
 
     private Map<Address, Set<Address>> resolve(Collection<Address> names, Duration deadline) {

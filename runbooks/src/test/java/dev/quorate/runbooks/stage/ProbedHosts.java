@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
@@ -26,7 +25,7 @@ public final class ProbedHosts implements ForwardingHosts {
     /// Restarts the bot with such hosts.
     public static ProbedHosts of(TestBot bot) {
         var probed = new ProbedHosts(bot.interceptor);
-        bot.entries = entry -> List.of(new ClusterPorts(entry.inventory(), entry.etcd(), probed));
+        bot.entries = entry -> List.of(new TestCluster(entry.inventory(), entry.etcd(), probed));
         bot.dieAndReturn();
         return probed;
     }

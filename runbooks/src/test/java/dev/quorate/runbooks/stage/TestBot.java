@@ -12,7 +12,6 @@ import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.ChatPort;
@@ -77,7 +76,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
     public final Builder configuration;
 
     /// Makes the entries of the configuration from the cluster.
-    public Function<ClusterPorts, List<ClusterPorts>> entries = List::of;
+    public Function<TestCluster, List<TestCluster>> entries = List::of;
 
     public List<String> rooms = List.of(CONSOLE_ROOM);
     public Optional<Distribution> manager = Optional.empty();
@@ -137,7 +136,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
     public static final class Builder {
         private final Clock clock;
         private Store store;
-        private List<ClusterPorts> clusters = List.of();
+        private List<TestCluster> clusters = List.of();
         private List<Runbook> runbooks = Runbooks.all();
         private ApprovalPolicy policy = ApprovalPolicy.defaults();
         private People people = new MemoryPeople(Map.of(
@@ -161,7 +160,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
             return this;
         }
 
-        public Builder clusters(List<ClusterPorts> clusters) {
+        public Builder clusters(List<TestCluster> clusters) {
             this.clusters = clusters;
             return this;
         }
@@ -198,7 +197,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
 
         /// Sets the only cluster. `ports` are its etcd and its hosts.
         public <P extends EtcdPort & HostPort> Builder cluster(Inventory inventory, P ports) {
-            return clusters(List.of(new ClusterPorts(inventory, ports, ports)));
+            return clusters(List.of(new TestCluster(inventory, ports, ports)));
         }
 
         /// Sets one rule for every risk.
@@ -216,10 +215,21 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
             return this;
         }
 
-        /// Returns an engine that has no chats yet, and has not recovered.
+        /// Returns an engine that has no chats yet, and has not recovered. [PermitAudit] checks each of its actions.
         public Engine build() {
+            var audit = new PermitAudit();
+            var audited = new Store(
+                    audit.wrap(store.auditRecord()),
+                    store.outbox(),
+                    store.inbox(),
+                    store.disk(),
+                    store.spool(),
+                    store.revisions(),
+                    store.incidents());
+            var ports =
+                    clusters.stream().map(cluster -> cluster.auditedBy(audit)).toList();
             return new Engine(
-                    new EngineParts(clusters, runbooks, policy, people, store, recipients, clock, rateLimit),
+                    new EngineParts(ports, runbooks, policy, people, audited, recipients, clock, rateLimit),
                     watch,
                     paging);
         }
@@ -239,8 +249,8 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
         return new MemoryPeople(people);
     }
 
-    public ClusterPorts watched() {
-        return new ClusterPorts(inventory(), interceptor, interceptor);
+    public TestCluster watched() {
+        return new TestCluster(inventory(), interceptor, interceptor);
     }
 
     /// Starts a new engine on the same audit record.
@@ -463,6 +473,7 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
     @Override
     public void close() {
         engine().close();
+        PermitAudit.assertNoViolation();
     }
 
     private Inventory inventory() {

@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
@@ -21,6 +20,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,7 +88,7 @@ final class RunningWatchTest {
     }
 
     private Engine watchEvery(Duration every) {
-        var clusterPorts = new ClusterPorts(cluster.inventory(List.of("console:ops")), new Ports(), new Ports());
+        var clusterPorts = new TestCluster(cluster.inventory(List.of("console:ops")), new Ports(), new Ports());
         var engine = TestBot.builder(clock, new MemoryAuditRecord().toStore())
                 .clusters(List.of(clusterPorts))
                 .onCall()

@@ -11,7 +11,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.IncidentRecord;
@@ -177,7 +177,7 @@ final class SnapshotWatchTest {
         var people =
                 new MemoryPeople(Map.of(new People.Account("unix", "alice"), new Person("alice", Set.of("oncall"))));
         return new Watch(
-                List.of(new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, hosts)),
+                List.of(new ReadOnlyCluster(cluster.inventory(List.of("console:ops")), cluster, hosts)),
                 new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL),
                 new WatchEnvironment(
                         seen -> seen,

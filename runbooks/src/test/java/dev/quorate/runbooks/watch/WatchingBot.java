@@ -6,7 +6,6 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
@@ -26,6 +25,7 @@ import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.PortInterceptor;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,8 +85,8 @@ final class WatchingBot implements AutoCloseable {
                 new People.Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
                 new People.Account("unix", "dave"), new Person("dave", Set.of())));
         bot.entries = own -> sites.stream()
-                .map(site -> new ClusterPorts(
-                        site.cluster().inventory(own.inventory().rooms()), site.etcd(), site.hosts()))
+                .map(site ->
+                        new TestCluster(site.cluster().inventory(own.inventory().rooms()), site.etcd(), site.hosts()))
                 .toList();
         bot.configuration
                 .store(new Store(

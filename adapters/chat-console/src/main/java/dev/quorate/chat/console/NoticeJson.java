@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -34,8 +36,9 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
             case Notice.HostSpill spill -> journalJson(spill.toHostLines());
             case Notice.Refused refused -> List.of(refusalJson(refused));
             case Notice.VoteCast vote -> List.of(voteJson(vote));
-            case Notice.RunChanged(var run, var plan, var state, var text) ->
+            case Notice.RunChanged(var run, var plan, var state, var text, var halt) ->
                 List.of(commonFields("run", plan, run.value(), 0, state.label(), text)
+                        .with("code", halt.map(HaltCode::id).orElse(""))
                         .node());
             case Notice.StepChanged step -> List.of(stepJson(step));
             case Notice.HealthSeen health -> List.of(healthJson(health));
@@ -69,6 +72,7 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
     private ObjectNode refusalJson(Notice.Refused refused) {
         var refusal = refused.refusal();
         var fields = textFields("refusal", refusal.text())
+                .with("code", idOf(refusal.code()))
                 .with("what", refusal.what())
                 .with("why", refusal.why())
                 .with("instead", refusal.instead());
@@ -102,7 +106,13 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
         return runFields("vote", vote.plan(), vote.run(), 0, vote.counted() ? "counted" : "not-counted", vote.text())
                 .with("person", vote.person())
                 .with("counted", vote.counted())
+                .with("code", idOf(vote.code()))
                 .node();
+    }
+
+    /// An empty text is written as null.
+    private static String idOf(RefusalCode code) {
+        return code == RefusalCode.UNSPECIFIED ? "" : code.id();
     }
 
     private ObjectNode stepJson(Notice.StepChanged step) {

@@ -9,38 +9,44 @@ import java.util.stream.Stream;
 
 /// All scripts that we run on a host, each in a resource file of its own. Their text is constant; anything that varies
 /// between calls is passed as arguments or on stdin.
+///
+/// The folder `read` has everything that can run before an approval. The folder `change` has the actions, which only
+/// `HostActionRunner` starts.
 public enum HostScript {
-    LOOK("look", "containers", "dependents"),
-    EXAMINE("examine"),
-    FENCE("fence", "containers"),
-    START("start", "unmask"),
-    START_DEPENDENTS("start-dependents"),
-    RELOAD("reload", "unmask"),
-    WRITE_DROP_IN("write-drop-in"),
-    REMOVE_DROP_IN("remove-drop-in", "containers"),
-    MOVE_MANIFEST("move-manifest"),
-    MOUNT("mount"),
-    CHANGE_OWNER("change-owner"),
-    CHANGE_CERTIFICATES("change-certificates"),
-    READ_CERTIFICATES("read-certificates"),
-    RENAME_DATA("rename-data", "holders"),
-    COPY_DATA("copy-data", "on-data", "holders"),
-    COMMIT_LOG("commit-log", "on-data"),
-    BACK_UP_DATA("back-up-data", "on-data"),
-    WRITE_SETTINGS("write-settings"),
-    ENABLE("enable", "containers"),
-    RECEIVE_SNAPSHOT("receive-snapshot", "on-data"),
-    RESTORE_DATA("restore-data", "on-data", "restore-tool"),
-    TRY("try", List.of("on-data", "restore-tool", "holders")),
-    LOG_END("log-end"),
-    DATABASE_END("database-end"),
-    READ_AHEAD("read-ahead"),
-    JOURNAL_REST("journal-rest"),
-    FOLLOW("follow", "containers"),
+    LOOK("read/look", "read/containers", "read/dependents"),
+    EXAMINE("read/examine"),
+    READ_CERTIFICATES("read/read-certificates"),
+    TRY("read/try", List.of("read/on-data", "read/restore-tool", "read/holders")),
+    LOG_END("read/log-end"),
+    DATABASE_END("read/database-end"),
+    READ_AHEAD("read/read-ahead"),
+    JOURNAL_REST("read/journal-rest"),
+    FOLLOW("read/follow", "read/containers"),
+
+    FENCE("change/fence", "read/containers"),
+    START("change/start", "change/unmask"),
+    START_DEPENDENTS("change/start-dependents"),
+    RELOAD("change/reload", "change/unmask"),
+    WRITE_DROP_IN("change/write-drop-in"),
+    REMOVE_DROP_IN("change/remove-drop-in", "read/containers"),
+    MOVE_MANIFEST("change/move-manifest"),
+    MOUNT("change/mount"),
+    CHANGE_OWNER("change/change-owner"),
+    CHANGE_CERTIFICATES("change/change-certificates"),
+    RENAME_DATA("change/rename-data", "read/holders"),
+    COPY_DATA("change/copy-data", "read/on-data", "read/holders"),
+    COMMIT_LOG("change/commit-log", "read/on-data"),
+    BACK_UP_DATA("change/back-up-data", "read/on-data"),
+    WRITE_SETTINGS("change/write-settings"),
+    ENABLE("change/enable", "read/containers"),
+    RECEIVE_SNAPSHOT("change/receive-snapshot", "read/on-data"),
+    RESTORE_DATA("change/restore-data", "read/on-data", "read/restore-tool"),
     /// This fragment runs before each action, never alone.
-    READY("ready"),
+    READY("change/ready"),
     /// This fragment runs between an action and the observation after it, never alone.
-    AFTER_ACT("after-act");
+    AFTER_ACT("change/after-act");
+
+    private static final String CHANGE_FOLDER = "change/";
 
     private final String file;
     private final String text;
@@ -56,13 +62,17 @@ public enum HostScript {
     HostScript(String file, List<String> functions) {
         this.file = file;
         this.text = functions.stream()
-                        .map(name -> name.replace('-', '_') + "() {\n" + loadResource(name + ".sh") + "}\n")
+                        .map(name -> titleOf(name).replace('-', '_') + "() {\n" + loadResource(name + ".sh") + "}\n")
                         .collect(Collectors.joining())
                 + loadResource(file + ".sh");
     }
 
     public String title() {
-        return file;
+        return titleOf(file);
+    }
+
+    private static String titleOf(String file) {
+        return file.substring(file.indexOf('/') + 1);
     }
 
     public String text() {
@@ -71,37 +81,7 @@ public enum HostScript {
 
     /// Returns whether the script is an action, which starts only on our signal.
     public boolean changesHost() {
-        return switch (this) {
-            case FENCE,
-                    START,
-                    START_DEPENDENTS,
-                    RELOAD,
-                    WRITE_DROP_IN,
-                    REMOVE_DROP_IN,
-                    MOVE_MANIFEST,
-                    MOUNT,
-                    CHANGE_OWNER,
-                    CHANGE_CERTIFICATES,
-                    RENAME_DATA,
-                    COPY_DATA,
-                    COMMIT_LOG,
-                    BACK_UP_DATA,
-                    WRITE_SETTINGS,
-                    ENABLE,
-                    RECEIVE_SNAPSHOT,
-                    RESTORE_DATA -> true;
-            case LOOK,
-                    EXAMINE,
-                    READ_CERTIFICATES,
-                    TRY,
-                    LOG_END,
-                    DATABASE_END,
-                    READ_AHEAD,
-                    JOURNAL_REST,
-                    FOLLOW,
-                    READY,
-                    AFTER_ACT -> false;
-        };
+        return file.startsWith(CHANGE_FOLDER);
     }
 
     private static String loadResource(String name) {

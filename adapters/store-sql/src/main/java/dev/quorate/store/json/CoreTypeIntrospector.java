@@ -2,6 +2,7 @@ package dev.quorate.store.json;
 
 import com.fasterxml.jackson.annotation.JacksonInject;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.InjectableValues;
 import com.fasterxml.jackson.databind.JavaType;
@@ -19,11 +20,13 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -53,6 +56,11 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
             new FieldDefault("WAL directory", "", part -> isComponent(part, HostFocus.class, 3)),
             new FieldDefault(
                     "account", "", part -> TYPES_WITH_ACCOUNT.stream().anyMatch(type -> isComponent(part, type, 1))),
+            new FieldDefault(
+                    "refusal code",
+                    RefusalCode.UNSPECIFIED,
+                    part -> part instanceof AnnotatedParameter && part.getRawType() == RefusalCode.class),
+            new FieldDefault("halt code", Optional.empty(), part -> isComponent(part, Notice.RunChanged.class, 4)),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
     /// Turns RemoveDropIn into `remove-drop-in`.
@@ -106,6 +114,16 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
         var values = new InjectableValues.Std();
         DEFAULTS.forEach(fallback -> values.addValue(fallback.name(), fallback.value()));
         return values;
+    }
+
+    /// The codes of refusals and halts are never written; see [StoredForm].
+    @Override
+    public JsonProperty.@Nullable Access findPropertyAccess(Annotated part) {
+        var isCode = part.getRawType() == RefusalCode.class
+                || (part instanceof AnnotatedMember member
+                        && member.getDeclaringClass() == Notice.RunChanged.class
+                        && part.getRawType() == Optional.class);
+        return isCode ? JsonProperty.Access.WRITE_ONLY : null;
     }
 
     @Override

@@ -8,7 +8,7 @@ public final class EventCodec {
     private final StrictJson<RunEvent> json = new StrictJson<>(RunEvent.class, "the event");
 
     public String write(RunId run, long sequence, RunEvent event) {
-        return json.write(describeEvent(run, sequence), event);
+        return json.write(describeEvent(run, sequence), StoredForm.of(event));
     }
 
     public RunEvent read(RunId run, long sequence, String body) {

@@ -5,6 +5,7 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.port.store.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
+import dev.quorate.store.json.StoredForm;
 import dev.quorate.store.json.StrictJson;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -69,7 +70,7 @@ public final class OutboxTables {
         for (var one : outgoing) {
             number++;
             var place = one.place();
-            var body = json.write(describeEntry(number), one.notice());
+            var body = json.write(describeEntry(number), StoredForm.of(one.notice()));
             var row = new Row(place.chat(), number, at.toString(), place.room(), place.thread(), body);
             rows.bind("chat", row.chat())
                     .bind("number", row.number())

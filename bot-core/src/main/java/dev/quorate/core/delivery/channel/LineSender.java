@@ -272,7 +272,7 @@ final class LineSender<M> {
 
     /// Returns whom to mention when the run needs a person or ends: the asker and the approvers.
     private List<String> usersToMention(OutboxEntry entry) {
-        if (!(noticeOf(entry) instanceof Notice.RunChanged(var run, _, var state, _))
+        if (!(noticeOf(entry) instanceof Notice.RunChanged(var run, _, var state, _, _))
                 || !(state.isOver() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED)) {
             return List.of();
         }

@@ -11,7 +11,7 @@ import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.SnapshotReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// Takes endpoints under the members' names, and dials the configured ones.
-public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPort {
+public record AliasingEtcdPort(SnapshotReader etcd, HostNames names) implements SnapshotReader {
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
         return withEndpoint(endpoint, etcd.observe(names.urlToDial(endpoint), deadline));
@@ -72,11 +72,6 @@ public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPo
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         return etcd.readVitals(names.urlToDial(endpoint), parts, deadline);
-    }
-
-    @Override
-    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
-        return etcd.call(call, names.urlToDial(via), deadline);
     }
 
     @Override

@@ -33,7 +33,7 @@ final class StallAwareDeadlineTest {
     private final SimulatedCluster cluster =
             new SimulatedCluster(new ClusterName("prod"), 3, new SettableClock(Instant.parse("2026-11-22T02:11:40Z")));
     private final StarvedMachine machine = new StarvedMachine(cluster);
-    private final ClusterPorts clusterPorts = new ClusterPorts(
+    private final ReadOnlyCluster clusterPorts = new ReadOnlyCluster(
             cluster.inventory(List.of()),
             new StallAwareEtcdPort(machine, machine),
             new StallAwareHostPort(machine, machine));

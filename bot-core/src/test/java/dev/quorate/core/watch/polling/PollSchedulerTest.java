@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
@@ -80,7 +80,7 @@ final class PollSchedulerTest {
         assertThat(begun.tryAcquire(3, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
         var etcd = new SimulatedCluster(new ClusterName("prod"), 3, clock);
-        var cluster = new ClusterPorts(etcd.inventory(List.of("console:ops")), etcd, etcd);
+        var cluster = new ReadOnlyCluster(etcd.inventory(List.of("console:ops")), etcd, etcd);
         var watchStore = new WatchStore(new MemoryAuditRecord().toStore().outbox());
         var around = new WatchEnvironment(
                 seen -> seen,

@@ -248,7 +248,7 @@ try_flags() { # PROGRAM WORDS VARIABLES
 try_restore_tool() { # DIRECTORY PROGRAM OWNER
   on_data "$1" >/dev/null
   restore_tool
-  use_tool "$1" "$2" "$3"
+  use_tool "$1" "$2" "$3" ro
   # The etcdctl of 3.6 runs well, and restores nothing.
   said=$(tool snapshot restore --help 2>&1) || no "$2 does not run: $(printf '%s\n' "$said" | grep . | tail -n 1)"
   case $said in *--initial-cluster-token*) ;; *) no "$2 has no command that restores a snapshot" ;; esac

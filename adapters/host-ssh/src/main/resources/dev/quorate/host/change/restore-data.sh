@@ -16,7 +16,7 @@ give() { [ "$owner" = root ] || as_owner chown -- "$owner:" "$directory" || half
 
 id -- "$owner" >/dev/null 2>&1 || no "there is no user $owner"
 [ -d "$directory" ] || no "$directory does not exist"
-use_tool "$directory" "$program" "$owner"
+use_tool "$directory" "$program" "$owner" rw
 # Another of ours may still be at work here, even one for the same whose connection broke: what it makes is waited for.
 exec 9< "$directory"
 flock 9 || no "$directory could not be locked"

@@ -1,0 +1,111 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.approval.Permit;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.notice.HealthText;
+import dev.quorate.core.observe.ElectionTimeout;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.DnsResolver;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostPort.ActionResult;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.SnapshotReader.TransferListener;
+import java.time.Duration;
+import java.util.List;
+
+/// The only holder of the ports that change one cluster and its hosts. It never hands them out. Each method that uses
+/// them takes a [Permit], and refuses what is not a step of that plan, the undo of a step, or a [Safeguard].
+/// Everybody else gets `reader()`.
+public final class ClusterPorts {
+    /// Only a bug leads here. Nothing was sent.
+    static final class ActionNotPermittedException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        ActionNotPermittedException(String what, Permit permit) {
+            super(what + " is not covered by the " + permit);
+        }
+    }
+
+    private final EtcdPort etcd;
+    private final HostPort hosts;
+    private final ReadOnlyCluster reader;
+
+    /// For a cluster whose inventory has the members' names already.
+    public ClusterPorts(Inventory inventory, EtcdPort etcd, HostPort hosts) {
+        this(etcd, hosts, new ReadOnlyCluster(inventory, etcd, hosts));
+    }
+
+    /// For a configured cluster, whose ports dial the configured names.
+    public ClusterPorts(Inventory configured, EtcdPort etcd, HostPort hosts, DnsResolver resolver) {
+        this(etcd, hosts, ReadOnlyCluster.of(configured, etcd, hosts, resolver));
+    }
+
+    private ClusterPorts(EtcdPort etcd, HostPort hosts, ReadOnlyCluster reader) {
+        this.etcd = etcd;
+        this.hosts = hosts;
+        this.reader = reader;
+    }
+
+    public ReadOnlyCluster reader() {
+        return reader;
+    }
+
+    /// Executes the action once. `seen` gives the ids of members and the leader's endpoint. The result includes the
+    /// host's state right after the action, if the plan has that host in its focus. `saving` receives the progress
+    /// of a snapshot's download.
+    ActionResult execute(Permit permit, Action action, ClusterState seen, Duration deadline, TransferListener saving) {
+        var plan = permit.plan();
+        var isCovered = Safeguard.plannedActions(plan).anyMatch(action::equals)
+                || Safeguard.find(plan, action).isPresent();
+        require(permit, isCovered, action.getClass().getSimpleName());
+        return switch (action) {
+            case Action.Look _ -> ActionResult.withoutView(new CallOutcome.Done(List.of()));
+            case Action.OnHost onHost ->
+                plan.focus().stream()
+                        .filter(focus -> focus.address().equals(onHost.host()))
+                        .findFirst()
+                        .map(focus -> hosts.executeAndObserve(onHost, focus, deadline))
+                        .orElseGet(() -> ActionResult.withoutView(hosts.execute(onHost, deadline)));
+            case Action.OnCluster onCluster -> ActionResult.withoutView(callEtcd(onCluster, seen, deadline, saving));
+        };
+    }
+
+    /// Tests whether the member at this endpoint accepts writes, for a plan that has such a check.
+    CallOutcome tryWrite(Permit permit, Url endpoint, Duration deadline) {
+        require(permit, Safeguard.allowsWriteTest(permit.plan()), "A write test");
+        return etcd.call(new EtcdCall.TryWrite(), reader.names().urlToDial(endpoint), deadline);
+    }
+
+    private void require(Permit permit, boolean isCovered, String what) {
+        var cluster = reader.inventory().name();
+        if (!isCovered || !permit.plan().ask().cluster().equals(cluster)) {
+            throw new ActionNotPermittedException(what + " in " + cluster, permit);
+        }
+    }
+
+    private CallOutcome callEtcd(
+            Action.OnCluster action, ClusterState seen, Duration deadline, TransferListener saving) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return new CallOutcome.Refused(HealthText.explainUnclearHealth(seen));
+        }
+        var resolved = ResolvedCall.resolve(action, seen, health);
+        if (resolved.isEmpty()) {
+            return new CallOutcome.Refused("I cannot find the member or the leader in the cluster");
+        }
+        var call = resolved.get().call();
+        var via = reader.names().urlToDial(resolved.get().via());
+        if (call instanceof EtcdCall.Save save) {
+            return etcd.save(save, via, deadline, saving);
+        }
+        var isPrompt = action.effects().pace() == Effects.Pace.PROMPT;
+        return etcd.call(
+                call, via, isPrompt ? ElectionTimeout.longestOn(seen.hosts()).callDeadline() : deadline);
+    }
+}

@@ -1,0 +1,25 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.run.HaltCode;
+
+/// What kind of failure a step has met, and which command can help.
+record StepFailure(HaltCode code, Advice advice) {
+    /// For a failure that is known only from the audit record.
+    static final StepFailure RECORDED = new StepFailure(HaltCode.STEP_FAILED, Advice.RETRY);
+
+    enum Advice {
+        RETRY,
+        /// The check has said that it will not hold by waiting.
+        NO_RETRY,
+        /// A start was refused to protect data. The cure for that is another plan.
+        ABORT
+    }
+
+    static StepFailure of(HaltCode code) {
+        return new StepFailure(code, Advice.RETRY);
+    }
+
+    static StepFailure of(HaltCode code, boolean isPermanent) {
+        return new StepFailure(code, isPermanent ? Advice.NO_RETRY : Advice.RETRY);
+    }
+}
