@@ -65,7 +65,7 @@ public final class Advisor {
                 : refusal.remedy().withCures(cures);
         if (advice.first().isEmpty()
                 || cures.stream().anyMatch(cure -> isSameCure(advice.nextStep().getFirst(), cure))) {
-            return new Refusal(refusal.what(), refusal.why(), own);
+            return new Refusal(refusal.code(), refusal.what(), refusal.why(), own);
         }
         var cause = advice.first()
                 .map(Finding::summary)
@@ -73,7 +73,8 @@ public final class Advisor {
         var opening = Stream.concat(cause.stream(), advice.describeFirstHost().stream())
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
-        return new Refusal(refusal.what(), refusal.why(), own.followedBy(prependText(opening, advice.nextStep())));
+        return new Refusal(
+                refusal.code(), refusal.what(), refusal.why(), own.followedBy(prependText(opening, advice.nextStep())));
     }
 
     /// Returns why this command would be refused now.

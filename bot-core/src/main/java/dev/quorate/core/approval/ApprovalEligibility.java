@@ -2,6 +2,7 @@ package dev.quorate.core.approval;
 
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -90,8 +91,11 @@ public final class ApprovalEligibility {
 
     private static Optional<Refusal> checkAsker(Request request, AccountStatus asker) {
         var isUnknown = explainUnknownAsker(request, asker.person()).isPresent();
+        var code = isUnknown
+                ? RefusalCode.UNKNOWN_ACCOUNT
+                : asker.doubt().map(Refusal::code).orElse(RefusalCode.PLAN_NOT_SHOWN);
         return explainIneligibleAsker(request, asker)
-                .flatMap(why -> VoteRefusals.askerDoesNotCount(request, why, isUnknown));
+                .flatMap(why -> VoteRefusals.askerDoesNotCount(code, request, why, isUnknown));
     }
 
     private static Optional<Refusal> refuseDisqualified(

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,8 @@ import java.util.Optional;
 final class VoteRefusals {
     private VoteRefusals() {}
 
-    private static Optional<Refusal> refuse(String why, String instead) {
-        return Optional.of(new Refusal(ApprovalEligibility.NOT_COUNTED, why, instead));
+    private static Optional<Refusal> refuse(RefusalCode code, String why, String instead) {
+        return Optional.of(new Refusal(code, ApprovalEligibility.NOT_COUNTED, why, instead));
     }
 
     private static String shortDigest(Request request) {
@@ -22,17 +23,22 @@ final class VoteRefusals {
     }
 
     static Optional<Refusal> wrongPlanOrPerson(Request request) {
-        return refuse("The vote names another plan or person.", "Vote on " + shortDigest(request) + " yourself.");
+        return refuse(
+                RefusalCode.UNKNOWN_ACCOUNT,
+                "The vote names another plan or person.",
+                "Vote on " + shortDigest(request) + " yourself.");
     }
 
     static Optional<Refusal> planExpired(Request request, Instant now) {
         return now.isBefore(request.posted())
                 ? refuse(
+                        RefusalCode.PLAN_EXPIRED,
                         "Plan " + shortDigest(request) + " was posted at " + Utc.day(request.posted())
                                 + ", and my clock says " + Utc.day(now)
                                 + ". The clock was set back, so I cannot tell how old the plan is.",
                         "Ask for a new plan.")
                 : refuse(
+                        RefusalCode.PLAN_EXPIRED,
                         "Plan " + shortDigest(request) + " expired at " + Utc.clock(request.expires()) + ".",
                         "Ask for a new plan.");
     }
@@ -40,6 +46,7 @@ final class VoteRefusals {
     static Optional<Refusal> selfApproval(Request request, String person) {
         var asker = request.asker();
         return refuse(
+                RefusalCode.SECOND_PERSON_NEEDED,
                 person.equals(asker)
                         ? asker + " asked for this plan, and nobody can approve their own plan."
                         : person + " is using an account of " + asker
@@ -50,43 +57,56 @@ final class VoteRefusals {
 
     static Refusal sharedLogin(Request request, String what, String why) {
         return new Refusal(
-                what, why, "Get somebody else in " + request.rule().groupNames() + " to say it from their own login.");
+                RefusalCode.SECOND_PERSON_NEEDED,
+                what,
+                why,
+                "Get somebody else in " + request.rule().groupNames() + " to say it from their own login.");
     }
 
     static Optional<Refusal> notInGroup(Request request, String person) {
         var groups = request.rule().groupNames();
-        return refuse(person + " is not in " + groups + ".", "Ask somebody in " + groups + ".");
+        return refuse(
+                RefusalCode.NOT_AUTHORIZED, person + " is not in " + groups + ".", "Ask somebody in " + groups + ".");
     }
 
     static Optional<Refusal> planNotFullyShown(Request request, String why) {
         var brief = shortDigest(request);
         return refuse(
+                RefusalCode.PLAN_NOT_SHOWN,
                 "Not all of plan " + brief + " can be read here: " + why + ".",
                 "Read it when it is in the thread, then say `approve " + brief + "` again.");
     }
 
     static Optional<Refusal> refusedByChat(Refusal doubt) {
-        return refuse(doubt.why(), doubt.instead());
+        return refuse(doubt.code(), doubt.why(), doubt.instead());
     }
 
     /// Refuses a vote because the asker, who is one of the two required people, does not count.
-    static Optional<Refusal> askerDoesNotCount(Request request, String why, boolean isPermanent) {
+    static Optional<Refusal> askerDoesNotCount(RefusalCode code, Request request, String why, boolean isPermanent) {
         return refuse(
+                code,
                 why,
                 isPermanent ? "Ask for a new plan." : "Say `approve " + shortDigest(request) + "` again in a minute.");
     }
 
     static Optional<Refusal> denialWithoutReason(Request request) {
-        return refuse("A denial needs a reason.", "Say `deny " + shortDigest(request) + " because ...`.");
+        return refuse(
+                RefusalCode.REASON_NEEDED,
+                "A denial needs a reason.",
+                "Say `deny " + shortDigest(request) + " because ...`.");
     }
 
     static Optional<Refusal> votedAlready(String person) {
-        return refuse(person + " has voted already.", "Another person must approve the plan.");
+        return refuse(
+                RefusalCode.SECOND_PERSON_NEEDED,
+                person + " has voted already.",
+                "Another person must approve the plan.");
     }
 
     static Optional<Refusal> wrongClusterNamed(Request request, List<Vote> countedVotes, ClusterName named) {
         var cluster = request.plan().ask().cluster();
         return refuse(
+                RefusalCode.CLUSTER_NAME_NEEDED,
                 "Plan " + shortDigest(request) + " is for " + cluster + ", not for " + named + ".",
                 "Say `approve " + shortDigest(request) + " on " + cluster
                         + (ApprovalDecision.lacksReason(request, countedVotes) ? " because ..." : "") + "`, if "
@@ -96,6 +116,7 @@ final class VoteRefusals {
 
     static Optional<Refusal> approvalWithoutReason(Request request, List<Vote> countedVotes) {
         return refuse(
+                RefusalCode.REASON_NEEDED,
                 "A " + request.plan().risk().word()
                         + " plan needs a reason for the audit record, and the request gave none.",
                 "Say `" + ApprovalDecision.approveCommand(request, countedVotes) + "`.");
@@ -103,6 +124,7 @@ final class VoteRefusals {
 
     static Optional<Refusal> clusterNameMissing(Request request, List<Vote> countedVotes) {
         return refuse(
+                RefusalCode.CLUSTER_NAME_NEEDED,
                 "A " + request.plan().risk().word() + " plan can only be approved together with the cluster's name.",
                 "Say `" + ApprovalDecision.approveCommand(request, countedVotes) + "`, if "
                         + request.plan().ask().cluster() + " is what you mean.");
@@ -111,6 +133,7 @@ final class VoteRefusals {
     static Optional<Refusal> secondPersonNeeded(Request request, boolean hasChanged, String word) {
         var asker = request.asker();
         return Optional.of(new Refusal(
+                RefusalCode.SECOND_PERSON_NEEDED,
                 "I did nothing.",
                 (hasChanged
                                 ? "The plan was approved until " + Utc.day(request.expires()) + ", which has passed"

@@ -1,6 +1,7 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,7 +20,8 @@ final class AckParser {
         }
         if (rest.words().size() > 1) {
             var instead = "To acknowledge the incident, say `ack`, or `ack because ...`.";
-            return ParsedCommand.NotUnderstood.of("A note goes after `because`.", instead, List.of("ack"))
+            return ParsedCommand.NotUnderstood.of(
+                            RefusalCode.NOT_UNDERSTOOD, "A note goes after `because`.", instead, List.of("ack"))
                     .withCommandFlag(false);
         }
         var word = rest.words().stream().findFirst();

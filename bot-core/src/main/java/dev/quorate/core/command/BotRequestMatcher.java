@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -49,6 +50,7 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
                 .filter(_ -> isAsked || sentence.matchesTyped(WHAT_IF))
                 .map(command -> replies.offerCommand("preview " + command))
                 .or(() -> Optional.of(replies.advise(
+                                RefusalCode.NOT_UNDERSTOOD,
                                 "`preview` shows a plan with all its commands, and runs nothing.",
                                 "Put it before a plan's command, as in `preview defragment cluster`.",
                                 "help"))
@@ -62,6 +64,7 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     private ParsedCommand adviseQuietCommand() {
         var time = DurationParser.findFirst(String.join(" ", sentence.typed())).orElse("1h");
         return replies.advise(
+                RefusalCode.NOT_UNDERSTOOD,
                 "Only the `quiet` command mutes my calls.",
                 "To mute them for " + time + ", say `" + replies.appendClusterName("quiet " + time) + "`.");
     }
@@ -72,7 +75,7 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
         var instead = "Mention them here, or use your pager. `approvers` lists who can approve.";
         var reply = mentionsFault()
                 ? replies.diagnoseWithPreface(nobody, sentence.onlyKnownHost())
-                : replies.advise(nobody, instead, "approvers");
+                : replies.advise(RefusalCode.NOT_UNDERSTOOD, nobody, instead, "approvers");
         return sentence.matchesTyped(CALL_REQUEST) ? Optional.of(reply) : Optional.empty();
     }
 
@@ -93,6 +96,7 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     /// `got it` may answer anything, and must not end the calls by accident.
     Optional<ParsedCommand> matchAck() {
         return Optional.of(replies.advise(
+                        RefusalCode.NOT_UNDERSTOOD,
                         "Only the `ack` command acknowledges an incident.",
                         "If you are on it, say `" + replies.appendClusterName("ack") + "`.",
                         "ack"))

@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.BotCommand.Verb;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +90,7 @@ record EtcdctlTranslator(FreeTextReplies replies) {
     }
 
     private ParsedCommand replyUnsupported(String why) {
-        return ParsedCommand.NotUnderstood.of(why, "Say `help` to see what I can do.", List.of("help"));
+        return ParsedCommand.NotUnderstood.of(
+                RefusalCode.NOT_UNDERSTOOD, why, "Say `help` to see what I can do.", List.of("help"));
     }
 }

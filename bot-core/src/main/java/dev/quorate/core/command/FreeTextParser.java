@@ -1,6 +1,7 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -92,7 +93,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                         ? assumeObjection(questions)
                         : Optional.empty())
                 .or(questions::matchDiagnosis)
-                .or(() -> Optional.of(replies.advise("I am here.", Grammar.FIRST_STEPS_HINT, "diagnose", "help"))
+                .or(() -> Optional.of(replies.advise(
+                                RefusalCode.NOT_UNDERSTOOD, "I am here.", Grammar.FIRST_STEPS_HINT, "diagnose", "help"))
                         .filter(_ -> questions.isSmallTalk()))
                 .or(() -> guessIntent(text, questions))
                 .orElse(parsed);
@@ -262,6 +264,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
 
     private static Optional<ParsedCommand> findInformalVote(Sentence sentence, FreeTextReplies replies) {
         return Optional.of(replies.advise(
+                        RefusalCode.NOT_UNDERSTOOD,
                         "Your message does not count as a vote.",
                         "Use the buttons on the plan's card, or say `approve` and the plan's id. `status` shows the"
                                 + " open plans.",

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.PrefacedQuestion;
 import java.util.List;
@@ -45,7 +46,10 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     ParsedCommand diagnoseWithPreface(String firstLine, Optional<String> member) {
         return cluster.isEmpty() && known.clusters().size() > 1
                 ? ParsedCommand.NotUnderstood.of(
-                                firstLine, "Say `diagnose on CLUSTER` to see the state of a cluster.", List.of())
+                                RefusalCode.AMBIGUOUS,
+                                firstLine,
+                                "Say `diagnose on CLUSTER` to see the state of a cluster.",
+                                List.of())
                         .withCommandFlag(false)
                 : answerWithPreface(_ -> firstLine + " Here is the state of the cluster.", diagnoseCommand(member));
     }
@@ -61,6 +65,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
         }
         var exact = appendClusterName(command);
         var refusal = new Refusal(
+                RefusalCode.NOT_UNDERSTOOD,
                 "I have not started anything yet.",
                 "I need the exact command.",
                 "If this is what you want, say `" + exact + "`.");
@@ -76,6 +81,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
         return commands.isEmpty()
                 ? askForMember(verb)
                 : advise(
+                        RefusalCode.AMBIGUOUS,
                         "Which member? Name one of "
                                 + String.join(", ", memberNames().toList()) + ".",
                         "For example, say `" + appendClusterName(commands.getFirst()) + "`.",
@@ -85,6 +91,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     /// Asks for the missing member of a plan that no slip of a finger should pick.
     ParsedCommand askForMember(Verb verb) {
         return advise(
+                RefusalCode.AMBIGUOUS,
                 "Which member? " + memberCommand(verb, "") + " needs its address or name.",
                 "Say `" + appendClusterName("diagnose") + "` to see which member has a problem.",
                 "diagnose");
@@ -92,6 +99,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
 
     ParsedCommand askForNewMember() {
         return advise(
+                RefusalCode.NOT_UNDERSTOOD,
                 "A new member needs a name and the address of its host.",
                 "Say `add member NAME at ADDRESS` with both filled in.",
                 "members");
@@ -104,6 +112,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
     /// Says what the bot does not do, and offers the diagnosis.
     ParsedCommand replyUnsupported(String why, Optional<String> member) {
         return advise(
+                RefusalCode.NOT_UNDERSTOOD,
                 why,
                 "Say `" + appendClusterName(diagnoseCommand(member)) + "` to see what is wrong and how to fix it.",
                 diagnoseCommand(member));
@@ -134,6 +143,7 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
 
     ParsedCommand adviseFreeSpace() {
         return advise(
+                RefusalCode.NOT_UNDERSTOOD,
                 "`free space` compacts, defragments and disarms the alarm NOSPACE. I disarm no other alarm on request.",
                 "Say `" + appendClusterName("free space") + "`, or `" + appendClusterName("diagnose")
                         + "` to see what is wrong.",
@@ -141,9 +151,12 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
                 "diagnose");
     }
 
-    ParsedCommand advise(String why, String instead, String... commands) {
+    ParsedCommand advise(RefusalCode code, String why, String instead, String... commands) {
         return ParsedCommand.NotUnderstood.of(
-                why, instead, Stream.of(commands).map(this::appendClusterName).toList());
+                code,
+                why,
+                instead,
+                Stream.of(commands).map(this::appendClusterName).toList());
     }
 
     private Stream<String> memberNames() {

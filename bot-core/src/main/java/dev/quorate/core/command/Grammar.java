@@ -7,6 +7,7 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.MissingSourceQuestion;
@@ -44,7 +45,8 @@ public final class Grammar {
         var named = findCommand(words);
         if (line.length() > CommandWords.MAX_LINE_LENGTH) {
             var why = "Your message is longer than " + CommandWords.MAX_LINE_LENGTH + " characters.";
-            return reject(why, "Give a shorter reason.").withCommandFlag(named.isPresent());
+            return reject(RefusalCode.INVALID_ARGUMENT, why, "Give a shorter reason.")
+                    .withCommandFlag(named.isPresent());
         }
         var sourceless = parseWithoutSource(words);
         if (sourceless.isPresent()) {
@@ -56,6 +58,7 @@ public final class Grammar {
         return words.hasOnlyValidWords() || hasReasonWithoutBecause(named.get(), words)
                 ? parseArguments(named.get(), words)
                 : reject(
+                        RefusalCode.INVALID_ARGUMENT,
                         "Only letters, digits and . _ : - are allowed in a command. No word may start with `-`.",
                         "Say `" + named.get().phrase().usage() + "`. Other text can follow after `because`.");
     }
@@ -179,7 +182,7 @@ public final class Grammar {
     private static ParsedCommand toDenial(String plan, CommandWords rest) {
         return rest.reason().isPresent()
                 ? new ParsedCommand.Deny(plan, rest.reason().get())
-                : reject("A denial needs a reason.", "Say `deny " + plan + " because ...`.");
+                : reject(RefusalCode.REASON_NEEDED, "A denial needs a reason.", "Say `deny " + plan + " because ...`.");
     }
 
     /// Also accepts `diagnose member X`.
@@ -214,6 +217,7 @@ public final class Grammar {
     private ParsedCommand parsePreview(CommandWords rest) {
         if (rest.words().isEmpty()) {
             return reject(
+                    RefusalCode.NOT_UNDERSTOOD,
                     "Which plan? There is nothing to preview.",
                     "Put its command after `preview`, as in `preview "
                             + commands.getFirst().phrase().usage() + "`.");
@@ -223,7 +227,7 @@ public final class Grammar {
                         && startsWith(rest, command.leadingWords()))
                 .findFirst();
         if (inner.isEmpty()) {
-            return reject("Only commands that ask for a plan can be previewed.", HELP_HINT);
+            return reject(RefusalCode.NOT_UNDERSTOOD, "Only commands that ask for a plan can be previewed.", HELP_HINT);
         }
         return switch (parseArguments(inner.get(), rest)) {
             case ParsedCommand.PlanRequest(var runbook, var cluster, var slots, var reason, _) ->
@@ -291,7 +295,8 @@ public final class Grammar {
         words.add("because");
         words.addAll(more.subList(named, more.size()));
         var whole = String.join(" ", words).replace('`', '\'');
-        return ParsedCommand.NotUnderstood.of("A reason goes after `because`.", "Say `" + whole + "`.", List.of(whole));
+        return ParsedCommand.NotUnderstood.of(
+                RefusalCode.NOT_UNDERSTOOD, "A reason goes after `because`.", "Say `" + whole + "`.", List.of(whole));
     }
 
     /// Returns the slots of a command that the bot advises: its object fills the first, and its clause the second.
@@ -337,6 +342,7 @@ public final class Grammar {
         return hex && plan.length() >= Digest.SHORTEST
                 ? toCommand.apply(plan)
                 : reject(
+                        RefusalCode.INVALID_ARGUMENT,
                         "`" + plan + "` is not the id of a plan. `" + command.leadingWords()
                                 + "` applies only to plans.",
                         "Copy at least " + Digest.SHORTEST + " characters of the id from the card.");
@@ -348,12 +354,14 @@ public final class Grammar {
 
     private ParsedCommand rejectIncomplete(CommandDefinition command) {
         return reject(
+                RefusalCode.NOT_UNDERSTOOD,
                 "`" + command.leadingWords() + "` is not complete.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 
     private ParsedCommand rejectExtraWords(CommandDefinition command) {
         return reject(
+                RefusalCode.NOT_UNDERSTOOD,
                 "I do not understand the extra words after `" + command.leadingWords() + "`.",
                 "Say `" + command.phrase().usage() + "`.");
     }
@@ -363,7 +371,8 @@ public final class Grammar {
     private ParsedCommand.NotUnderstood suggestCommand(CommandWords words) {
         var meant = TypoMatcher.findCommand(words.words(), commands);
         if (meant.isEmpty()) {
-            return reject(NOT_UNDERSTOOD, FIRST_STEPS_HINT).withCommandFlag(false);
+            return reject(RefusalCode.NOT_UNDERSTOOD, NOT_UNDERSTOOD, FIRST_STEPS_HINT)
+                    .withCommandFlag(false);
         }
         var command = meant.get();
         var whole = words.withLeadingWords(command.leadingWords());
@@ -372,11 +381,11 @@ public final class Grammar {
                 && words.hasOnlyValidWords();
         if (findCommand(whole).isPresent() && !(parse(whole) instanceof ParsedCommand.NotUnderstood)) {
             var guess = "Did you mean `" + whole.replace('`', '\'') + "`?";
-            return ParsedCommand.NotUnderstood.of(NOT_UNDERSTOOD, guess, List.of(whole))
+            return ParsedCommand.NotUnderstood.of(RefusalCode.NOT_UNDERSTOOD, NOT_UNDERSTOOD, guess, List.of(whole))
                     .withCommandFlag(isOrder);
         }
         var couldBeWhole = words.words().size() <= command.phrase().parts().size();
-        return reject(NOT_UNDERSTOOD, couldBeWhole ? didYouMean(command) : HELP_HINT)
+        return reject(RefusalCode.NOT_UNDERSTOOD, NOT_UNDERSTOOD, couldBeWhole ? didYouMean(command) : HELP_HINT)
                 .withCommandFlag(false);
     }
 
@@ -384,7 +393,7 @@ public final class Grammar {
         return "Did you mean `" + command.phrase().usage() + "`?";
     }
 
-    private static ParsedCommand.NotUnderstood reject(String why, String instead) {
-        return ParsedCommand.NotUnderstood.of(why, instead, List.of());
+    private static ParsedCommand.NotUnderstood reject(RefusalCode code, String why, String instead) {
+        return ParsedCommand.NotUnderstood.of(code, why, instead, List.of());
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
 import java.time.Duration;
 import java.util.List;
@@ -98,9 +99,9 @@ public sealed interface ParsedCommand {
             buttons = List.copyOf(buttons);
         }
 
-        static NotUnderstood of(String why, String instead, List<String> commands) {
+        static NotUnderstood of(RefusalCode code, String why, String instead, List<String> commands) {
             return new NotUnderstood(
-                    new Refusal("I did nothing.", why, instead), true, CommandButton.forCommands(commands));
+                    new Refusal(code, "I did nothing.", why, instead), true, CommandButton.forCommands(commands));
         }
 
         NotUnderstood withCommandFlag(boolean isCommand) {
@@ -109,7 +110,9 @@ public sealed interface ParsedCommand {
 
         NotUnderstood appendReason(String sentence) {
             return new NotUnderstood(
-                    new Refusal(refusal.what(), refusal.why() + " " + sentence, refusal.instead()), command, buttons);
+                    new Refusal(refusal.code(), refusal.what(), refusal.why() + " " + sentence, refusal.instead()),
+                    command,
+                    buttons);
         }
     }
 }

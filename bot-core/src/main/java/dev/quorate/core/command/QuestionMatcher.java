@@ -1,6 +1,7 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.BotCommand.Verb;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -162,6 +163,7 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                 .reduce((_, last) -> last)
                 .map(version -> replies.answer("check upgrade " + version.group()))
                 .orElseGet(() -> replies.advise(
+                        RefusalCode.NOT_UNDERSTOOD,
                         "I do not install etcd, but I can check whether an upgrade will work. After you install the"
                                 + " new version, `restart members` rolls it out.",
                         "Name the version, as in `check upgrade 3.6`.",

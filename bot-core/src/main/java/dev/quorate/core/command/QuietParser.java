@@ -1,6 +1,7 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.RefusalCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,10 @@ final class QuietParser {
             var ambiguity = DurationParser.findAmbiguity(time);
             if (ambiguity.isPresent()) {
                 return ParsedCommand.NotUnderstood.of(
-                                ambiguity.get() + ".", "Say `quiet 30m` or `quiet 2h`.", List.of())
+                                RefusalCode.INVALID_ARGUMENT,
+                                ambiguity.get() + ".",
+                                "Say `quiet 30m` or `quiet 2h`.",
+                                List.of())
                         .withCommandFlag(true);
             }
             var length = time.matches("(?i)off|0") ? Optional.of(Duration.ZERO) : DurationParser.parse(time);
@@ -28,7 +32,10 @@ final class QuietParser {
         }
         // A bare word may be talk among people.
         return ParsedCommand.NotUnderstood.of(
-                        "`quiet` needs a time.", "Say `quiet 2h`, `quiet CLUSTER 30m`, or `quiet off`.", List.of())
+                        RefusalCode.NOT_UNDERSTOOD,
+                        "`quiet` needs a time.",
+                        "Say `quiet 2h`, `quiet CLUSTER 30m`, or `quiet off`.",
+                        List.of())
                 .withCommandFlag(false);
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
 
@@ -39,7 +40,11 @@ record SecretLinkSender<M>(ChatClient<M> client, ChatRenderer<M> rendering, Chat
 
     private Optional<Notice> failureNotice(String why, String instead) {
         return Optional.of(new Notice.Refused(
-                new Refusal("I could not give you the link.", dialect.name() + " " + why, instead),
+                new Refusal(
+                        RefusalCode.BOT_UNAVAILABLE,
+                        "I could not give you the link.",
+                        dialect.name() + " " + why,
+                        instead),
                 Notice.Audience.ASKER));
     }
 }

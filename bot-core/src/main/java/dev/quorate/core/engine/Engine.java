@@ -33,6 +33,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -417,7 +418,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
         if (incoming.delivery().isEmpty()) {
             notifier.refuseToAsker(
                     incoming,
-                    new Refusal("I did nothing.", "I am shutting down.", "Send it again after Quorate has restarted."));
+                    new Refusal(
+                            RefusalCode.BOT_UNAVAILABLE,
+                            "I did nothing.",
+                            "I am shutting down.",
+                            "Send it again after Quorate has restarted."));
         }
     }
 }

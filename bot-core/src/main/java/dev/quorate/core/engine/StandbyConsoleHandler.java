@@ -8,6 +8,7 @@ import dev.quorate.core.intake.ReplayPolicy;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
@@ -88,6 +89,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
 
     private static Refusal refuseWithoutLeader() {
         return new Refusal(
+                RefusalCode.BOT_UNAVAILABLE,
                 "I did nothing, and did not store your message.",
                 "This bot is on standby, and no other bot is active.",
                 "Say it again in 30 seconds. By then a bot will be active, unless the database is down.");

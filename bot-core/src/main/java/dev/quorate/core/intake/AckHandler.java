@@ -7,6 +7,7 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
@@ -65,7 +66,8 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
         var lines = offered.stream()
                 .map(incident -> "Say `" + ackCommand(incident) + "` for: " + incident.latestHeadline())
                 .collect(Collectors.joining("\n"));
-        var refusal = CommandRefusals.nothingDone("Incidents are open on several clusters.", lines);
+        var refusal =
+                CommandRefusals.nothingDone(RefusalCode.AMBIGUOUS, "Incidents are open on several clusters.", lines);
         var commands = offered.stream().map(AckHandler::ackCommand).toList();
         notifier.tellWithButtons(incoming.place(), new Notice.Refused(refusal), CommandButton.forCommands(commands));
     }
@@ -118,6 +120,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
 
     private static Refusal refuseNoneOpen(Optional<String> word) {
         return CommandRefusals.nothingDone(
+                RefusalCode.NOTHING_TO_DO,
                 word.map(name -> "No incident is open for `" + name + "` here.").orElse("No incident is open here."),
                 "Say `history` for recent incidents, or `diagnose` to check the cluster.");
     }

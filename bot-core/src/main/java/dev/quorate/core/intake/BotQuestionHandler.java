@@ -17,6 +17,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.UpgradeInspector;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
@@ -117,7 +118,12 @@ public record BotQuestionHandler(
         if (to.isEmpty()) {
             var why = "`" + question.word() + "` is not a version of etcd.";
             notifier.refuseToAsker(
-                    incoming, new Refusal("I checked nothing.", why, "Say `check upgrade 3.6`, for example."));
+                    incoming,
+                    new Refusal(
+                            RefusalCode.INVALID_ARGUMENT,
+                            "I checked nothing.",
+                            why,
+                            "Say `check upgrade 3.6`, for example."));
             return;
         }
         switch (rooms.findCluster(incoming, question.cluster())) {

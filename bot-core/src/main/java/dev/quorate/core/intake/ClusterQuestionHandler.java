@@ -39,7 +39,7 @@ public record ClusterQuestionHandler(
                 && people.findByAccount(incoming.account()).isEmpty()) {
             var unknown = CommandRefusals.unknownAccount(incoming.account());
             var why = "I show logs only to people who are listed in my configuration.";
-            notifier.refuseToAsker(incoming, new Refusal("I showed nothing.", why, unknown.instead()));
+            notifier.refuseToAsker(incoming, new Refusal(unknown.code(), "I showed nothing.", why, unknown.instead()));
             return;
         }
         switch (rooms.findCluster(incoming, command.cluster())) {

@@ -13,6 +13,7 @@ import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
@@ -138,12 +139,14 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         Refusal refusal;
         if (lines.isEmpty()) {
             refusal = CommandRefusals.nothingDone(
+                    RefusalCode.NOTHING_TO_DO,
                     "No plan is open here, so there is nothing to stop.",
                     "Your message does not block later plans. If somebody asks for one, deny it on its card.");
         } else if (objection.understood()) {
-            refusal = CommandRefusals.nothingDone(stoppedNothing, lines);
+            refusal = CommandRefusals.nothingDone(RefusalCode.NOT_UNDERSTOOD, stoppedNothing, lines);
         } else {
             refusal = CommandRefusals.nothingDone(
+                    RefusalCode.NOT_UNDERSTOOD,
                     Grammar.NOT_UNDERSTOOD + " " + stoppedNothing,
                     "Say `diagnose` to check the cluster. If you object to a plan:\n" + lines);
         }
@@ -190,7 +193,10 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                         run -> howToContinue(incoming, run),
                         "No plan is open here.");
             case AGAIN ->
-                CommandRefusals.nothingDone("No plan in this room has that id.", "Say `history` to see recent plans.");
+                CommandRefusals.nothingDone(
+                        RefusalCode.UNKNOWN_PLAN,
+                        "No plan in this room has that id.",
+                        "Say `history` to see recent plans.");
         };
     }
 
@@ -256,8 +262,10 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         var lines = runs.map(line).collect(Collectors.joining("\n"));
         return lines.isEmpty()
                 ? CommandRefusals.nothingDone(
-                        none, "Say `diagnose` to check the cluster, or `history` for recent plans.")
-                : CommandRefusals.nothingDone(why, lines);
+                        RefusalCode.NOTHING_TO_DO,
+                        none,
+                        "Say `diagnose` to check the cluster, or `history` for recent plans.")
+                : CommandRefusals.nothingDone(RefusalCode.NOT_UNDERSTOOD, why, lines);
     }
 
     /// The few questions that help most at this moment.

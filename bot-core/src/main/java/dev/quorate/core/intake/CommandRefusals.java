@@ -1,6 +1,7 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.People;
 
 /// The refusals that several commands share.
@@ -10,16 +11,20 @@ final class CommandRefusals {
 
     private CommandRefusals() {}
 
-    static Refusal nothingDone(String why, String instead) {
-        return new Refusal("I did nothing.", why, instead);
+    static Refusal nothingDone(RefusalCode code, String why, String instead) {
+        return new Refusal(code, "I did nothing.", why, instead);
     }
 
     /// For a digest that names no open plan, or several.
     static Refusal unknownPlan(String what, String digest, int found) {
         var none = "No open plan in this room begins with " + shortenDigest(digest) + ".";
         return found == 0
-                ? new Refusal(what, none, "Ask `status` to see the open plans.")
-                : new Refusal(what, "Several plans begin with " + digest + ".", "Type more characters of the id.");
+                ? new Refusal(RefusalCode.UNKNOWN_PLAN, what, none, "Ask `status` to see the open plans.")
+                : new Refusal(
+                        RefusalCode.AMBIGUOUS,
+                        what,
+                        "Several plans begin with " + digest + ".",
+                        "Type more characters of the id.");
     }
 
     /// A button sends the whole digest. People know the plan by its beginning.
@@ -35,6 +40,7 @@ final class CommandRefusals {
     static Refusal unknownAccount(String what, People.Account account) {
         if (account.by().isPresent()) {
             return new Refusal(
+                    RefusalCode.UNKNOWN_ACCOUNT,
                     what,
                     "You cannot speak as " + account.id()
                             + " here: `allow-as` is off, or that name is not under `people`.",
@@ -42,6 +48,7 @@ final class CommandRefusals {
         }
         if (account.login().isPresent()) {
             return new Refusal(
+                    RefusalCode.UNKNOWN_ACCOUNT,
                     what,
                     "You are logged in as " + account.login().get() + ", and I do not know you as " + account.id()
                             + ". I go by the original login, even after `sudo` or `su`.",
@@ -49,6 +56,7 @@ final class CommandRefusals {
                             + " is yours, have it added to your `unix` under `people`.");
         }
         return new Refusal(
+                RefusalCode.UNKNOWN_ACCOUNT,
                 what,
                 "I do not know who " + account + " is.",
                 "Have `" + account.chat() + ": " + account.id()

@@ -2,6 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public record DirectMessageFilter(RoomDirectory rooms, People people) {
                 .map(queue -> queue.name() + " in " + queue.roomIn(chat).orElseThrow())
                 .collect(Collectors.joining(", "));
         return CommandRefusals.nothingDone(
+                RefusalCode.WRONG_ROOM,
                 "In direct messages I only answer questions. Requests for plans, votes and commands such as `stop`"
                         + " must be visible to others.",
                 known.isEmpty()

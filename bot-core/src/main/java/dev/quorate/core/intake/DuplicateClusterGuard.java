@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.planning.ClusterOverlap;
 import dev.quorate.core.planning.OverlapFinder;
 import dev.quorate.core.port.Clock;
@@ -89,6 +90,7 @@ public final class DuplicateClusterGuard {
 
     private static Refusal refuseAsBusy(RunQueue queue, RunProgress run, String same, String instead) {
         return new Refusal(
+                RefusalCode.CLUSTER_BUSY,
                 "I did not start anything in " + queue.name() + ".",
                 same + " Run " + run.run() + " (plan " + run.digest() + ", "
                         + run.state().label() + ") of " + clusterOf(run)

@@ -2,6 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.Inbox;
@@ -109,7 +110,8 @@ public final class InboxTracker {
     private void reject(IncomingMessage incoming) {
         if (inbox.claim(incoming)) {
             var why = "The active bot stopped before it handled `" + TextEscaper.escapeLine(incoming.text()) + "`.";
-            var refusal = CommandRefusals.nothingDone(why, "Say it again if you still mean it.");
+            var refusal =
+                    CommandRefusals.nothingDone(RefusalCode.BOT_UNAVAILABLE, why, "Say it again if you still mean it.");
             replyAndMarkDone(incoming, new Notice.Refused(refusal));
         }
     }

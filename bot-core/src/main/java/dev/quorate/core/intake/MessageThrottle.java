@@ -3,6 +3,7 @@ package dev.quorate.core.intake;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
@@ -68,6 +69,7 @@ public final class MessageThrottle {
         }
         used.put(who, new Used(before.limiter(), Optional.of(now)));
         return new Throttled(Optional.of(new Refusal(
+                RefusalCode.RATE_LIMITED,
                 "I ignored this message.",
                 "You sent more than " + Amounts.count(rateLimit.atOnce(), "message")
                         + " in a short time, which delays other people.",

@@ -3,6 +3,7 @@ package dev.quorate.core.intake;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
@@ -41,12 +42,14 @@ public final class PageLinkHandler {
         }
         if (signInLinks.isEmpty()) {
             return refusal(
+                    RefusalCode.NOT_CONFIGURED,
                     "My web page is off.",
                     "To turn it on, set `http.listen` in my configuration. For an address other than loopback, also"
                             + " set `http.url`.");
         }
         if (rooms.queuesInRoom(incoming.place().room()).isEmpty()) {
             return refusal(
+                    RefusalCode.WRONG_ROOM,
                     "A link opens the clusters of the room in which you ask for it. No cluster is bound to this room.",
                     "Say `page` in a cluster's room. Only you will see the link.");
         }
@@ -65,7 +68,7 @@ public final class PageLinkHandler {
                         chat.sendPrivateLink(incoming.place(), words, new MessageLayout.Link("Open the page", url)));
     }
 
-    private static Optional<Refusal> refusal(String why, String instead) {
-        return Optional.of(new Refusal("I made no link.", why, instead));
+    private static Optional<Refusal> refusal(RefusalCode code, String why, String instead) {
+        return Optional.of(new Refusal(code, "I made no link.", why, instead));
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -63,21 +64,26 @@ public record QuietHandler(
     private Optional<Refusal> whyCannotSilence(ClusterName cluster, Duration time) {
         if (watch.cluster(cluster).isEmpty()) {
             return refusal(
+                    RefusalCode.NOT_CONFIGURED,
                     "I do not watch " + cluster + ", so I never call about it.",
                     "To have it watched, set `watch: true` in its configuration.");
         }
         if (time.compareTo(QuietPeriods.MAX_DURATION) > 0) {
             return refusal(
+                    RefusalCode.INVALID_ARGUMENT,
                     "I can mute my calls for " + QuietPeriods.MAX_DURATION.toDays() + " days at most.",
                     "For longer, write `watch: false` into the configuration of " + cluster + ".");
         }
         return time.isZero() && quiets.quietUntil(cluster).isEmpty()
-                ? refusal("My calls about " + cluster + " are not muted.", "Say `diagnose` to check the cluster.")
+                ? refusal(
+                        RefusalCode.NOTHING_TO_DO,
+                        "My calls about " + cluster + " are not muted.",
+                        "Say `diagnose` to check the cluster.")
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> refusal(String why, String instead) {
-        return Optional.of(CommandRefusals.nothingDone(why, instead));
+    private static Optional<Refusal> refusal(RefusalCode code, String why, String instead) {
+        return Optional.of(CommandRefusals.nothingDone(code, why, instead));
     }
 
     private void setQuiet(IncomingMessage incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet) {

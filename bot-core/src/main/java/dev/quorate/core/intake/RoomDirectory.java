@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.runner.RunQueue;
@@ -83,18 +84,23 @@ public final class RoomDirectory {
         var here = queuesFor(incoming);
         if (here.isEmpty()) {
             return notFound(
+                    RefusalCode.WRONG_ROOM,
                     "No cluster is bound to this room.",
                     "Add `" + place.room() + "` to a cluster's `rooms`, or go to its room.");
         }
         var fits = queuesFor(incoming, named);
         if (fits.isEmpty()) {
             return notFound(
+                    RefusalCode.UNKNOWN_CLUSTER,
                     "There is no cluster `" + named.orElseThrow() + "` in this room.",
                     "Here are " + joinNames(here) + ".");
         }
         return fits.size() == 1
                 ? new Found(fits.getFirst())
-                : notFound("This room has several clusters.", "Say which with `on CLUSTER`: " + joinNames(here) + ".");
+                : notFound(
+                        RefusalCode.AMBIGUOUS,
+                        "This room has several clusters.",
+                        "Say which with `on CLUSTER`: " + joinNames(here) + ".");
     }
 
     /// The same question for each cluster of the room, as far as a row of buttons goes.
@@ -121,7 +127,7 @@ public final class RoomDirectory {
         return queues.stream().map(queue -> queue.name().value()).collect(Collectors.joining(", "));
     }
 
-    private static NotFound notFound(String why, String instead) {
-        return new NotFound(CommandRefusals.nothingDone(why, instead));
+    private static NotFound notFound(RefusalCode code, String why, String instead) {
+        return new NotFound(CommandRefusals.nothingDone(code, why, instead));
     }
 }

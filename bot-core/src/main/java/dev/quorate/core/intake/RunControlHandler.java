@@ -7,6 +7,7 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.ParsedCommand.RunAction;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
@@ -72,7 +73,7 @@ public final class RunControlHandler {
                         .flatMap(_ -> approvers
                                 .refusalFor(incoming.account(), incoming.place())
                                 .or(() -> refuseIfUnreadable(incoming, control)))
-                        .map(doubt -> CommandRefusals.nothingDone(doubt.why(), doubt.instead()));
+                        .map(doubt -> CommandRefusals.nothingDone(doubt.code(), doubt.why(), doubt.instead()));
     }
 
     /// Before the first change these commands count as consent to the plan, so the sender must be able to read it.
@@ -85,6 +86,7 @@ public final class RunControlHandler {
                         .flatMap(run ->
                                 notifier.whyPlanUnreadable(run, incoming.place().chat()))
                         .map(why -> CommandRefusals.nothingDone(
+                                RefusalCode.PLAN_NOT_SHOWN,
                                 "This chat does not show the whole plan: " + why + ".",
                                 "Wait until the plan is in the thread, read it, and then say `" + word + "` again."))
                 : Optional.empty();
@@ -144,7 +146,9 @@ public final class RunControlHandler {
 
     private static Refusal refuseNoRun(RunQueue queue) {
         return CommandRefusals.nothingDone(
-                "No run is under way in " + queue.name() + ".", "Ask `status` to see the open plans.");
+                RefusalCode.NOTHING_TO_DO,
+                "No run is under way in " + queue.name() + ".",
+                "Ask `status` to see the open plans.");
     }
 
     /// Finds the cluster that a command is for. A named plan selects only the cluster that it holds: a button on an
@@ -162,7 +166,8 @@ public final class RunControlHandler {
         var none = "No run of plan " + CommandRefusals.shortenDigest(plan) + " is under way here.";
         return new RoomDirectory.NotFound(
                 held.isEmpty()
-                        ? CommandRefusals.nothingDone(none, "Ask `status` to see the open plans.")
+                        ? CommandRefusals.nothingDone(
+                                RefusalCode.UNKNOWN_PLAN, none, "Ask `status` to see the open plans.")
                         : CommandRefusals.unknownPlan("I did nothing.", plan, held.size()));
     }
 
@@ -178,6 +183,7 @@ public final class RunControlHandler {
         if (!run.request().rule().allows(person)
                 && !person.name().equals(run.request().asker())) {
             return Optional.of(CommandRefusals.nothingDone(
+                    RefusalCode.NOT_AUTHORIZED,
                     person.name() + " did not ask for this run, and is not one of its approvers.",
                     "Ask somebody in " + String.join(", ", run.request().rule().from()) + "."));
         }
@@ -199,6 +205,7 @@ public final class RunControlHandler {
         return fits
                 ? Optional.empty()
                 : Optional.of(CommandRefusals.nothingDone(
+                        RefusalCode.WRONG_RUN_STATE,
                         "The run is " + run.stateLabel() + ", so `" + commandWord(action) + "` does not apply.",
                         run.choices().isEmpty()
                                 ? run.state() == RunState.RUNNING ? "Say `stop` first." : "Ask `status`."
@@ -231,6 +238,7 @@ public final class RunControlHandler {
     private Optional<Refusal> refuseIfStoppedSince(RunProgress run, RunAction action, long commandNumber) {
         return action != RunAction.STOP && latestStopNumbers.getOrDefault(run.run(), commandNumber) > commandNumber
                 ? Optional.of(CommandRefusals.nothingDone(
+                        RefusalCode.WRONG_RUN_STATE,
                         "Somebody said `stop` in the meantime.",
                         "Say `" + commandWord(action) + "` again if you still mean it."))
                 : Optional.empty();
@@ -261,7 +269,9 @@ public final class RunControlHandler {
             state = queue.execute(permit, run.run(), event).state();
         } else {
             var why = "The approvals in the audit record no longer permit this run.";
-            notifier.refuse(incoming, CommandRefusals.nothingDone(why, "Ask for a new plan."));
+            notifier.refuse(
+                    incoming,
+                    CommandRefusals.nothingDone(RefusalCode.SECOND_PERSON_NEEDED, why, "Ask for a new plan."));
             return;
         }
         if (!notifier.isRunVisibleAt(run, incoming.place())) {

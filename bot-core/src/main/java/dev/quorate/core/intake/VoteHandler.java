@@ -12,6 +12,7 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
@@ -91,6 +92,7 @@ public record VoteHandler(
         withWaitingPlan(incoming, said.plan(), facts, (progress, person) -> {
             if (!person.name().equals(progress.request().asker())) {
                 var refusal = new Refusal(
+                        RefusalCode.NOT_AUTHORIZED,
                         "Plan " + said.plan() + " was not withdrawn.",
                         "Only " + progress.request().asker() + ", who asked for the plan, can withdraw it.",
                         "Say `deny " + said.plan() + " because ...`.");
@@ -227,10 +229,10 @@ public record VoteHandler(
             refuse(incoming, progress, "", refusal);
         } else if (progress.state() != RunState.WAITING) {
             var why = "Plan " + progress.digest() + " has already been approved and started.";
-            refuseVote(incoming, progress, person.get(), why, "Ask `status`.");
+            refuseVote(incoming, progress, person.get(), RefusalCode.WRONG_RUN_STATE, why, "Ask `status`.");
         } else if (doubt.isPresent()) {
             var refusal = doubt.get();
-            refuseVote(incoming, progress, person.get(), refusal.why(), refusal.instead());
+            refuseVote(incoming, progress, person.get(), refusal.code(), refusal.why(), refusal.instead());
         } else {
             decision.accept(progress, person.get());
         }
@@ -245,7 +247,8 @@ public record VoteHandler(
                     : "status";
             var why = "Plan " + run.digest().brief() + " is over: " + run.stateLabel() + " at "
                     + Utc.clock(run.updated()) + ".";
-            var refusal = new Refusal(ApprovalEligibility.NOT_COUNTED, why, "Say `" + next + "`.");
+            var code = run.state() == RunState.EXPIRED ? RefusalCode.PLAN_EXPIRED : RefusalCode.WRONG_RUN_STATE;
+            var refusal = new Refusal(code, ApprovalEligibility.NOT_COUNTED, why, "Say `" + next + "`.");
             var notice = new Notice.Refused(refusal, audienceOf(incoming));
             var commands = notice.audience() == Notice.Audience.ASKER ? List.of(next) : List.<String>of();
             notifier.tellWithButtons(incoming.place(), notice, CommandButton.forCommands(commands), run.updated());
@@ -309,7 +312,13 @@ public record VoteHandler(
         var closed = whyCannotStart(queue, permit);
         if (closed.isPresent()) {
             var instead = "When that has changed, say `approve " + progress.digest() + "` again.";
-            refuseVote(incoming, progress, person, closed.get().why(), instead);
+            refuseVote(
+                    incoming,
+                    progress,
+                    person,
+                    closed.get().code(),
+                    closed.get().why(),
+                    instead);
             return;
         }
         recordVote(progress, vote);
@@ -331,8 +340,14 @@ public record VoteHandler(
         }
     }
 
-    private void refuseVote(IncomingMessage incoming, RunProgress progress, Person person, String why, String instead) {
-        refuse(incoming, progress, person.name(), new Refusal(ApprovalEligibility.NOT_COUNTED, why, instead));
+    private void refuseVote(
+            IncomingMessage incoming,
+            RunProgress progress,
+            Person person,
+            RefusalCode code,
+            String why,
+            String instead) {
+        refuse(incoming, progress, person.name(), new Refusal(code, ApprovalEligibility.NOT_COUNTED, why, instead));
     }
 
     /// Records the refusal and also shows it where the vote was cast. If the run has ended, it is shown only there.

@@ -47,7 +47,7 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
             return plan.withMoreRemarks(toRemark().stream().toList());
         }
         var what = "I did not plan to " + plan.title() + ", because a preflight check failed.";
-        return new Refusal(what, causes(), Remedy.beforeAskingAgain(cures()));
+        return new Refusal(RefusalCode.PREFLIGHT_FAILED, what, causes(), Remedy.beforeAskingAgain(cures()));
     }
 
     private Optional<Remark> toRemark() {

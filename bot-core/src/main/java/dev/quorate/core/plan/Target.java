@@ -49,6 +49,7 @@ public record Target(String word) {
 
     private Refusal refuseUnknown(ClusterHealth.Clear health) {
         return new Refusal(
+                RefusalCode.UNKNOWN_MEMBER,
                 "I planned nothing for `" + word + "`.",
                 "No member has that address, host name, name or hex id"
                         + (looksIncomplete() ? "; it looks like half an address" : "") + ". The members are "
@@ -58,6 +59,7 @@ public record Target(String word) {
 
     private Refusal refuseAmbiguous(List<Member> fits) {
         return new Refusal(
+                RefusalCode.AMBIGUOUS,
                 "I planned nothing for `" + word + "`.",
                 "That word names more than one member: " + describeMembers(fits) + ".",
                 "Ask again with the hex id of the one you mean.");

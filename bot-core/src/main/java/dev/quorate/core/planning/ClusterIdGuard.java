@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Optional;
 
 /// Detects a different cluster under a known name: the endpoints are wrong, two clusters share hosts, or the cluster
@@ -54,6 +55,7 @@ public final class ClusterIdGuard {
         return copies.unique().stream()
                 .findFirst()
                 .map(host -> refusal(
+                        RefusalCode.DATA_AT_RISK,
                         seen,
                         host + " has data that the cluster lacks: " + copies.words(host) + ".",
                         Remedy.ofCommand(BotCommand.recover(host)).withCaution("Keep etcd stopped there.")))
@@ -77,6 +79,7 @@ public final class ClusterIdGuard {
         var why = "Its endpoints belong to" + describeMismatch(seen, found);
         var remedy = Remedy.byHand("Correct the endpoints" + advisePinning(found));
         return refusal(
+                RefusalCode.CLUSTER_MISMATCH,
                 seen,
                 why,
                 seen.lineage().continuity() instanceof Continuity.Broken && seen.health() instanceof ClusterHealth.Clear
@@ -94,6 +97,7 @@ public final class ClusterIdGuard {
         var own = findHostWithOwnWal(seen);
         if (own.isEmpty()) {
             return refusal(
+                    RefusalCode.CLUSTER_MISMATCH,
                     seen,
                     why,
                     "If another cluster shares that host, bring this one back by hand" + advisePinning(found));
@@ -101,7 +105,7 @@ public final class ClusterIdGuard {
         var instead = "Find out whose data that is. If somebody restored this cluster by hand, write `cluster-id: "
                 + found + "` under it in my configuration and reload me (`systemctl reload quorate`). If it is"
                 + " another cluster's, stop etcd there, rename its `member` directory, and keep it.";
-        return refusal(seen, why, Remedy.beforeAskingAgain(instead));
+        return refusal(RefusalCode.CLUSTER_MISMATCH, seen, why, Remedy.beforeAskingAgain(instead));
     }
 
     /// Members answer under two of its ids. One without a quorum serves nobody, and can be compared once it is
@@ -134,7 +138,9 @@ public final class ClusterIdGuard {
                 + ", without a quorum. Others answer under another id that this cluster has had.";
         var rest =
                 ", which serves no clients now. Delete nothing. Then ask `health`, and I compare its data with theirs.";
-        return seen.unit(host).map(unit -> refusal(seen, why, "Run `" + unit.stopCommand() + "` on " + host + rest));
+        return seen.unit(host)
+                .map(unit -> refusal(
+                        RefusalCode.CLUSTER_MISMATCH, seen, why, "Run `" + unit.stopCommand() + "` on " + host + rest));
     }
 
     private static String describeMismatch(ClusterState seen, ClusterId found) {
@@ -146,11 +152,11 @@ public final class ClusterIdGuard {
                 + "` under it in my configuration and reload me (`systemctl reload quorate`).";
     }
 
-    private static Refusal refusal(ClusterState seen, String why, String instead) {
-        return refusal(seen, why, Remedy.byHand(instead));
+    private static Refusal refusal(RefusalCode code, ClusterState seen, String why, String instead) {
+        return refusal(code, seen, why, Remedy.byHand(instead));
     }
 
-    private static Refusal refusal(ClusterState seen, String why, Remedy remedy) {
-        return new Refusal("I planned nothing for " + seen.name() + ".", why, remedy);
+    private static Refusal refusal(RefusalCode code, ClusterState seen, String why, Remedy remedy) {
+        return new Refusal(code, "I planned nothing for " + seen.name() + ".", why, remedy);
     }
 }

@@ -13,6 +13,7 @@ import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
@@ -63,10 +64,12 @@ public record PlanFactory(List<Runbook> runbooks) {
         var what = "I planned nothing for " + seen.name() + ".";
         if (SlowBotDetector.missedAnyAnswer(seen)) {
             var why = "The machine that I run on is overloaded, so I cannot tell the state of every member.";
-            return Optional.of(new Refusal(what, why, Remedy.beforeAskingAgain(SlowBotDetector.CURE)));
+            return Optional.of(new Refusal(
+                    RefusalCode.BOT_UNAVAILABLE, what, why, Remedy.beforeAskingAgain(SlowBotDetector.CURE)));
         }
         return findManagingDistro(cluster, seen)
                 .map(manager -> new Refusal(
+                        RefusalCode.UNSUPPORTED_INSTALLATION,
                         what,
                         "Its etcd is run by " + manager.word() + ", which would undo my changes.",
                         manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear)));

@@ -6,6 +6,7 @@ import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
@@ -54,6 +55,7 @@ record SnapshotSpaceGuard(Disk disk) {
 
     private static Refusal refuseForSpace(Plan plan, Disk.Space space, long bytes) {
         return new Refusal(
+                RefusalCode.BOT_DISK_FULL,
                 "I did not plan to " + plan.title() + ".",
                 "The plan begins with a snapshot of " + Amounts.bytes(bytes) + " on my own disk, and only "
                         + space.describeFree() + ". The audit record needs " + Amounts.bytes(space.neededBytes() / 2)

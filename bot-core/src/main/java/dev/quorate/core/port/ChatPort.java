@@ -3,6 +3,7 @@ package dev.quorate.core.port;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.util.Optional;
@@ -43,7 +44,10 @@ public interface ChatPort {
     /// outbox. Returns what is left to tell at the place: where the link went, or why it did not. May take seconds.
     default Optional<Notice> sendPrivateLink(Place place, String words, MessageLayout.Link link) {
         return Optional.of(new Notice.Refused(new Refusal(
-                "I sent no link.", "This chat cannot show it to you alone.", "Say `page` in another chat.")));
+                RefusalCode.WRONG_ROOM,
+                "I sent no link.",
+                "This chat cannot show it to you alone.",
+                "Say `page` in another chat.")));
     }
 
     /// Whether the whole plan can be read in this chat's room for the run. If not, it cannot be approved there.

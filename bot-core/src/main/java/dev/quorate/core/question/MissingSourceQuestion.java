@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +84,7 @@ public record MissingSourceQuestion(Kind kind) implements Question {
                 : commandWithBestSource(seen)
                         .map(command -> offerCommand(command, seen, advisor))
                         .orElse(Remedy.byHand(noSource));
-        return advisor.addNextStep(new Refusal(what, why, remedy), advice);
+        return advisor.addNextStep(new Refusal(RefusalCode.NOT_UNDERSTOOD, what, why, remedy), advice);
     }
 
     private Optional<BotCommand> commandWithBestSource(ClusterState seen) {

@@ -6,6 +6,7 @@ import dev.quorate.core.approval.ConsentFacts;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
@@ -42,7 +43,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
                 .flatMap(_ -> notifier.chatForAccounts(account.chat())
                         .map(chat -> refusalFor(account, () -> chat.refusalForAsker(account, place)))
                         .orElseGet(() -> Optional.of(lookupFailed(account))))
-                .map(doubt -> new Refusal("I did nothing.", doubt.why(), doubt.instead()));
+                .map(doubt -> new Refusal(doubt.code(), "I did nothing.", doubt.why(), doubt.instead()));
     }
 
     private static Optional<Refusal> refusalFor(People.Account account, Supplier<Optional<Refusal>> lookup) {
@@ -56,6 +57,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
 
     private static Refusal lookupFailed(People.Account account) {
         return new Refusal(
+                RefusalCode.ACCOUNT_NOT_TRUSTED,
                 "The vote does not count.",
                 account + " cannot be looked up, so I cannot tell who that is.",
                 "Try again in a minute, or decide from another chat.");
@@ -158,6 +160,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
                         .filter(person -> person.name().equals(asker))
                         .isEmpty())
                 .map(account -> new Refusal(
+                        RefusalCode.UNKNOWN_ACCOUNT,
                         ApprovalEligibility.NOT_COUNTED,
                         account + ", from which " + asker + " spoke last, is not known as " + asker + " any more.",
                         "Ask for a new plan."));

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.AuditRecord;
@@ -103,7 +104,9 @@ public final class RunQueue {
     public Optional<Refusal> whyCannotStart() {
         var what = "I did not start anything in " + name() + ".";
         var instead = "Free space there, then ask again. `preview` and questions still work.";
-        return whyBusy().or(() -> findDiskShortage().map(why -> new Refusal(what, why + ".", instead)));
+        return whyBusy()
+                .or(() -> findDiskShortage()
+                        .map(why -> new Refusal(RefusalCode.BOT_DISK_FULL, what, why + ".", instead)));
     }
 
     /// Returns a text, without a final period, if the disk is nearly full or its free space is unknown.
@@ -124,6 +127,7 @@ public final class RunQueue {
     public Optional<Refusal> whyBusy() {
         return activeRun()
                 .map(progress -> new Refusal(
+                        RefusalCode.CLUSTER_BUSY,
                         "I did not start anything in " + name() + ".",
                         "Plan " + progress.digest().brief() + " has not ended yet ("
                                 + progress.state().label() + "), and only one plan can run in a cluster at a time.",

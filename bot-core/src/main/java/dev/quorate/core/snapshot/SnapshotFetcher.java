@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.OffSiteStorage;
 import java.io.IOException;
@@ -174,7 +175,7 @@ final class SnapshotFetcher {
     }
 
     private SnapshotProvider.Result refusal(String why, String instead) {
-        return new SnapshotProvider.Failed(
-                new Refusal("I did not plan to restore " + ports.cluster() + ".", why, instead));
+        return new SnapshotProvider.Failed(new Refusal(
+                RefusalCode.SNAPSHOT_UNUSABLE, "I did not plan to restore " + ports.cluster() + ".", why, instead));
     }
 }

@@ -32,8 +32,8 @@ public interface SnapshotProvider {
             return switch (planned) {
                 case Plan plan -> plan.remarking(remarks);
                 // Without a login, a refusal carries the steps that somebody then types.
-                case Refusal(_, var what, var why, var remedy) ->
-                    new Refusal(what, remarks.stream().reduce(why, (text, one) -> text + " " + one), remedy);
+                case Refusal(var code, var what, var why, var remedy) ->
+                    new Refusal(code, what, remarks.stream().reduce(why, (text, one) -> text + " " + one), remedy);
             };
         }
     }

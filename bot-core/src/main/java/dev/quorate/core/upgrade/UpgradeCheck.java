@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -51,10 +52,14 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) ->
                 refuse(
+                        RefusalCode.CLUSTER_MISMATCH,
                         "The endpoints contradict each other, or I cannot read from them: " + String.join(" ", reasons),
                         "`health` shows what I see. Fix that, then ask again.");
             case ClusterHealth.NoQuorum _ ->
-                refuse("No endpoint can read from a quorum.", "`health` says how to get it back. Then ask again.");
+                refuse(
+                        RefusalCode.NO_QUORUM,
+                        "No endpoint can read from a quorum.",
+                        "`health` says how to get it back. Then ask again.");
             case ClusterHealth.Clear now ->
                 findRefusal(now, to)
                         .<UpgradeVerdict>map(UpgradeVerdict.Refused::new)
@@ -85,23 +90,27 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
     private static Optional<Refusal> findRefusal(ClusterHealth.Clear now, TargetRelease to) {
         var runs = now.versions().stream().min(Version::compareTo);
         if (runs.isEmpty()) {
-            return Optional.of(newRefusal(to, "No member is healthy.", "`health` says why. Then ask again."));
+            return Optional.of(newRefusal(
+                    RefusalCode.MEMBER_UNHEALTHY, to, "No member is healthy.", "`health` says why. Then ask again."));
         }
         var from = runs.get();
         if (from.generation() == Generation.V2) {
             return Optional.of(newRefusal(
+                    RefusalCode.UNSUPPORTED_VERSION,
                     to,
                     "It runs etcd " + from + ", and an upgrade does not migrate data written through the v2 API.",
                     "Follow etcd's own guide from 2.3 to 3.0, and ask again when every member runs 3.4 or newer."));
         }
         if (to.major() < from.major() || (to.major() == from.major() && to.minor() < from.minor())) {
             return Optional.of(newRefusal(
+                    RefusalCode.UNSUPPORTED_VERSION,
                     to,
                     "It runs etcd " + from + ", so that would be a downgrade.",
                     "From 3.6 on, `etcdctl downgrade` can go back by one minor version. I do not check downgrades."));
         }
         if (to.major() == from.major() && to.minor() > from.minor() + 1) {
             return Optional.of(new Refusal(
+                    RefusalCode.UNSUPPORTED_VERSION,
                     "etcd cannot go from " + VersionStep.line(from) + " to " + to.minorVersion() + " at once.",
                     "It is upgraded by one minor version at a time, on all members.",
                     describePath(from, to)));
@@ -111,6 +120,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
         return to.hasSameMinor(from) || DroppedFlags.by(to.major(), to.minor()).isPresent()
                 ? Optional.empty()
                 : Optional.of(newRefusal(
+                        RefusalCode.UNSUPPORTED_VERSION,
                         to,
                         "I know the changes in etcd " + known + ", but not those in " + to.minorVersion() + ".",
                         "Read etcd's upgrade guide for " + to.minorVersion() + " first."));
@@ -125,12 +135,12 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                 + String.join(", then ", way.subList(1, way.size())) + ".";
     }
 
-    private UpgradeVerdict refuse(String why, String instead) {
-        return new UpgradeVerdict.Refused(newRefusal(to, why, instead));
+    private UpgradeVerdict refuse(RefusalCode code, String why, String instead) {
+        return new UpgradeVerdict.Refused(newRefusal(code, to, why, instead));
     }
 
-    private static Refusal newRefusal(TargetRelease to, String why, String instead) {
-        return new Refusal(REFUSAL_PREFIX + to + " will work.", why, instead);
+    private static Refusal newRefusal(RefusalCode code, TargetRelease to, String why, String instead) {
+        return new Refusal(code, REFUSAL_PREFIX + to + " will work.", why, instead);
     }
 
     /// An upgrade stops one member at a time, so no other may be down.

@@ -4,6 +4,7 @@ import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
@@ -112,6 +113,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         return asker.isPresent()
                 ? Optional.empty()
                 : Optional.of(new Notice.Refused(new Refusal(
+                        RefusalCode.WRONG_ROOM,
                         "I sent no link.",
                         "You are not connected to the active bot, and other bots would show the link to everybody.",
                         "Say `page` at the console of the active bot.")));

@@ -3,6 +3,7 @@ package dev.quorate.chat.mattermost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -21,11 +22,16 @@ public final class MattermostDirectory implements AutoCloseable {
     /// Returns why the bot cannot serve in this channel; empty if it can.
     public Optional<Refusal> checkBotAccess(String channel) {
         return checkChannel(channel)
-                .or(() -> refusalFor("channels/" + channel + "/members/me", "the bot's membership", _ -> ""));
+                .or(() -> refusalFor(
+                        RefusalCode.WRONG_ROOM,
+                        "channels/" + channel + "/members/me",
+                        "the bot's membership",
+                        _ -> ""));
     }
 
     Optional<Refusal> checkChannel(String channel) {
-        return refusalFor("channels/" + channel, "this channel", MattermostDirectory::channelProblem);
+        return refusalFor(
+                RefusalCode.WRONG_ROOM, "channels/" + channel, "this channel", MattermostDirectory::channelProblem);
     }
 
     private static String channelProblem(JsonNode channel) {
@@ -37,9 +43,17 @@ public final class MattermostDirectory implements AutoCloseable {
 
     Optional<Refusal> checkAccount(String user, String channel) {
         var membership = "channels/" + channel + "/members/" + user;
-        return refusalFor("users/" + user, "this account", MattermostDirectory::accountProblem)
+        return refusalFor(
+                        RefusalCode.ACCOUNT_NOT_TRUSTED,
+                        "users/" + user,
+                        "this account",
+                        MattermostDirectory::accountProblem)
                 .or(() -> checkChannel(channel))
-                .or(() -> refusalFor(membership, "this account's membership of the channel", _ -> ""));
+                .or(() -> refusalFor(
+                        RefusalCode.ACCOUNT_NOT_TRUSTED,
+                        membership,
+                        "this account's membership of the channel",
+                        _ -> ""));
     }
 
     private static String accountProblem(JsonNode user) {
@@ -55,7 +69,9 @@ public final class MattermostDirectory implements AutoCloseable {
         return user.path("roles").asText().contains("system_guest") ? "This Mattermost account is a guest." : "";
     }
 
-    private Optional<Refusal> refusalFor(String path, String what, Function<JsonNode, String> objection) {
+    /// - `code`: for an objection. A failed lookup has its own code.
+    private Optional<Refusal> refusalFor(
+            RefusalCode code, String path, String what, Function<JsonNode, String> objection) {
         var unconfirmed = "Mattermost does not confirm " + what + ": ";
         var later = "Try again in a minute, or use the console.";
         return switch (rest.get(path).map(objection)) {
@@ -63,18 +79,23 @@ public final class MattermostDirectory implements AutoCloseable {
                 why.isEmpty()
                         ? Optional.empty()
                         : refuse(
+                                code,
                                 why,
                                 "Use a regular member's account in a channel that is not shared with another server,"
                                         + " or use the console.");
-            case Result.Refused<String>(var error, var whatToDo, _) -> refuse(unconfirmed + error + ".", whatToDo);
-            case Result.Unreached<String>(var why) -> refuse(unconfirmed + why + ".", later);
-            case Result.Unknown<String>(var why) -> refuse(unconfirmed + why + ".", later);
-            case Result.Later<String> _ -> refuse(unconfirmed + "it is rate-limiting my requests.", later);
+            case Result.Refused<String>(var error, var whatToDo, _) ->
+                refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, unconfirmed + error + ".", whatToDo);
+            case Result.Unreached<String>(var why) ->
+                refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, unconfirmed + why + ".", later);
+            case Result.Unknown<String>(var why) ->
+                refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, unconfirmed + why + ".", later);
+            case Result.Later<String> _ ->
+                refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, unconfirmed + "it is rate-limiting my requests.", later);
         };
     }
 
-    private static Optional<Refusal> refuse(String why, String instead) {
-        return Optional.of(new Refusal("I did nothing.", why, instead));
+    private static Optional<Refusal> refuse(RefusalCode code, String why, String instead) {
+        return Optional.of(new Refusal(code, "I did nothing.", why, instead));
     }
 
     @Override

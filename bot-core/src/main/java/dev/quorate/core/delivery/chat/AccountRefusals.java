@@ -1,6 +1,7 @@
 package dev.quorate.core.delivery.chat;
 
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Optional;
 
 /// The refusals for an account or a room that a chat does not confirm as eligible.
@@ -29,20 +30,24 @@ public record AccountRefusals(String chat, String room) {
         }
     }
 
-    public static Optional<Refusal> refuse(String why, String instead) {
-        return Optional.of(new Refusal("I did not count this.", why, instead));
+    public static Optional<Refusal> refuse(RefusalCode code, String why, String instead) {
+        return Optional.of(new Refusal(code, "I did not count this.", why, instead));
     }
 
     public Optional<Refusal> inDirectMessage() {
-        return refuse("Votes and commands do not count in direct messages, because nobody else sees them.", room);
+        return refuse(
+                RefusalCode.WRONG_ROOM,
+                "Votes and commands do not count in direct messages, because nobody else sees them.",
+                room);
     }
 
     public Optional<Refusal> inUnknownRoom() {
-        return refuse("I do not know the " + chat + " channel that this came from.", room);
+        return refuse(RefusalCode.WRONG_ROOM, "I do not know the " + chat + " channel that this came from.", room);
     }
 
     public Optional<Refusal> afterFailedLookup(LookupException failure) {
         return refuse(
+                RefusalCode.ACCOUNT_NOT_TRUSTED,
                 chat + " did not tell me who this account is and where this was said: " + failure.getMessage() + ".",
                 "Say it again in a minute. If that fails too, run `quorate check` on the bot's host.");
     }

@@ -5,6 +5,7 @@ import static dev.quorate.core.delivery.chat.AccountRefusals.refuse;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.chat.AccountRefusals;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -39,42 +40,58 @@ final class DiscordEligibility {
     static Optional<Refusal> checkGuildMember(JsonNode member, String id, Instant now) {
         var user = member.path("user");
         if (!id.equals(user.path("id").asText())) {
-            return refuse("Discord returned a different account than the one I looked up.", ACCOUNT_ADVICE);
+            return refuse(
+                    RefusalCode.ACCOUNT_NOT_TRUSTED,
+                    "Discord returned a different account than the one I looked up.",
+                    ACCOUNT_ADVICE);
         }
         if (isSet(user.path("bot")) || isSet(user.path("system")) || isAppAccount(user)) {
-            return refuse("This Discord account is a program.", ACCOUNT_ADVICE);
+            return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Discord account is a program.", ACCOUNT_ADVICE);
         }
         if (!member.path("joined_at").isTextual()) {
-            return refuse("This Discord account was invited and has not joined yet.", ACCOUNT_ADVICE);
+            return refuse(
+                    RefusalCode.ACCOUNT_NOT_TRUSTED,
+                    "This Discord account was invited and has not joined yet.",
+                    ACCOUNT_ADVICE);
         }
         if (isSet(member.path("pending"))) {
-            return refuse("This Discord account has not accepted the rules of the server yet.", ACCOUNT_ADVICE);
+            return refuse(
+                    RefusalCode.ACCOUNT_NOT_TRUSTED,
+                    "This Discord account has not accepted the rules of the server yet.",
+                    ACCOUNT_ADVICE);
         }
         if (hasAnyFlag(member.path("flags"), MEMBER_IS_GUEST)) {
-            return refuse("This Discord account is a guest.", ACCOUNT_ADVICE);
+            return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Discord account is a guest.", ACCOUNT_ADVICE);
         }
         if (hasAnyFlag(member.path("flags"), MEMBER_IS_QUARANTINED)) {
-            return refuse("AutoMod has quarantined this Discord account.", ACCOUNT_ADVICE);
+            return refuse(
+                    RefusalCode.ACCOUNT_NOT_TRUSTED, "AutoMod has quarantined this Discord account.", ACCOUNT_ADVICE);
         }
         if (isTimedOut(member.path("communication_disabled_until"), now)) {
-            return refuse("This Discord account is timed out.", ACCOUNT_ADVICE);
+            return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Discord account is timed out.", ACCOUNT_ADVICE);
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> checkRoom(JsonNode room, String id, Set<String> guilds) {
         if (!id.equals(room.path("id").asText())) {
-            return refuse("Discord returned a different channel than the one I looked up.", ROOM_ADVICE);
+            return refuse(
+                    RefusalCode.WRONG_ROOM,
+                    "Discord returned a different channel than the one I looked up.",
+                    ROOM_ADVICE);
         }
         var type = room.path("type").asInt(-1);
         if (type == DIRECT_CHANNEL || type == GROUP_CHANNEL) {
             return REFUSALS.inDirectMessage();
         }
         if (!guilds.contains(room.path("guild_id").asText())) {
-            return refuse("This channel belongs to a server that the configuration does not name.", ROOM_ADVICE);
+            return refuse(
+                    RefusalCode.WRONG_ROOM,
+                    "This channel belongs to a server that the configuration does not name.",
+                    ROOM_ADVICE);
         }
         if (type != TEXT_CHANNEL) {
-            return refuse("This is not a text channel.", ROOM_ADVICE);
+            return refuse(RefusalCode.WRONG_ROOM, "This is not a text channel.", ROOM_ADVICE);
         }
         return Optional.empty();
     }
@@ -84,6 +101,7 @@ final class DiscordEligibility {
         var type = thread.path("type").asInt(-1);
         if (type == PRIVATE_THREAD) {
             return refuse(
+                    RefusalCode.WRONG_ROOM,
                     "Votes and commands do not count in private threads, because not everybody sees them.",
                     ROOM_ADVICE);
         }
@@ -91,13 +109,16 @@ final class DiscordEligibility {
         if (type != PUBLIC_THREAD
                 || !thread.path("parent_id").asText().equals(room.path("id").asText())
                 || !thread.path("guild_id").asText().equals(guild)) {
-            return refuse("This thread belongs to another channel.", ROOM_ADVICE);
+            return refuse(RefusalCode.WRONG_ROOM, "This thread belongs to another channel.", ROOM_ADVICE);
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> refuseNotInGuild() {
-        return refuse("This Discord account is not a member of this server.", ACCOUNT_ADVICE);
+        return refuse(
+                RefusalCode.ACCOUNT_NOT_TRUSTED,
+                "This Discord account is not a member of this server.",
+                ACCOUNT_ADVICE);
     }
 
     /// Treats any value that is present and not `false` as set.

@@ -95,7 +95,7 @@ public final class SlackDirectory {
         return SlackLocation.of(place)
                 .filter(location -> location.kind() == SlackLocation.Kind.COMMAND && !location.isDirect())
                 .flatMap(location -> refusalFor(location.channel()))
-                .map(refusal -> new Refusal("I did nothing.", refusal.why(), refusal.instead()));
+                .map(refusal -> new Refusal(refusal.code(), "I did nothing.", refusal.why(), refusal.instead()));
     }
 
     private Optional<Refusal> refusalFor(String channel) {

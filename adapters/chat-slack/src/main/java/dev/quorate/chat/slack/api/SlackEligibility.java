@@ -6,6 +6,7 @@ import com.slack.api.model.Conversation;
 import com.slack.api.model.User;
 import dev.quorate.core.delivery.chat.AccountRefusals;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,51 +26,66 @@ final class SlackEligibility {
 
     static Optional<Refusal> checkUser(User user, String id, SlackDirectory.Workspace workspace) {
         if (!id.equals(user.getId())) {
-            return refuse("Slack returned a different account than the one I looked up.", ACCOUNT_ADVICE);
+            return refuse(
+                    RefusalCode.ACCOUNT_NOT_TRUSTED,
+                    "Slack returned a different account than the one I looked up.",
+                    ACCOUNT_ADVICE);
         }
         if (user.isDeleted()) {
-            return refuse("This Slack account is deactivated.", ACCOUNT_ADVICE);
+            return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Slack account is deactivated.", ACCOUNT_ADVICE);
         }
         if (user.isBot() || user.isWorkflowBot() || user.isConnectorBot() || user.isAppUser() || isSlackbot(user)) {
-            return refuse("This Slack account is a program.", ACCOUNT_ADVICE);
+            return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Slack account is a program.", ACCOUNT_ADVICE);
         }
         if (user.isStranger()
                 || !(workspace.team().equals(user.getTeamId()) || isInOurEnterprise(user, workspace))
                 || isOtherEnterprise(enterpriseOf(user), workspace)) {
-            return refuse("This Slack account belongs to another workspace.", ACCOUNT_ADVICE);
+            return refuse(
+                    RefusalCode.ACCOUNT_NOT_TRUSTED,
+                    "This Slack account belongs to another workspace.",
+                    ACCOUNT_ADVICE);
         }
         if (user.isRestricted() || user.isUltraRestricted()) {
-            return refuse("This Slack account is a guest.", ACCOUNT_ADVICE);
+            return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Slack account is a guest.", ACCOUNT_ADVICE);
         }
         if (user.isInvitedUser()) {
-            return refuse("This Slack account was invited and has not joined yet.", ACCOUNT_ADVICE);
+            return refuse(
+                    RefusalCode.ACCOUNT_NOT_TRUSTED,
+                    "This Slack account was invited and has not joined yet.",
+                    ACCOUNT_ADVICE);
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> checkRoom(Conversation room, String id, SlackDirectory.Workspace workspace) {
         if (!id.equals(room.getId())) {
-            return refuse("Slack returned a different channel than the one I looked up.", ROOM_ADVICE);
+            return refuse(
+                    RefusalCode.WRONG_ROOM,
+                    "Slack returned a different channel than the one I looked up.",
+                    ROOM_ADVICE);
         }
         if (room.isIm() || room.isMpim() || id.startsWith("D")) {
             return REFUSALS.inDirectMessage();
         }
         if (room.isArchived()) {
-            return refuse("This channel is archived.", ROOM_ADVICE);
+            return refuse(RefusalCode.WRONG_ROOM, "This channel is archived.", ROOM_ADVICE);
         }
         if (room.isExtShared() || room.isPendingExtShared() || hasTeams(room.getPendingShared())) {
-            return refuse("This channel is shared with another organization, or about to be.", ROOM_ADVICE);
+            return refuse(
+                    RefusalCode.WRONG_ROOM,
+                    "This channel is shared with another organization, or about to be.",
+                    ROOM_ADVICE);
         }
         var ofOurGrid = room.isOrgShared() && !workspace.enterprise().isEmpty();
         if (!ofOurGrid && (room.isShared() || room.isOrgShared() || room.isGlobalShared() || room.isOrgDefault())) {
-            return refuse("This channel is shared with other workspaces.", ROOM_ADVICE);
+            return refuse(RefusalCode.WRONG_ROOM, "This channel is shared with other workspaces.", ROOM_ADVICE);
         }
         if (isOtherEnterprise(Objects.requireNonNullElse(room.getEnterpriseId(), ""), workspace)
                 || (!ofOurGrid && isOtherTeam(room.getContextTeamId(), workspace))) {
-            return refuse("This channel belongs to another workspace.", ROOM_ADVICE);
+            return refuse(RefusalCode.WRONG_ROOM, "This channel belongs to another workspace.", ROOM_ADVICE);
         }
         if (!room.isMember()) {
-            return refuse("I am not in this channel.", "Invite me there, and decide again.");
+            return refuse(RefusalCode.WRONG_ROOM, "I am not in this channel.", "Invite me there, and decide again.");
         }
         return Optional.empty();
     }
