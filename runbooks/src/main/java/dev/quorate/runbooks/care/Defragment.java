@@ -9,6 +9,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -74,6 +75,7 @@ public final class Defragment extends BuiltInRunbook {
         var health = now.health();
         if (health.isFull()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.ALARM_RAISED,
                     "A database has reached its quota (alarm NOSPACE). A defragmentation alone does not fix that.",
                     Remedy.ofCommand(
                             "The database also needs a compaction, and the alarm must be disarmed.",
@@ -81,6 +83,7 @@ public final class Defragment extends BuiltInRunbook {
         }
         if (health.quorum().failureTolerance() < 1) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.QUORUM_AT_RISK,
                     "A member stops answering while it is defragmented, and the cluster cannot afford to"
                             + " lose one now: " + health.quorum().tally() + ".",
                     health.quorum().healthy() < health.quorum().voters()

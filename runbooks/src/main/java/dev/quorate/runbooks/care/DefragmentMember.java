@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -38,12 +39,13 @@ public final class DefragmentMember extends BuiltInRunbook {
         var refusals = new RefusalFactory("I did not plan to defragment " + at + ".");
         if (member.learner()) {
             return refusals.refuse(
+                    RefusalCode.WRONG_MEMBER_ROLE,
                     at + " is a learner, and etcd defragments only voters.",
                     "Ask again once it is a voter. `members` shows its role.");
         }
         return now.health().healthy(member)
                 ? Defragment.plan(
                         now, "defragment member " + at + " in " + now.ask().cluster(), List.of(member))
-                : refusals.refuse(at + " is not healthy.", Remedy.diagnose(at));
+                : refusals.refuse(RefusalCode.MEMBER_UNHEALTHY, at + " is not healthy.", Remedy.diagnose(at));
     }
 }

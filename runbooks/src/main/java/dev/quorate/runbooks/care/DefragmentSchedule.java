@@ -21,6 +21,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
@@ -79,11 +80,13 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         var blocked = BlockedMember.endpoints(seen);
         if (!blocked.isEmpty()) {
             return refusals.refuse(
+                    RefusalCode.MEMBER_UNHEALTHY,
                     blocked.getFirst().host() + " is being defragmented, and I defragment only one member at a time.",
                     Remedy.beforeAskingAgain("Wait until it answers again, and do not restart it."));
         }
         if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
-            return refusals.refuse("etcd 2 has no database file.", "There is nothing to do.");
+            return refusals.refuse(
+                    RefusalCode.UNSUPPORTED_VERSION, "etcd 2 has no database file.", "There is nothing to do.");
         }
         return PlanPipeline.planWithQuorum(ask, seen, now -> {
             var refusal = refuseCorruptOrBlocked(now, refusals);
@@ -94,6 +97,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
     private static Optional<Refusal> refuseCorruptOrBlocked(PlanContext now, RefusalFactory refusals) {
         if (now.health().isCorrupt()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.ALARM_RAISED,
                     "The alarm CORRUPT is raised. I do not rewrite any database until it is clear which"
                             + " member has the correct data.",
                     Remedy.diagnose()));
@@ -101,6 +105,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         return BlockedMember.in(now.seen(), now.health()).stream()
                 .findFirst()
                 .map(blocked -> refusals.refuse(
+                        RefusalCode.MEMBER_UNHEALTHY,
                         blocked.words() + ". I defragment only one member at a time.",
                         "Ask again when it answers. If it stays silent, ask "
                                 + BotCommand.diagnose(blocked.member().address()) + "."));
@@ -111,6 +116,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .max(Comparator.comparingLong(MemberDatabase::freeBytes))
                 .orElseThrow();
         return refusals.refuse(
+                RefusalCode.NOTHING_TO_DO,
                 "A defragmentation would gain too little: " + best.where() + " would free "
                         + Amounts.bytes(best.freeBytes()) + " of " + Amounts.bytes(best.fileBytes())
                         + (asked.size() > 1 ? ", and no other member would free more." : "."),
@@ -141,6 +147,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .diskBytes()
                 .filter(free -> free < needed)
                 .map(free -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         "The data disk of " + one.of().where() + " has " + Amounts.bytes(free)
                                 + " free. etcd writes a new file before it deletes the old one, and needs "
                                 + (areSure ? "" : "more than ") + Amounts.bytes(needed) + " for that.",
@@ -153,6 +160,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
                 .findExceededLimit(one.duration())
                 .filter(_ -> areSure)
                 .map(limit -> refusals.refuse(
+                        RefusalCode.UNSUPPORTED_INSTALLATION,
                         one.of().where() + " would not answer for about " + Amounts.seconds(one.duration())
                                 + ", or twice as long on a slow disk. " + limit.describe() + ".",
                         "Work on one member at a time, while all others are healthy. "
@@ -183,6 +191,7 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
         var version = one.of().version();
         return refusals.refuseIf(
                 row.in(version) && !now.health().isFull(),
+                RefusalCode.UNSUPPORTED_VERSION,
                 "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
                 Remedy.beforeAskingAgain("First install the newest " + version.major() + "." + version.minor()
                         + " release, one member at a time."));

@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
@@ -98,6 +99,7 @@ final class FreeSpacePlanner {
                 .filter(one -> one.fills(live, FULL_PERCENT))
                 .findFirst()
                 .map(one -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         "Live keys take " + Amounts.bytes(live) + ", and the quota of " + one.where() + " is "
                                 + Amounts.bytes(one.quota().orElseThrow()) + ". A compaction cannot free that space.",
                         Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuotaSetting(now.seen())
@@ -112,6 +114,7 @@ final class FreeSpacePlanner {
                 .filter(one -> health.isFull() && one.fills(one.fileBytes(), FULL_PERCENT))
                 .findFirst()
                 .map(one -> refusals.refuse(
+                        RefusalCode.WRONG_MEMBER_ROLE,
                         "The database of the learner " + one.where() + " is full too, and etcd defragments only voters."
                                 + " It would raise the alarm again.",
                         Remedy.ofCommand(
@@ -125,6 +128,7 @@ final class FreeSpacePlanner {
                 .max(Comparator.comparingLong(MemberDatabase::fileBytes))
                 .orElseThrow();
         return refusals.refuse(
+                RefusalCode.NOTHING_TO_DO,
                 "It would free only " + Amounts.bytes(fullest.fileBytes() - bytesToCopy(fullest)) + " of "
                         + Amounts.bytes(fullest.fileBytes()) + ", and no alarm is raised."
                         + explainNoCompaction().map(" "::concat).orElse(""),

@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -51,14 +52,15 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
     }
 
     /// Refuses because another member is down. Where its cause is known, its cure replaces `otherwise`.
-    static Refusal refuseWhileOneIsDown(PlanContext now, RefusalFactory refusals, String why, Remedy otherwise) {
+    static Refusal refuseWhileOneIsDown(
+            PlanContext now, RefusalFactory refusals, RefusalCode code, String why, Remedy otherwise) {
         return Findings.detect(now.seen()).stream()
                 .filter(found -> found.matters() && !found.cures().isEmpty())
                 .filter(found -> now.health().voters().stream()
                         .anyMatch(voter -> !now.health().healthy(voter) && found.isOn(voter.address())))
                 .findFirst()
-                .map(cause -> refusals.refuse(why + " " + cause.summary(), Remedy.of(cause.cures())))
-                .orElseGet(() -> refusals.refuse(why, otherwise));
+                .map(cause -> refusals.refuse(code, why + " " + cause.summary(), Remedy.of(cause.cures())))
+                .orElseGet(() -> refusals.refuse(code, why, otherwise));
     }
 
     /// Describes what the preflight check of the next start could not find out.

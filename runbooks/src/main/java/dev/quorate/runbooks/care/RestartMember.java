@@ -13,6 +13,7 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -55,8 +56,8 @@ public final class RestartMember extends BuiltInRunbook {
                 .refuseIfUniqueData(url.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.LEADER)
-                        .map(objection ->
-                                MemberRestart.refuseWhileOneIsDown(now, refusals, objection.why(), objection.remedy())))
+                        .map(objection -> MemberRestart.refuseWhileOneIsDown(
+                                now, refusals, RefusalFactory.codeOf(objection), objection.why(), objection.remedy())))
                 .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMember(member)));
         return refusal.isPresent()
                 ? refusal.get()
@@ -67,6 +68,7 @@ public final class RestartMember extends BuiltInRunbook {
     private static Planned planOnHost(PlanContext now, Member member, EtcdHost place, RefusalFactory refusals) {
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.refuse(
+                    RefusalCode.DATA_UNUSABLE,
                     place.address() + " holds data from before a restore. It cannot rejoin the cluster with that data.",
                     Remedy.ofCommand(
                             "Replace the member. That moves the old data aside.", BotCommand.replace(place.address())));
@@ -81,6 +83,7 @@ public final class RestartMember extends BuiltInRunbook {
                 .or(() -> new HostGuards(refusals, now.seen(), place).checkMemberHost(member, now.health()))
                 .or(() -> refusals.refuseIf(
                         !hasIntactData(place),
+                        RefusalCode.DATA_UNUSABLE,
                         "The data on " + member.where()
                                 + " is gone, damaged or an older copy. Starting etcd in that state can lose"
                                 + " acknowledged writes.",

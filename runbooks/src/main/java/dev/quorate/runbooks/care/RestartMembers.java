@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostWarnings;
@@ -60,6 +61,7 @@ public final class RestartMembers extends BuiltInRunbook {
                 .map(down -> MemberRestart.refuseWhileOneIsDown(
                         now,
                         refusals,
+                        RefusalCode.MEMBER_UNHEALTHY,
                         down.where() + " is down, and a rolling restart needs all members to be healthy.",
                         Remedy.byHand("Bring it back first. To see why it is down, ask "
                                 + BotCommand.diagnose(down.address()) + ".")))
@@ -82,6 +84,7 @@ public final class RestartMembers extends BuiltInRunbook {
         var host = member.address();
         if (ready.stream().anyMatch(other -> other.place().address().equals(host))) {
             return refusals.refuse(
+                    RefusalCode.UNSUPPORTED_INSTALLATION,
                     "Several members run on " + host + ", and I support one etcd per host.",
                     "Restart them by hand, one at a time and the leader last.");
         }

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.cluster.VersionStep.Kind;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.settings.RenamedFlag;
@@ -102,6 +103,7 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
                 .sorted()
                 .collect(Collectors.joining(", "));
         return Optional.of(refusals.refuse(
+                RefusalCode.UNSUPPORTED_VERSION,
                 "The hosts have different minor versions of etcd installed: " + installed + ".",
                 Remedy.beforeAskingAgain("Install the same minor version on all hosts, but do not restart etcd.")));
     }

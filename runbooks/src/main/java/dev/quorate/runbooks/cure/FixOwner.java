@@ -9,6 +9,7 @@ import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +36,14 @@ public final class FixOwner extends BuiltInRunbook {
         var data = host.place().dataDirectory();
         if (host.wrongDataOwners().isEmpty()) {
             return Optional.of(refusals.refuse(
-                    "I found no file with a wrong owner in " + data + " on " + at + ".", Remedy.diagnose(at)));
+                    RefusalCode.NOTHING_TO_DO,
+                    "I found no file with a wrong owner in " + data + " on " + at + ".",
+                    Remedy.diagnose(at)));
         }
         var user = host.place().unit().user();
         return refusals.refuseIf(
                 host.servesClients(),
+                RefusalCode.MEMBER_RUNNING,
                 "etcd on " + at + " serves clients, and this plan would stop it.",
                 "The owner can be changed while etcd runs. On " + at + ": `chown -hR " + user + ": " + data + "`.");
     }

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -51,6 +52,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                 "I did not plan to change the peer URL of " + now.ask().target("X") + ".");
         if (member.learner() || !member.started()) {
             return refusals.refuse(
+                    RefusalCode.WRONG_MEMBER_ROLE,
                     member.learner()
                             ? member.where() + " is a learner, and some versions of etcd would turn it into a voter"
                                     + " when its peer URL changes."
@@ -60,6 +62,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
         var found = Whereabouts.of(now.seen(), now.health().id(), member).orElse(null);
         if (found == null) {
             return refusals.refuse(
+                    RefusalCode.DATA_UNUSABLE,
                     "Either no host or more than one host has the data of member " + member.id()
                             + ", so I do not know its real address.",
                     Remedy.beforeAskingAgain("If its host has a new address, put that into the cluster's `endpoints`,"
@@ -68,6 +71,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
         var url = found.peerUrl();
         if (url.isEmpty()) {
             return refusals.refuse(
+                    RefusalCode.HOST_NOT_READY,
                     found.unit().name() + " on " + found.host()
                             + " has no usable peer URL. It must advertise a URL that it listens on and"
                             + " that other hosts can reach.",
@@ -81,6 +85,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
     private static Optional<Refusal> findRefusal(PlanContext now, RefusalFactory refusals, Whereabouts found, Url url) {
         if (found.member().hasPeerUrl(url)) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.NOTHING_TO_DO,
                     "The member list and the settings on " + found.host() + " both say " + url + ".",
                     Remedy.beforeAskingAgain(
                             "If that URL is wrong, correct initial-advertise-peer-urls and listen-peer-urls"
@@ -88,6 +93,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
         }
         if (found.unit().needsReload()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.HOST_NOT_READY,
                     "systemd on " + found.host() + " has not read the changed files of "
                             + found.unit().name() + ".",
                     Remedy.beforeAskingAgain("Run `systemctl daemon-reload` there.")));
@@ -95,6 +101,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
         if (!url.address().equals(found.host())
                 && now.seen().facts(url.address()).isPresent()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.HOST_NOT_READY,
                     "The settings on " + found.host() + " advertise " + url + ", which is another host.",
                     Remedy.beforeAskingAgain("Correct initial-advertise-peer-urls on " + found.host() + ".")));
         }
@@ -104,6 +111,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                 && now.health().quorum().failureTolerance() < 1
                 && !found.isMisaddressed()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.QUORUM_AT_RISK,
                     "The peer URL in the member list may still work. If " + url
                             + " does not work, the change would cost the cluster its quorum.",
                     "Ask again when the cluster can lose a member."));
@@ -111,6 +119,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
         return now.health()
                 .withPeerUrl(url)
                 .map(other -> refusals.refuse(
+                        RefusalCode.HOST_IN_USE,
                         "Member " + other.id() + " has " + url + " in the member list.",
                         Remedy.unlessDiagnosed("Ask `diagnose` to see which of the two entries is wrong.")))
                 .or(() -> new DataLossGuards(refusals, now).refuseIfUniqueData(found.host()));

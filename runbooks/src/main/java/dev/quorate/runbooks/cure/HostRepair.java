@@ -29,6 +29,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -85,6 +86,7 @@ record HostRepair(
         var now = new PlanContext(ask, stray.rest(), stray.health());
         if (!stray.canRejoin() || !MemberResolver.resolve(now).equals(new Target.One(stray.member()))) {
             return refusals.refuse(
+                    RefusalCode.CLUSTER_MISMATCH,
                     stray.host() + " runs a cluster of its own. " + stray.words(),
                     Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(stray.host()) + " first."));
         }
@@ -135,6 +137,7 @@ record HostRepair(
                 .toList();
         if (named.size() != 1) {
             return refusals.refuse(
+                    named.isEmpty() ? RefusalCode.UNKNOWN_MEMBER : RefusalCode.AMBIGUOUS,
                     "`" + ask.target("X") + "` matches " + (named.isEmpty() ? "no host" : named.size() + " hosts")
                             + " of this cluster.",
                     "Use one of the addresses that `health` shows.");
@@ -143,6 +146,7 @@ record HostRepair(
             var id = lost.clusterId();
             if (id.isEmpty()) {
                 return refusals.refuse(
+                        RefusalCode.CLUSTER_MISMATCH,
                         "There is no quorum, and the hosts do not agree on a cluster id."
                                 + " So I cannot tell whose data is on " + place.address() + ".",
                         Remedy.diagnose().withCaution("Start nothing."));
@@ -191,6 +195,7 @@ record HostRepair(
                 && !health.quorum().holds()
                 && place.unit().running()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.MEMBER_RUNNING,
                     "The cluster has a quorum with members that do not answer me, and " + address()
                             + " may be one of them.",
                     Remedy.diagnose().withCaution("Stop nothing.")));
@@ -198,6 +203,7 @@ record HostRepair(
         return Copies.growing(seen).stream()
                 .findFirst()
                 .map(host -> refusals.refuse(
+                        RefusalCode.HAS_QUORUM,
                         "The data on " + host + " grew while I read it. So the cluster has a quorum and accepts writes,"
                                 + " but I cannot reach it.",
                         Remedy.diagnose().withCaution("Stop nothing.")));
@@ -230,6 +236,7 @@ record HostRepair(
         return place.facts().symptoms().absentMounts().stream()
                 .findFirst()
                 .map(mount -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         "The data disk of " + address() + " is not mounted at " + mount.directory() + ".",
                         Remedy.ofCommand(BotCommand.mountDisk(address()))));
     }

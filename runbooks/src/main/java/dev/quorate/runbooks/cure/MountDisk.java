@@ -14,6 +14,7 @@ import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,9 @@ public final class MountDisk extends BuiltInRunbook {
     private static Optional<Refusal> refuseIfAllMounted(HostRepair host) {
         var why = "Neither /etc/fstab nor a mount unit on " + host.address() + " has an unmounted disk for "
                 + host.place().dataDirectory() + ".";
-        return host.refusals().refuseIf(absentMounts(host).isEmpty(), why, Remedy.diagnose(host.address()));
+        return host.refusals()
+                .refuseIf(
+                        absentMounts(host).isEmpty(), RefusalCode.NOTHING_TO_DO, why, Remedy.diagnose(host.address()));
     }
 
     private static Optional<Refusal> refuseMissingDevice(HostRepair host) {
@@ -58,6 +61,7 @@ public final class MountDisk extends BuiltInRunbook {
                 .findFirst()
                 .map(mount -> host.refusals()
                         .refuse(
+                                RefusalCode.HOST_NOT_READY,
                                 mount.source() + " mounts " + mount.device() + " at " + mount.directory() + ", but "
                                         + host.address() + " has no such device.",
                                 "Attach or unlock the disk, then ask again. If it is lost for good, correct "
@@ -70,6 +74,7 @@ public final class MountDisk extends BuiltInRunbook {
                         .filter(BesideDisk::isMajority)
                         .map(found -> host.refusals()
                                 .refuse(
+                                        RefusalCode.DATA_AT_RISK,
                                         "A majority of the members (" + found.addresses()
                                                 + ") is running without its data disks."
                                                 + " These members may have started with empty data directories, and"
@@ -101,7 +106,8 @@ public final class MountDisk extends BuiltInRunbook {
                 + host.place().unit().stopCommand() + "` on " + at
                 + " when the cluster can afford to lose that member, then `"
                 + mount.command() + "`. Do not start etcd; ask " + BotCommand.diagnose(at) + ".";
-        return host.refusals().refuseIf(host.servesClients() || (hasKeys && isOurs), why, instead);
+        return host.refusals()
+                .refuseIf(host.servesClients() || (hasKeys && isOurs), RefusalCode.DATA_AT_RISK, why, instead);
     }
 
     private static Plan plan(HostRepair host) {

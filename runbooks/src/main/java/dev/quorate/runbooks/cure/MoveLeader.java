@@ -12,6 +12,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -45,24 +46,32 @@ public final class MoveLeader extends BuiltInRunbook {
         var at = next.address();
         var refusals = new RefusalFactory("I did not plan to make " + at + " the leader.");
         if (now.isLeader(next)) {
-            return Optional.of(refusals.refuse(at + " is the leader already.", "Ask `members` to see the others."));
+            return Optional.of(refusals.refuse(
+                    RefusalCode.NOTHING_TO_DO, at + " is the leader already.", "Ask `members` to see the others."));
         }
         if (now.generation() == Generation.V2) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.UNSUPPORTED_VERSION,
                     "etcd " + now.version() + " cannot hand over the leadership.",
                     "To force an election, ask `restart member` with the leader's address."));
         }
         if (next.learner()) {
             return Optional.of(refusals.refuse(
-                    at + " is a learner, and only a voter can lead.", "Choose a voter from `members`."));
+                    RefusalCode.WRONG_MEMBER_ROLE,
+                    at + " is a learner, and only a voter can lead.",
+                    "Choose a voter from `members`."));
         }
         if (!now.health().healthy(next)) {
             return Optional.of(refusals.refuse(
-                    at + " is not healthy.", "Choose another voter, or ask " + BotCommand.diagnose(at) + "."));
+                    RefusalCode.MEMBER_UNHEALTHY,
+                    at + " is not healthy.",
+                    "Choose another voter, or ask " + BotCommand.diagnose(at) + "."));
         }
         if (now.seen().answeringAs(now.health().leader()).isEmpty()) {
             return Optional.of(refusals.refuse(
-                    "Only the current leader can hand over leadership, and it does not answer me.", Remedy.diagnose()));
+                    RefusalCode.MEMBER_UNHEALTHY,
+                    "Only the current leader can hand over leadership, and it does not answer me.",
+                    Remedy.diagnose()));
         }
         return refusals.checkMemberChange(
                         new Change.MoveLeader(now.health().leader(), next.id()),
@@ -70,6 +79,7 @@ public final class MoveLeader extends BuiltInRunbook {
                         next.peerUrls().getFirst())
                 .or(() -> findDivergentData(now, next)
                         .map(different -> refusals.refuse(
+                                RefusalCode.DATA_DIFFERS,
                                 "The members hold different data: " + different.describeDetails() + ".",
                                 different.remedy())));
     }

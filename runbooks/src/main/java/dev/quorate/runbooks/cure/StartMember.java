@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.List;
@@ -40,7 +41,8 @@ public final class StartMember extends BuiltInRunbook {
                 ? Remedy.ofCommand("You can restart it.", BotCommand.restart(at))
                 : Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(at) + " to see why it does not answer clients.");
         var runs = host.place().unit().running() || host.servesClients();
-        return host.refusals().refuseIf(runs, "etcd is already running on " + at + ".", remedy);
+        return host.refusals()
+                .refuseIf(runs, RefusalCode.MEMBER_RUNNING, "etcd is already running on " + at + ".", remedy);
     }
 
     private static Optional<Refusal> refuseUnsafeStart(HostRepair host) {
@@ -48,7 +50,7 @@ public final class StartMember extends BuiltInRunbook {
             case StartVerdict.Safe _, StartVerdict.Final _ -> Optional.empty();
             case StartVerdict.Unsafe unsafe -> Optional.of(host.refusals().unsafeStart(unsafe));
             case StartVerdict.Unknown(var why, var remedy) ->
-                Optional.of(host.refusals().refuse(why, remedy));
+                Optional.of(host.refusals().refuse(RefusalCode.DATA_AT_RISK, why, remedy));
         };
     }
 
@@ -56,7 +58,12 @@ public final class StartMember extends BuiltInRunbook {
         var owners = host.wrongDataOwners();
         var why = "The data on " + host.address() + " belongs to " + String.join(" and ", owners)
                 + ", and etcd runs as " + host.place().unit().user() + ".";
-        return host.refusals().refuseIf(!owners.isEmpty(), why, Remedy.ofCommand(BotCommand.fixOwner(host.address())));
+        return host.refusals()
+                .refuseIf(
+                        !owners.isEmpty(),
+                        RefusalCode.HOST_NOT_READY,
+                        why,
+                        Remedy.ofCommand(BotCommand.fixOwner(host.address())));
     }
 
     /// A unit that waits for its next restart is stopped first, so that it cannot start before the comparison.

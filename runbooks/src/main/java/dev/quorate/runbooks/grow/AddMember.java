@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.PlanPipeline;
@@ -53,6 +54,8 @@ public final class AddMember extends BuiltInRunbook {
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .map(member -> refusals.refuse(
-                        "The member at " + member.where() + " has that name.", "Ask again with another name."));
+                        RefusalCode.INVALID_ARGUMENT,
+                        "The member at " + member.where() + " has that name.",
+                        "Ask again with another name."));
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.PlanPipeline;
@@ -37,7 +38,7 @@ public final class AddMembers extends BuiltInRunbook {
         var list = hosts.stream().map(Address::value).collect(Collectors.joining(","));
         var refusals = new RefusalFactory("I did not plan to add " + list + ".");
         if (Set.copyOf(hosts).size() < hosts.size()) {
-            return refusals.refuse("A host is named twice.", "Name each once.");
+            return refusals.refuse(RefusalCode.INVALID_ARGUMENT, "A host is named twice.", "Name each once.");
         }
         var turns = new SequentialJoinPlanner(now, hosts);
         return new LeftoverCleanupPlanner(now.ask(), now.seen())

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.JoinPlanner;
@@ -38,6 +39,7 @@ final class GrowthPlanner {
         var host = joining.place().address();
         return JoinPlanner.explainNotAProxy(joining.place()).isEmpty()
                 ? refusals.refuse(
+                        RefusalCode.WRONG_MEMBER_ROLE,
                         host + " is a proxy: its data directory has a `proxy` folder.",
                         Remedy.ofCommand(BotCommand.promoteProxy(host)))
                 : plan.apply(joining);

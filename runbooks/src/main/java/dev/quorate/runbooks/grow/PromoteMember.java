@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
@@ -27,7 +28,10 @@ public final class PromoteMember extends BuiltInRunbook {
         var refusals = new RefusalFactory("I did not plan to promote " + learner.where() + ".");
         var url = learner.peerUrls().getFirst();
         var refusal = refusals.refuseIf(
-                        learner.voter(), learner.where() + " is already a voter.", "Ask `members` to see who votes.")
+                        learner.voter(),
+                        RefusalCode.NOTHING_TO_DO,
+                        learner.where() + " is already a voter.",
+                        "Ask `members` to see who votes.")
                 .or(() -> new LearnerPromotion(now, refusals).refuseIfNotReady(learner))
                 .or(() -> refusals.checkMemberChange(new Change.Promote(url), now.health(), url));
         return refusal.isPresent() ? refusal.get() : LearnerPromotion.plan(now, learner);

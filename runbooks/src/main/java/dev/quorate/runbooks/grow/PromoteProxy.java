@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
@@ -34,7 +35,9 @@ public final class PromoteProxy extends BuiltInRunbook {
             if (why.isPresent()) {
                 var add = BotCommand.add(address, now.seen());
                 return refusals.refuse(
-                        why.get(), Remedy.ofCommand("To make a new host a member, add it instead.", add));
+                        RefusalCode.WRONG_MEMBER_ROLE,
+                        why.get(),
+                        Remedy.ofCommand("To make a new host a member, add it instead.", add));
             }
             var title = "promote proxy " + address + " in " + now.ask().cluster();
             var remark = "Clients of the proxy at " + address + " get no answer until it has started as a member.";

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
@@ -53,10 +54,12 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
                         "`docker run` without `-d`, and `Type=simple`"))
                 .or(() -> refusals.refuseIf(
                         container.isPod() && !place.version().hasLearners(),
+                        RefusalCode.UNSUPPORTED_VERSION,
                         "A static pod joins as a learner, and etcd " + place.version() + " has none.",
                         "Use `kubeadm join`, or upgrade to etcd 3.4 first."))
                 .or(() -> refusals.refuseIf(
                         unit.onHost("ETCD_DATA_DIR").isEmpty(),
+                        RefusalCode.UNSUPPORTED_INSTALLATION,
                         "I cannot find etcd's data in any folder of the host " + place.address() + ".",
                         Remedy.ofCommand("Save a snapshot first.", BotCommand.SAVE_SNAPSHOT)
                                 .thenByHand("Then mount a folder at "
@@ -67,6 +70,7 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
     private Optional<Refusal> refuseIf(boolean holds, String what, String line) {
         return refusals.refuseIf(
                 holds,
+                RefusalCode.UNSUPPORTED_INSTALLATION,
                 (place.unit().isPod() ? Container.MANIFEST : place.unit().name()) + " on " + place.address() + " "
                         + what + ".",
                 Remedy.beforeAskingAgain("Change it to use " + line + ", and run `systemctl daemon-reload`."));

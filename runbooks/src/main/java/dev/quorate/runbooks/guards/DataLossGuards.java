@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -35,6 +36,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 && copies.lost().isPresent()) {
             var then = copies.lost().get();
             return Optional.of(refusals.refuse(
+                    RefusalCode.DATA_AT_RISK,
                     "The cluster has lost data since " + copies.time(then.at()) + ", when it had revision "
                             + then.revision() + ". " + host
                             + " may hold what is missing, and I cannot read its data.",
@@ -43,6 +45,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
         }
         return refusals.refuseIf(
                 Copies.isUnique(copies.standing(host)),
+                RefusalCode.DATA_AT_RISK,
                 host + " has data that the cluster lacks: " + copies.words(host) + ".",
                 copies.rescueRemedy(host)
                         .thenByHand("To discard that data instead, move " + dataDirectory(host)
@@ -58,6 +61,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 dataDirectory(host),
                 unit.flatMap(HostView.UnitFacts::walDirectory).orElse(""));
         return refusals.refuse(
+                RefusalCode.DATA_AT_RISK,
                 "I cannot tell whether the cluster has all of this member's data: " + copies.words(host)
                         + ". The cluster has compacted that revision, so I cannot compare the two."
                         + " After a power failure, members with empty disks may have formed a new cluster"
@@ -78,6 +82,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                         && DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                         && !isBehindMajority(leavingMember, different)
                 ? Optional.of(refusals.refuse(
+                        RefusalCode.DATA_DIFFERS,
                         "Healthy members hold different data: " + different.describeDetails() + ".",
                         different.remedy()))
                 : Optional.empty();

@@ -11,6 +11,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.FileTimestamp;
@@ -72,6 +73,7 @@ public final class DuplicateManifestSteps {
     private static Optional<Refusal> findRefusal(RefusalFactory refusals, Duplicate duplicate) {
         return refusals.refuseIf(
                         !duplicate.rival().sameData() && !duplicate.unit().running(),
+                        RefusalCode.HOST_NOT_READY,
                         duplicate.describe()
                                 + ", with another data directory than etcd.yaml. I cannot tell which of the two"
                                 + " holds the member's data.",
@@ -80,6 +82,7 @@ public final class DuplicateManifestSteps {
                                         + Container.MANIFEST + ", and move the other one out of that folder."))
                 .or(() -> refusals.refuseIf(
                         !duplicate.rival().canBeMoved(),
+                        RefusalCode.HOST_NOT_READY,
                         duplicate.describe() + ", with a name that I cannot use in a command.",
                         Remedy.beforeAskingAgain("Move it out of that folder, which may restart etcd.")));
     }

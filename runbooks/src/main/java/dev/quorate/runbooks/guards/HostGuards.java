@@ -22,6 +22,7 @@ import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
@@ -62,6 +63,7 @@ public final class HostGuards {
     public Optional<Refusal> checkManifest() {
         return refusals.refuseIf(
                 unit.isPod() && !unit.startsAtBoot(),
+                RefusalCode.HOST_NOT_READY,
                 "The manifest of etcd on " + host.address() + " is outside kubelet's folder.",
                 Remedy.beforeAskingAgain("On " + host.address() + ": `systemctl stop kubelet`, then `mv -n "
                         + Container.PARKED + " " + Container.MANIFEST + "`. That does not start etcd."));
@@ -84,6 +86,7 @@ public final class HostGuards {
         var needed = generation == Generation.V2 ? 2 * copy + DiskSpace.LOG_BYTES / 2 : copy;
         return refusals.refuseIf(
                 host.facts().freeBytes() < needed,
+                RefusalCode.HOST_NOT_READY,
                 "The disk of " + host.address() + " has "
                         + Amounts.bytes(host.facts().freeBytes()) + " free. The backup of its data needs "
                         + Amounts.bytes(needed) + ".",
@@ -101,6 +104,7 @@ public final class HostGuards {
     private Optional<Refusal> refuseIfMasked() {
         return refusals.refuseIf(
                 unit.masked(),
+                RefusalCode.HOST_NOT_READY,
                 unit.name() + " on " + host.address() + " is masked, so I cannot read its settings.",
                 Remedy.beforeAskingAgain("Run `" + Mask.lift(unit) + "` there. That does not start etcd."));
     }
@@ -109,6 +113,7 @@ public final class HostGuards {
     private Optional<Refusal> refuseIfUnmaskable() {
         return refusals.refuseIf(
                 unit.fragmentPath().startsWith("/etc/systemd/system.control/"),
+                RefusalCode.UNSUPPORTED_INSTALLATION,
                 unit.name() + " on " + host.address() + " is installed as " + unit.fragmentPath()
                         + ". A runtime mask has no effect there, so etcd could start in the middle of the repair.",
                 Remedy.beforeAskingAgain(
@@ -118,6 +123,7 @@ public final class HostGuards {
     private Optional<Refusal> refusePendingReload() {
         return refusals.refuseIf(
                 unit.needsReload(),
+                RefusalCode.HOST_NOT_READY,
                 "The files of " + unit.name() + " on " + host.address()
                         + " were changed, and systemd has not read them yet. My daemon-reload would apply changes that"
                         + " are not in the plan.",
@@ -132,6 +138,7 @@ public final class HostGuards {
                         one.unit().filter(HostView.UnitFacts::forcesNewCluster).isPresent())
                 .findFirst()
                 .map(one -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         "force-new-cluster is still set on " + one.address()
                                 + ". At its next restart, it would remove all other members from the cluster.",
                         Remedy.beforeAskingAgain(
@@ -151,6 +158,7 @@ public final class HostGuards {
 
     private Refusal refuseLeftoverDropIn(HostView where, HostView.DropIn file) {
         return refusals.refuse(
+                RefusalCode.HOST_NOT_READY,
                 "A temporary drop-in of an earlier repair was left on " + where.address() + ": " + file.path() + ".",
                 Remedy.beforeAskingAgain(
                         "On that host, read the file and delete it. Run `systemctl daemon-reload` there."));
@@ -161,6 +169,7 @@ public final class HostGuards {
         var log = unit.setting("ETCD_WAL_DIR").filter(path -> !path.isEmpty());
         if (log.isPresent() && !canMoveSeparateWal()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.UNSUPPORTED_INSTALLATION,
                     "etcd on " + host.address() + " keeps its WAL in " + log.get()
                             + ", which I cannot move aside together with its data."
                             + " I can move a separate WAL only if it has a subfolder of its own, and only"
@@ -172,6 +181,7 @@ public final class HostGuards {
         var data = host.data();
         return refusals.refuseIf(
                 data.isEmpty() || !data.get().path().startsWith("/"),
+                RefusalCode.HOST_NOT_READY,
                 "The settings of " + unit.name() + " on " + host.address()
                         + " do not give an absolute path for the data directory.",
                 Remedy.beforeAskingAgain(
@@ -201,6 +211,7 @@ public final class HostGuards {
                 .filter(endpoint -> !ports.isEmpty() && !ports.contains(endpoint.port()))
                 .findFirst()
                 .map(endpoint -> refusals.refuse(
+                        RefusalCode.CLUSTER_MISMATCH,
                         unit.name() + " on " + host.address() + " serves port "
                                 + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
                                 + ", but the endpoint in my configuration is " + endpoint
@@ -230,6 +241,7 @@ public final class HostGuards {
         return findUsedWal()
                 .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()) && !holdsObsoleteWal())
                 .map(wal -> refusals.refuse(
+                        RefusalCode.CLUSTER_MISMATCH,
                         describeWalOwner(wal) + ", not of member " + member
                                 + ". This may be the wrong host, the wrong disk or an old copy of the data.",
                         Remedy.beforeAskingAgain("Do not delete that data. Before you move it, check that "
@@ -244,6 +256,7 @@ public final class HostGuards {
         }
         return ListenUrlValidator.explainUnreachable(unit, peer)
                 .map(problem -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         unit.name() + " on " + host.address() + " may not be this member's unit. Its data directory"
                                 + " has no write-ahead log, and the unit " + problem + ".",
                         Remedy.beforeAskingAgain("If another unit ran this member, repair it by hand. If not, correct"
@@ -265,6 +278,7 @@ public final class HostGuards {
     public Optional<Refusal> checkHasNoWal() {
         return host.wal()
                 .map(wal -> refusals.refuse(
+                        RefusalCode.HOST_IN_USE,
                         describeWalOwner(wal) + ". A new member must start without data.",
                         Remedy.beforeAskingAgain(
                                 "Find out whose data this is. If a removed member left it, move its `member`"
@@ -281,6 +295,7 @@ public final class HostGuards {
         var needed = DiskSpace.forMember(databaseBytes);
         return refusals.refuseIf(
                 host.facts().freeBytes() < needed,
+                RefusalCode.HOST_NOT_READY,
                 "The disk of " + host.address() + " has "
                         + Amounts.bytes(host.facts().freeBytes()) + " free. A new member needs " + Amounts.bytes(needed)
                         + ": two WAL segments, twice the database, and a margin.",
@@ -304,7 +319,8 @@ public final class HostGuards {
         }
         var why = "etcd " + first.host().facts().etcdVersion().orElseThrow() + " is installed on " + first.address()
                 + ", but the cluster runs " + running + ". A repair must not mix minor versions.";
-        return ManualWorkCollector.addRemainingManualWork(refusals.refuse(why, remedy), planned, seen);
+        return ManualWorkCollector.addRemainingManualWork(
+                refusals.refuse(RefusalCode.UNSUPPORTED_VERSION, why, remedy), planned, seen);
     }
 
     private boolean hasVersion(Version running) {

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.JoinSteps;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -38,6 +39,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                 .filter(member -> member.isAt(address))
                 .findFirst()
                 .map(member -> refusals.refuse(
+                        RefusalCode.HOST_IN_USE,
                         address + " is already a member"
                                 + (member.started() ? "." : ". It was added, but has never started."),
                         member.started()
@@ -54,6 +56,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
     private Optional<Refusal> refuseUnsafeSecondVoter() {
         return refusals.refuseIf(
                 now.health().voters().size() == 1 && !now.version().hasLearners(),
+                RefusalCode.QUORUM_AT_RISK,
                 "The cluster has one voter, and etcd " + now.version()
                         + " has no learners. Adding a second voter would block all writes until it starts, and could"
                         + " not be undone.",
@@ -70,6 +73,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
             var first = new Address(sick.getFirst());
             var bringBack = Remedy.byHand("Bring " + first + " back first.");
             return Optional.of(refusals.refuse(
+                    RefusalCode.MEMBER_UNHEALTHY,
                     Amounts.list(sick) + Amounts.plural(sick.size(), " is", " are") + " down, so only "
                             + now.health().quorum().tally() + ". I add a member only when all members are up.",
                     now.seen().facts(first).isPresent()
@@ -108,6 +112,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
     private Optional<Refusal> checkListenUrls(EtcdHost place) {
         return ListenUrlValidator.findProblem(place.unit(), address, now.peerUrlAt(address), clientUrl())
                 .map(problem -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         place.unit().name() + " on " + address + " " + problem + ".",
                         Remedy.beforeAskingAgain("Correct its settings; `quorate render "
                                 + now.ask().cluster() + " NAME " + address
@@ -122,6 +127,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
                 .setting("ETCD_PROXY")
                 .filter(mode -> !mode.equals("off"))
                 .map(mode -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         "The settings of " + place.unit().name() + " on " + address + " make it a proxy: proxy is "
                                 + mode + ".",
                         Remedy.beforeAskingAgain("Take that setting out, and run `systemctl daemon-reload`.")));

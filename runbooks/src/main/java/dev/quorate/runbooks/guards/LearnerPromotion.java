@@ -13,6 +13,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -32,6 +33,7 @@ public record LearnerPromotion(PlanContext now, RefusalFactory refusals) {
         return now.health().learners().stream()
                 .findFirst()
                 .map(learner -> refusals.refuse(
+                        RefusalCode.MEMBER_UNHEALTHY,
                         "There is a learner at " + learner.where() + ": " + describeState(learner)
                                 + ". I change one member at a time.",
                         chooseRemedy(learner)));
@@ -40,7 +42,9 @@ public record LearnerPromotion(PlanContext now, RefusalFactory refusals) {
     /// Returns why the learner cannot be promoted yet, and what helps.
     public Optional<Refusal> refuseIfNotReady(Member learner) {
         var why = "The learner " + learner.where() + " is not ready: " + describeState(learner) + ".";
-        return isInSync(learner) ? Optional.empty() : Optional.of(refusals.refuse(why, chooseRemedy(learner)));
+        return isInSync(learner)
+                ? Optional.empty()
+                : Optional.of(refusals.refuse(RefusalCode.MEMBER_UNHEALTHY, why, chooseRemedy(learner)));
     }
 
     public static Check caughtUpCheck(Member learner) {

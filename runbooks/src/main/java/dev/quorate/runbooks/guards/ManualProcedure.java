@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Target;
@@ -107,6 +108,7 @@ public final class ManualProcedure {
 
     public Refusal moveMember(Member old, Address to) {
         return refusals.refuse(
+                RefusalCode.NOT_CONFIGURED,
                 NO_SSH_REASON,
                 Remedy.ofCommand(
                                 "It takes two steps, and for each I print the commands to type. First add the new"
@@ -143,7 +145,10 @@ public final class ManualProcedure {
         var seats = listPeers(voters);
         var named = seats.stream().filter(peer -> peer.isNamed(word)).findFirst();
         if (named.isEmpty()) {
-            return refusals.refuse("There is no member at " + word + ".", "Name one of " + listHosts(seats) + ".");
+            return refusals.refuse(
+                    RefusalCode.UNKNOWN_MEMBER,
+                    "There is no member at " + word + ".",
+                    "Name one of " + listHosts(seats) + ".");
         }
         var from = named.get().host();
         var refusal = refuseIfBehind(named.get());
@@ -168,6 +173,7 @@ public final class ManualProcedure {
                         .filter(view -> copy.apply(view).isAheadOf(mine))
                         .findFirst()
                         .map(best -> refusals.refuse(
+                                RefusalCode.DATA_AT_RISK,
                                 best.endpoint().host() + " has newer data than " + from.host() + ": "
                                         + copy.apply(best).words() + ", compared with " + mine.words() + ".",
                                 Remedy.ofCommand(
@@ -225,6 +231,7 @@ public final class ManualProcedure {
                 .toList();
         if (seats.isEmpty() || seats.size() + lost.size() != all.size()) {
             return refusals.refuse(
+                    RefusalCode.INVALID_ARGUMENT,
                     "`lost` must name some of the members, each once: " + listHosts(all) + ".",
                     Remedy.beforeAskingAgain("Correct it."));
         }
@@ -343,6 +350,7 @@ public final class ManualProcedure {
     private Refusal toRefusal(String loss, String note) {
         if (anyMemberRuns(version -> !version.hasLearners())) {
             return refusals.refuse(
+                    RefusalCode.NOT_CONFIGURED,
                     NO_SSH_REASON,
                     "Give me an SSH login on its hosts. I can only print commands for etcd 3.4 or newer.");
         }
@@ -357,6 +365,7 @@ public final class ManualProcedure {
                 + " Do not use them if etcd runs with --wal-dir. "
                 + (hasEtcdutl ? "" : "Where there is no etcdutl, type etcdctl in its place. ") + note;
         var numbered = IntStream.range(0, lines.size()).mapToObj(at -> "\n" + (at + 1) + ". " + lines.get(at) + ".");
-        return refusals.refuse(NO_SSH_REASON, intro.strip() + numbered.collect(Collectors.joining()));
+        return refusals.refuse(
+                RefusalCode.NOT_CONFIGURED, NO_SSH_REASON, intro.strip() + numbered.collect(Collectors.joining()));
     }
 }

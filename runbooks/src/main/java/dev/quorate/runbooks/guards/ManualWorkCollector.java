@@ -52,7 +52,11 @@ final class ManualWorkCollector {
                     var cures = new ArrayList<>(first.remedy().cures());
                     cures.add(more.getFirst().withPrefix(reason));
                     cures.addAll(more.subList(1, more.size()));
-                    return new Refusal(first.what(), first.why(), first.remedy().withCures(List.copyOf(cures)));
+                    return new Refusal(
+                            first.code(),
+                            first.what(),
+                            first.why(),
+                            first.remedy().withCures(List.copyOf(cures)));
                 })
                 .orElse(first);
     }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -39,6 +40,7 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
 
     private Refusal refuseRemovedMember(HostView.Reached host, HostView.UnitFacts unit) {
         return refusals.refuse(
+                RefusalCode.HOST_IN_USE,
                 host.address() + " holds the data of a member that somebody has removed from the cluster."
                         + " A removed member cannot rejoin, so the host can only join as a new member.",
                 Remedy.byHand("On " + host.address() + ": `" + unit.stopCommand() + "`, then `"

@@ -11,6 +11,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.PlannedStarts;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
@@ -80,6 +81,7 @@ public record StartSafetyReview(ClusterState seen, Plan plan) {
 
     private static Refusal refuseWithoutRollback(StartVerdict.Final last, RefusalFactory refusals) {
         return refusals.refuse(
+                RefusalCode.UNSUPPORTED_VERSION,
                 last.why() + " So `abort` would not be able to bring back the current cluster unchanged.",
                 Remedy.beforeAskingAgain(last.instead()));
     }

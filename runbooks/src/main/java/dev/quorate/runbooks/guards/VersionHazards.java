@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -106,6 +107,7 @@ public final class VersionHazards {
         var row = VersionEffect.RESTART_PANICS;
         return RefusalFactory.forRequest(now.ask())
                 .refuse(
+                        RefusalCode.UNSUPPORTED_VERSION,
                         "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
                         Remedy.beforeAskingAgain("The cluster is healthy, so there is time to avoid this bug."
                                 + " First install the newest " + version.major() + "." + version.minor()

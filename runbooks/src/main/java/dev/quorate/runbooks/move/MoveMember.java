@@ -15,6 +15,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostGuards;
@@ -64,10 +65,14 @@ public final class MoveMember extends BuiltInRunbook {
         var refusals = new RefusalFactory("I did not plan to move " + old.where() + " to " + address + ".");
         var upgrade = Guard.duringUpgrade(new Change.RemoveMember(old.id()), now.health());
         if (upgrade.isPresent()) {
-            return refusals.refuse(upgrade.get().why(), upgrade.get().remedy());
+            return refusals.refuse(
+                    RefusalFactory.codeOf(upgrade.get()),
+                    upgrade.get().why(),
+                    upgrade.get().remedy());
         }
         if (old.learner()) {
             return refusals.refuse(
+                    RefusalCode.WRONG_MEMBER_ROLE,
                     old.where() + " is a learner, and I only move voters.",
                     Remedy.ofCommand("Remove it.", BotCommand.remove(old.address()))
                             .thenCommand("Then add the new host.", BotCommand.add(address, now.seen())));
@@ -75,6 +80,7 @@ public final class MoveMember extends BuiltInRunbook {
         if (!now.health().healthy(old)) {
             var why = now.health().health().get(old.id()) instanceof ClusterHealth.Down down ? down.why() : "unknown";
             return refusals.refuse(
+                    RefusalCode.MEMBER_UNHEALTHY,
                     old.where() + " is not healthy: " + why + ".",
                     Remedy.ofCommand(BotCommand.diagnose(old.address()))
                             .orCommand(
@@ -83,6 +89,7 @@ public final class MoveMember extends BuiltInRunbook {
         }
         if (now.nextLeader(old).isEmpty()) {
             return refusals.refuse(
+                    RefusalCode.QUORUM_AT_RISK,
                     old.where() + " is the only healthy voter, so no other member can take over as leader yet.",
                     Remedy.ofCommand("Add the new host.", BotCommand.add(address, now.seen()))
                             .thenCommand(
@@ -110,6 +117,7 @@ public final class MoveMember extends BuiltInRunbook {
         return BlockingFindings.findHostBlocker(member.address(), now.seen())
                 .map(refusals::forCause)
                 .orElseGet(() -> refusals.refuse(
+                        RefusalCode.INVALID_ARGUMENT,
                         "A member can only be moved to another host.",
                         Remedy.byHand("To give the member another address on this host, write that into its listen"
                                         + " and advertise URLs.")

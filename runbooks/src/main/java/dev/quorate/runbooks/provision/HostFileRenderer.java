@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -42,6 +43,7 @@ public final class HostFileRenderer {
             case ClusterHealth.Clear clear
             when pinned.filter(id -> !id.equals(clear.id())).isPresent() ->
                 refuse(
+                        RefusalCode.CLUSTER_MISMATCH,
                         host,
                         "The endpoints of " + seen.name() + " answer as cluster " + clear.id()
                                 + ", and the configuration pins " + pinned.get() + ".",
@@ -49,12 +51,14 @@ public final class HostFileRenderer {
             case ClusterHealth.Clear clear -> new HostFileRenderer(seen, clear, host).renderOrRefuse();
             case ClusterHealth.NoQuorum(var findings) ->
                 refuse(
+                        RefusalCode.NO_QUORUM,
                         host,
                         "No endpoint can read from a quorum, so I cannot get the member list: "
                                 + String.join("; ", findings) + ".",
                         "Bring back a majority first, then render again.");
             case ClusterHealth.Blind(var reasons) ->
                 refuse(
+                        RefusalCode.CLUSTER_MISMATCH,
                         host,
                         "I cannot get a consistent view of the cluster: " + String.join(" ", reasons),
                         "Run `quorate check` and fix what it finds. Then render again.");
@@ -71,9 +75,9 @@ public final class HostFileRenderer {
                 .orElseGet(() -> new Rendered(renderFiles()));
     }
 
-    private static Result refuse(NewHost host, String why, String instead) {
-        return new Refused(
-                new Refusal("I rendered nothing for " + host.name() + " at " + host.address() + ".", why, instead));
+    private static Result refuse(RefusalCode code, NewHost host, String why, String instead) {
+        return new Refused(new Refusal(
+                code, "I rendered nothing for " + host.name() + " at " + host.address() + ".", why, instead));
     }
 
     private Optional<Result> refuseTakenAddress() {
@@ -81,6 +85,7 @@ public final class HostFileRenderer {
                 .filter(member -> member.isAt(host.address()) && member.started())
                 .findFirst()
                 .map(member -> refuse(
+                        RefusalCode.HOST_IN_USE,
                         host,
                         host.address() + " is member " + member.id() + " (" + member.name() + ") of " + seen.name()
                                 + " already.",
@@ -94,6 +99,7 @@ public final class HostFileRenderer {
                         member.name().equals(host.name()) || member.id().hex().equals(host.name()))
                 .findFirst()
                 .map(member -> refuse(
+                        RefusalCode.INVALID_ARGUMENT,
                         host,
                         "A member of " + seen.name() + " is called " + host.name() + " already: " + member.id() + " at "
                                 + member.where() + ".",
@@ -106,6 +112,7 @@ public final class HostFileRenderer {
         }
         var all = urls.stream().flatMap(List::stream).map(Url::toString).collect(Collectors.joining(", "));
         return Optional.of(refuse(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
                 host,
                 "The members' " + kind
                         + " URLs have no scheme and port in common, so I cannot tell which ones a new member"
@@ -117,6 +124,7 @@ public final class HostFileRenderer {
     private Optional<Result> refuseUnknownVersion() {
         return oldestVersion().isEmpty()
                 ? Optional.of(refuse(
+                        RefusalCode.MEMBER_UNHEALTHY,
                         host,
                         "No member is healthy, so I cannot tell which version of etcd a new one must run.",
                         "Ask `health` in a room of " + seen.name() + " and repair a member first."))

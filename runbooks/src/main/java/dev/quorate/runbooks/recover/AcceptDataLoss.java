@@ -19,6 +19,7 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
@@ -54,12 +55,14 @@ public final class AcceptDataLoss extends BuiltInRunbook {
         var open = seen.lineage().continuity().openBreak();
         if (open.isEmpty()) {
             return refusals.refuse(
+                    RefusalCode.NOTHING_TO_DO,
                     "I have recorded no loss that is still open.",
                     Remedy.unlessDiagnosed(
                             "If clients deleted keys on purpose, ask " + BotCommand.SAVE_SNAPSHOT + "."));
         }
         if (DataComparison.of(seen, health) instanceof DataComparison.Different different) {
             return refusals.refuse(
+                    RefusalCode.DATA_DIFFERS,
                     "The members hold different data, so you have to choose a side first: "
                             + different.describeDetails() + ".",
                     different.remedy());

@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
@@ -47,6 +48,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return revision() > 0
                 ? Optional.empty()
                 : Optional.of(refusals.refuse(
+                        RefusalCode.DATA_UNUSABLE,
                         describeRole() + ", so only its database file can be used. I cannot read that file.",
                         unit.running()
                                 ? Remedy.beforeAskingAgain("Run `" + unit.stopCommand() + "` on " + chosenHost() + ".")
@@ -62,6 +64,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         .filter(one -> one.dataExtent().isPresent() && !chosen.isAheadOf(one))
                         .findFirst()
                         .map(voter -> refusals.refuse(
+                                RefusalCode.DATA_AT_RISK,
                                 describeRole() + ", so only its database file can be used. That file lacks "
                                         + log.describe() + ". " + voter.address()
                                         + " has these writes, and a recovery from that host would keep them.",

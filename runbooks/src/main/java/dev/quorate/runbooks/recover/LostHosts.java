@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.RefusalFactory;
@@ -30,6 +31,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
     Optional<Refusal> findRefusal(Snapshot snapshot) {
         if (cluster.usableHosts().isEmpty()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.HOST_UNREACHABLE,
                     "I cannot reach any host that has an etcd unit. The hosts are " + cluster.hostList() + ".",
                     Remedy.beforeAskingAgain("Make at least one of them reachable, with etcd's unit installed.")));
         }
@@ -47,6 +49,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
                 : BotCommand.restore(snapshot);
         return refusals.refuseIf(
                 !declaredLost().containsAll(gone),
+                RefusalCode.HOST_UNREACHABLE,
                 "I cannot reach " + Amounts.list(gone) + ", so I can only restore " + usable + " of the "
                         + (usable + gone.size()) + " members.",
                 Remedy.byHand(reach).orCommand(leaveOut, asked.losing(gone)));

@@ -16,6 +16,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
@@ -64,6 +65,7 @@ record NewClusterSteps(
                 .<Planned>map(refusal -> refusal)
                 .or(() -> Genesis.of(clusterToken(), founders()).map(plan))
                 .orElseGet(() -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         "Two hosts have the same peer URL or would get the same name.",
                         Remedy.beforeAskingAgain("Correct their settings.")));
         return HostGuards.requireVersion(version(), places, refusals, cluster.seen(), planned);
@@ -76,6 +78,7 @@ record NewClusterSteps(
                 .findFirst();
         if (unowned.isPresent()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.UNSUPPORTED_INSTALLATION,
                     "etcd answers on " + unowned.get() + ", but no systemd unit runs it there, so I cannot stop it.",
                     Remedy.beforeAskingAgain("Run etcd there from a systemd unit, or stop that process.")));
         }
@@ -90,6 +93,7 @@ record NewClusterSteps(
     private Optional<Refusal> refuseWithoutEtcdutl(RefusalFactory refusals, EtcdHost place) {
         return refusals.refuseIf(
                 place.facts().restorer().isEmpty(),
+                RefusalCode.HOST_NOT_READY,
                 place.address()
                         + " has no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or"
                         + " /opt/bin. I need it to restore a " + source.kind() + ".",

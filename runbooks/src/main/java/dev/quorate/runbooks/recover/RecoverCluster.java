@@ -15,6 +15,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
@@ -70,6 +71,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         for (var place : cluster.usableHosts()) {
             if (named.contains(place.address()) && odd.stream().anyMatch(member -> member.isAt(place.address()))) {
                 return refusals.refuse(
+                        RefusalCode.HAS_QUORUM,
                         place.address() + " holds different data from the majority, but it is running and voting. "
                                 + why,
                         "To rebuild the cluster from its data, run `"
@@ -78,6 +80,7 @@ public final class RecoverCluster extends BuiltInRunbook {
             }
             if (named.contains(place.address()) && place.unit().masked()) {
                 return refusals.refuse(
+                        RefusalCode.HAS_QUORUM,
                         why + " " + place.unit().name() + " on " + place.address()
                                 + " is masked, so I cannot read where its data directory is.",
                         "Run `" + Mask.lift(place.unit())
@@ -89,11 +92,13 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .filter(one -> one.dataExtent().isEmpty() && one.isUnresponsive(cluster.seen()))
                 .findFirst()
                 .map(one -> refusals.refuse(
+                        RefusalCode.HAS_QUORUM,
                         why + " I could not read the data on " + one.address() + ".",
                         "If it may hold data that the others have lost, run `"
                                 + one.unit().stopCommand()
                                 + "` there. Then ask again, and I compare the data."))
                 .orElseGet(() -> refusals.refuse(
+                        RefusalCode.HAS_QUORUM,
                         why,
                         Remedy.unlessDiagnosed("Ask `health` to see which member is down, and what to do about it.")));
     }
@@ -110,6 +115,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         var named = cluster.findHosts(ask.target("X"));
         if (named.size() != 1) {
             return refusals.refuse(
+                    named.isEmpty() ? RefusalCode.UNKNOWN_MEMBER : RefusalCode.AMBIGUOUS,
                     "`" + ask.target("X") + "` matches " + (named.isEmpty() ? "no host" : named.size() + " hosts")
                             + " of this cluster. The hosts are " + cluster.hostList() + ".",
                     "Ask again with one of these addresses.");
@@ -117,6 +123,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         var host = named.getFirst();
         if (cluster.seen().facts(host).isEmpty()) {
             return refusals.refuse(
+                    RefusalCode.INVALID_ARGUMENT,
                     "You listed " + host + " as `lost`, so I can neither read its data nor start it.",
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
@@ -126,12 +133,14 @@ public final class RecoverCluster extends BuiltInRunbook {
                 && SurvivingMember.findAt(host, cluster.hostsWithWal()).isPresent()) {
             var best = survivors.getFirst();
             return refusals.refuse(
+                    RefusalCode.DATA_UNUSABLE,
                     "The data on " + host + " is empty or from before a restore. The newest data is on "
                             + best.address() + ": " + best.describeDataExtent() + ".",
                     Remedy.ofCommand(new RebuildSource(cluster.seen()).recoverCommand(best.address())));
         }
         if (chosen.isEmpty()) {
             return refusals.refuse(
+                    RefusalCode.DATA_UNUSABLE,
                     host + " has no etcd data.",
                     survivors.isEmpty()
                             ? adviseRestore(cluster)
@@ -241,7 +250,11 @@ public final class RecoverCluster extends BuiltInRunbook {
                 var otherwise = "If the data on " + more.address()
                         + " turns out to be unusable, rename its `member` directory (do not delete it), and ask"
                         + " again.";
-                return start.refusals().refuse(why, Remedy.ofCommand(recover).thenByHand(otherwise));
+                return start.refusals()
+                        .refuse(
+                                RefusalCode.DATA_AT_RISK,
+                                why,
+                                Remedy.ofCommand(recover).thenByHand(otherwise));
             }
         }
         return start.plan();
@@ -252,6 +265,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         var at = chosen.address();
         var unit = chosen.unit();
         return refusals.refuse(
+                RefusalCode.DATA_UNUSABLE,
                 "I cannot compare the data: " + chosen.describe() + ", and "
                         + others.stream().map(SurvivingMember::describeHostData).collect(Collectors.joining(", "))
                         + ".",
@@ -269,6 +283,7 @@ public final class RecoverCluster extends BuiltInRunbook {
     private static Refusal refuseAlreadyStarted(
             List<SurvivingMember> started, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         return refusals.refuse(
+                RefusalCode.NO_QUORUM,
                 started.size() + " of " + cluster.voterCount()
                         + " members have their data and have been started: "
                         + started.stream().map(one -> one.address().value()).collect(Collectors.joining(", "))

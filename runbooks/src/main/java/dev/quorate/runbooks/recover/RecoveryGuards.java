@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -41,6 +42,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .filter(host -> !lost.contains(host.address()))
                 .findFirst()
                 .map(host -> refusals.refuse(
+                        RefusalCode.HOST_UNREACHABLE,
                         "I cannot reach " + host.address() + ": " + host.why()
                                 + ". If a member is on that host, it could come back in the middle of the recovery.",
                         "Make it reachable, then ask again. " + explainLostOption()
@@ -73,9 +75,11 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .findFirst()
                 .map(address -> cluster.memberHosts().contains(address)
                         ? refusals.refuse(
+                                RefusalCode.INVALID_ARGUMENT,
                                 "You listed " + address + " as `lost`, but I can reach it over SSH.",
                                 "Leave it out of `lost` and ask again. The plan then stops and masks etcd there.")
                         : refusals.refuse(
+                                RefusalCode.UNKNOWN_MEMBER,
                                 "You listed " + address + " as `lost`, but it is not in this cluster. The hosts are "
                                         + cluster.hostList() + ".",
                                 Remedy.beforeAskingAgain("Leave it out of `lost`, or correct it.")));
@@ -122,6 +126,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                         cluster.unreachedAddresses().contains(view.endpoint().address()))
                 .findFirst()
                 .map(view -> refusals.refuse(
+                        RefusalCode.MEMBER_RUNNING,
                         view.endpoint()
                                 + " answers, so etcd still runs there. I cannot work on its host, so I could not stop"
                                 + " it.",
@@ -137,6 +142,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                         .filter(place -> place.unit().name().equals("etcd2.service"))
                         .findFirst()
                         .map(place -> refusals.refuse(
+                                RefusalCode.HOST_NOT_READY,
                                 "No member answers, and I cannot tell which version of etcd the unit "
                                         + place.unit().name() + " on " + place.address()
                                         + " would start. etcd 2 and 3 are recovered in different ways.",
@@ -151,6 +157,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .collect(Collectors.joining(", "));
         return refusals.refuseIf(
                 cluster.clusterIds().size() > 1,
+                RefusalCode.CLUSTER_MISMATCH,
                 "The hosts hold data of different clusters: " + ids + ".",
                 Remedy.beforeAskingAgain(
                         "Delete nothing. Find out which id belongs to this cluster, from old entries in etcd's"
@@ -169,6 +176,7 @@ record RecoveryGuards(RefusalFactory refusals, ClusterWithoutQuorum cluster) {
                 .map(one -> one.log().member())
                 .findFirst()
                 .map(member -> refusals.refuse(
+                        RefusalCode.CLUSTER_MISMATCH,
                         "More than one host holds the data of member " + member + ": "
                                 + survivors.stream()
                                         .filter(one -> one.log().member().equals(member))

@@ -8,6 +8,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.ManualProcedure;
 import dev.quorate.runbooks.guards.PlanPipeline;
@@ -53,6 +54,7 @@ public final class RestoreCluster extends BuiltInRunbook {
     /// An etcd 2 backup is a data directory. A member starts from it in the same way as a survivor.
     private static Refusal refuseEtcd2(ClusterWithoutQuorum cluster, RefusalFactory refusals) {
         return refusals.refuse(
+                RefusalCode.UNSUPPORTED_VERSION,
                 "The cluster runs etcd " + cluster.versions().oldest()
                         + ", which has no snapshots. Its backups are data directories written by `etcdctl backup`.",
                 "Find a backup: `backup.quorate-...` in the data directory of the host that made it."
@@ -103,6 +105,7 @@ public final class RestoreCluster extends BuiltInRunbook {
                 .map(one -> one.fileName() + " (revision " + one.revision() + ", " + one.at() + ")")
                 .toList();
         return refusals.refuse(
+                RefusalCode.SNAPSHOT_UNUSABLE,
                 "I have no verified snapshot `" + word + "` of this cluster.",
                 known.isEmpty()
                         ? "I have no snapshots of it at all. If you made one with `etcdctl`, copy it to"

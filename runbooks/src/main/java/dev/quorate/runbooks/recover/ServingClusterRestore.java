@@ -14,6 +14,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
@@ -40,6 +41,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
         return copies.unique().stream()
                 .findFirst()
                 .map(host -> refusals.refuse(
+                        RefusalCode.DATA_AT_RISK,
                         "The cluster has a quorum, and " + host + " has data that the cluster lacks: "
                                 + copies.words(host) + ".",
                         copies.rescueRemedy(host).withCaution("Keep etcd stopped there.")));
@@ -48,6 +50,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
     Optional<Refusal> findRefusal(RefusalFactory refusals) {
         if (!health.quorum().holds()) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.HAS_QUORUM,
                     "The cluster has a quorum with members that do not answer me, so I could not tell when it has"
                             + " stopped.",
                     Remedy.beforeAskingAgain("Stop nothing. Check the network from my host to their client ports.")));
@@ -56,6 +59,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                 .filter(health::healthy)
                 .findFirst()
                 .map(member -> refusals.refuse(
+                        RefusalCode.NOT_CONFIGURED,
                         "The member " + member.where()
                                 + " is running, but its data is not on any host that I can work on."
                                 + " So I could not stop it.",

@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
@@ -56,6 +57,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
         if (!split.sidesWorthKeeping().contains(side)) {
             var best = split.sidesWorthKeeping().getFirst();
             return Optional.of(refusals.refuse(
+                    RefusalCode.DATA_UNUSABLE,
                     "I see no data to keep on " + side.joinHosts() + ". The cluster is split into these sides: "
                             + describeSides() + ".",
                     Remedy.ofCommand(new RebuildSource(seen()).recoverCommand(best.source()))));
@@ -78,6 +80,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                         .isEmpty())
                 .findFirst()
                 .map(view -> refusals.refuse(
+                        RefusalCode.UNSUPPORTED_INSTALLATION,
                         view.endpoint() + " answers, but I cannot find its data directory and its unit on that"
                                 + " host. So I could not stop it.",
                         Remedy.beforeAskingAgain("If it belongs to another cluster, take it out of `endpoints` in my"
@@ -94,6 +97,7 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                 .toList();
         return refusals.refuseIf(
                 !unseen.isEmpty() && 2 * unseen.size() >= voters.size(),
+                RefusalCode.NOT_CONFIGURED,
                 one.joinHosts() + " has a quorum with " + String.join(" and ", unseen)
                         + ", which my configuration does not name.",
                 Remedy.beforeAskingAgain(

@@ -17,6 +17,7 @@ import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.recover.ClusterWithoutQuorum;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
@@ -71,6 +72,7 @@ public final class RenewCertificates extends BuiltInRunbook {
                         .map(fault -> refuseForFault(fault, refusals)))
                 .or(() -> refusals.refuseIf(
                         cluster.isEmpty(),
+                        RefusalCode.CLUSTER_MISMATCH,
                         "There is no quorum, and the hosts do not agree on a cluster id."
                                 + " New certificates could connect members that do not belong together.",
                         Remedy.diagnose()));
@@ -96,6 +98,7 @@ public final class RenewCertificates extends BuiltInRunbook {
                 .filter(host -> !seen.add(host))
                 .findFirst()
                 .map(host -> refusals.refuse(
+                        RefusalCode.UNSUPPORTED_INSTALLATION,
                         "Several members run on " + host + ", and I support one etcd per host.",
                         "Replace their certificates by hand. etcd needs no restart."));
     }
@@ -104,11 +107,13 @@ public final class RenewCertificates extends BuiltInRunbook {
         var why = fault.why().replaceFirst("^on ", "On ") + ".";
         return fault.kind() == CertificateValidator.Fault.Kind.AUTHORITY
                 ? refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         why + " " + CertificateCheck.NEW_CA_REFUSAL + ".",
                         Remedy.beforeAskingAgain(
                                 "Put the cluster's current CA certificate back on that host, or have that CA"
                                         + " sign the new certificates."))
                 : refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         why,
                         Remedy.beforeAskingAgain("Correct that file. If its name ends with " + TlsFiles.STAGED_SUFFIX
                                 + ", etcd does not use it, and you can also delete it."));
@@ -120,10 +125,12 @@ public final class RenewCertificates extends BuiltInRunbook {
                         members.seats().stream().map(Arithmetic.Seat::peerUrl))
                 .anyMatch(url -> url.scheme().equals("https"));
         if (!usesTls) {
-            return refusals.refuse(seen.name() + " uses no TLS.", "There is nothing to renew.");
+            return refusals.refuse(
+                    RefusalCode.NOTHING_TO_DO, seen.name() + " uses no TLS.", "There is nothing to renew.");
         }
         var first = seen.endpoints().getFirst().endpoint().address();
         return refusals.refuse(
+                RefusalCode.HOST_UNREACHABLE,
                 "I cannot work on any of its hosts. " + RenewalHost.explainSkippedHost(first, seen),
                 Remedy.of(List.of(new Cure.ByHand(
                         "Have the same CA sign new certificates for the same names and usages, and put them in place"

@@ -16,6 +16,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
@@ -84,12 +85,13 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                 .filter(host -> !host.place().unit().stopped() && hasLostData(host))
                 .findFirst()
                 .map(host -> refusals.refuse(
+                        RefusalCode.DATA_AT_RISK,
                         why + host.address()
                                 + " would take part in that election, although it has lost writes that it had"
                                 + " acknowledged.",
                         Remedy.beforeAskingAgain(
                                 "Run `" + host.place().unit().stopCommand() + "` on " + host.address() + ".")))
-                .orElseGet(() -> refusals.refuse(why + unsafe.why(), unsafe.remedy()));
+                .orElseGet(() -> refusals.refuse(RefusalFactory.codeOf(unsafe), why + unsafe.why(), unsafe.remedy()));
     }
 
     private boolean hasLostData(RenewalHost host) {

@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.certificates.BotCertificateRenewal;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.FileTimestamp;
@@ -78,6 +79,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                     .filter(RenewalHost::needsRestart)
                     .findFirst()
                     .map(host -> refusals.refuse(
+                            RefusalCode.HOST_NOT_READY,
                             "etcd on " + host.address() + " needs a restart to pick up its new certificates. "
                                     + starts.explainNoRestart(host).orElseThrow(),
                             "Restart it by hand, while the other members are healthy."));
@@ -95,7 +97,8 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                         + " usages, in a root shell on " + first.address() + ":",
                 files.stream().map(INSPECT_COMMAND::concat).toList());
         var why = "I have no new certificates for " + listHosts(due) + ". " + obstacle;
-        return Optional.of(refusals.refuse(why, Remedy.of(List.of(sign)).thenAskAgain()));
+        return Optional.of(refusals.refuse(
+                RefusalCode.HOST_NOT_READY, why, Remedy.of(List.of(sign)).thenAskAgain()));
     }
 
     private List<String> describeSkippedHosts() {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.Optional;
@@ -23,6 +24,7 @@ final class LostHostGuard {
             case HostView.Unreached host
             when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
                 Optional.of(refusals.refuse(
+                        RefusalCode.HOST_UNREACHABLE,
                         "I cannot work on " + at + ": " + host.why() + ".",
                         suggestOtherHost(
                                 now,
@@ -32,6 +34,7 @@ final class LostHostGuard {
             case HostView.Reached(_, _, var facts)
             when facts.owner() instanceof HostView.Nobody(var why) ->
                 Optional.of(refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
                         "No unit on " + at + " runs etcd: " + why + ".",
                         now.seen().hosts().stream()
                                         .flatMap(host -> host.unit().stream())

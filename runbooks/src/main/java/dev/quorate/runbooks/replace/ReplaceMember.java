@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.DataLossGuards;
@@ -113,6 +114,7 @@ public final class ReplaceMember extends BuiltInRunbook {
     /// A replacement keeps the peer URL, and here that URL is the mistake.
     private static Refusal refuseWrongPeerUrl(Member member, RefusalFactory refusals) {
         return refusals.refuse(
+                RefusalCode.MEMBER_UNHEALTHY,
                 "The member was added with the peer URL " + member.peerUrls().getFirst()
                         + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
                 Remedy.ofCommand(

@@ -11,6 +11,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.LearnerPromotion;
@@ -84,10 +85,12 @@ public final class ReplaceMembers extends BuiltInRunbook {
 
     private static Optional<Refusal> checkArguments(RefusalFactory refusals, List<Member> dead, List<Address> hosts) {
         if (Set.copyOf(dead).size() < dead.size() || Set.copyOf(hosts).size() < hosts.size()) {
-            return Optional.of(refusals.refuse("A member or a host is named twice.", "Name each once."));
+            return Optional.of(refusals.refuse(
+                    RefusalCode.INVALID_ARGUMENT, "A member or a host is named twice.", "Name each once."));
         }
         return refusals.refuseIf(
                 dead.size() != hosts.size(),
+                RefusalCode.INVALID_ARGUMENT,
                 "Each member needs exactly one host after `with`.",
                 "Name as many hosts as members, separated by commas. A member's own host may be one of them.");
     }
@@ -96,11 +99,14 @@ public final class ReplaceMembers extends BuiltInRunbook {
         var at = member.address();
         if (member.learner()) {
             return Optional.of(refusals.refuse(
-                    at + " is a learner, and I only replace voters.", Remedy.ofCommand(BotCommand.remove(at))));
+                    RefusalCode.WRONG_MEMBER_ROLE,
+                    at + " is a learner, and I only replace voters.",
+                    Remedy.ofCommand(BotCommand.remove(at))));
         }
         if (now.seen().answeringAs(member.id()).isPresent()) {
             var hosts = now.ask().targets("Y");
             return Optional.of(refusals.refuse(
+                    RefusalCode.MEMBER_RUNNING,
                     at + " is running, and this command only replaces members that are down.",
                     hosts.size() == 1 && now.health().healthy(member)
                             ? Remedy.ofCommand(
@@ -111,10 +117,13 @@ public final class ReplaceMembers extends BuiltInRunbook {
         }
         if (now.isLeader(member)) {
             return Optional.of(refusals.refuse(
-                    at + " does not answer me, but the others follow it as their leader.", Remedy.diagnose(at)));
+                    RefusalCode.MEMBER_RUNNING,
+                    at + " does not answer me, but the others follow it as their leader.",
+                    Remedy.diagnose(at)));
         }
         return refusals.refuseIf(
                 member.started() && !RemoveMember.mayHaveEndpoint(now, member),
+                RefusalCode.NOT_CONFIGURED,
                 "My configuration has no endpoint for " + at
                         + ", so I cannot check whether that member is still running.",
                 Remedy.beforeAskingAgain("Add it to the cluster's `endpoints`, and run `systemctl reload quorate`."));
@@ -126,6 +135,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
                 .filter(voter -> !now.health().healthy(voter) && !dead.contains(voter))
                 .findFirst()
                 .map(other -> refusals.refuse(
+                        RefusalCode.MEMBER_UNHEALTHY,
                         other.where() + " is down too, and no member can join until it is back or removed.",
                         "Ask " + BotCommand.diagnose(other.address())
                                 + ". If it is lost too, add it to the comma-separated list of members to"
@@ -146,6 +156,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
         }
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                 ? Optional.of(refusals.refuse(
+                        RefusalCode.DATA_DIFFERS,
                         "The healthy members hold different data: " + different.describeDetails() + ".",
                         different.remedy()))
                 : Optional.empty();
@@ -157,6 +168,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
             remedy = remedy.thenCommand("Remove " + member.where() + ".", BotCommand.remove(member.address()));
         }
         return refusals.refuse(
+                RefusalCode.NOT_CONFIGURED,
                 "I have no SSH login for this cluster, so I cannot start a new member.",
                 remedy.thenByHand("Then `add member` prints the commands for a new host."));
     }
@@ -164,6 +176,7 @@ public final class ReplaceMembers extends BuiltInRunbook {
     private static Optional<Refusal> refuseUnconfiguredHost(PlanContext now, RefusalFactory refusals, Address host) {
         return refusals.refuseIf(
                 now.seen().host(host).isEmpty(),
+                RefusalCode.NOT_CONFIGURED,
                 host + " is not in my configuration, and I connect only to configured hosts.",
                 "Add `hosts: {\"" + host + "\": {}}` below `"
                         + now.ask().cluster() + ":` in my configuration, or add it to the `hosts` there."

@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.guards.LearnerPromotion;
 import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -54,7 +55,10 @@ final class ReplacementGuards {
         if (DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
                 && different.odd().isEmpty()) {
             return refuse(
-                    failed, failed.where() + " is up and voting, but " + different.words() + ".", different.remedy());
+                    RefusalCode.DATA_DIFFERS,
+                    failed,
+                    failed.where() + " is up and voting, but " + different.words() + ".",
+                    different.remedy());
         }
         var sick = health.voters().stream()
                 .filter(member -> !health.healthy(member))
@@ -63,18 +67,24 @@ final class ReplacementGuards {
         var why = failed.where() + " is up and voting. Replacing it would take a healthy member out of the cluster.";
         if (!sick.isEmpty()) {
             return refuse(
+                    RefusalCode.MEMBER_RUNNING,
                     failed,
                     why + " " + Amounts.list(sick) + Amounts.plural(sick.size(), " is", " are") + " down.",
                     Remedy.diagnose(new Address(sick.getFirst())));
         }
         return DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
-                ? refuse(failed, why + " But " + different.words() + ".", different.remedy())
-                : refuse(failed, why, Remedy.byHand("All members are healthy. Ask `health` for details."));
+                ? refuse(RefusalCode.DATA_DIFFERS, failed, why + " But " + different.words() + ".", different.remedy())
+                : refuse(
+                        RefusalCode.MEMBER_RUNNING,
+                        failed,
+                        why,
+                        Remedy.byHand("All members are healthy. Ask `health` for details."));
     }
 
     private static Optional<Refusal> refuseIfLearner(Member failed) {
         return failed.learner()
                 ? refuse(
+                        RefusalCode.WRONG_MEMBER_ROLE,
                         failed,
                         failed.where() + " is a learner, and I only replace voters.",
                         Remedy.ofCommand("If it is running, promote it.", BotCommand.promote(failed.address()))
@@ -87,6 +97,7 @@ final class ReplacementGuards {
         return failed.id().equals(health.leader())
                         && seen.answeringAs(failed.id()).isEmpty()
                 ? refuse(
+                        RefusalCode.MEMBER_RUNNING,
                         failed,
                         failed.where() + " does not answer me, yet the others still follow it as their leader.",
                         Remedy.beforeAskingAgain("Check the network between my host and " + failed.where()
@@ -105,6 +116,7 @@ final class ReplacementGuards {
         var other = others.getFirst();
         var why = health.health().get(other.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
         return refuse(
+                RefusalCode.MEMBER_UNHEALTHY,
                 failed,
                 other.where() + " is down too: " + why + ". Only "
                         + health.quorum().tally() + ". etcd would refuse to add the new member while " + other.where()
@@ -131,6 +143,7 @@ final class ReplacementGuards {
                 .filter(other -> now.health().isOutsideMajority(other.id()))
                 .findFirst()
                 .flatMap(other -> refuse(
+                        RefusalCode.DATA_DIFFERS,
                         failed,
                         other.where() + " also holds different data from the majority.",
                         Remedy.byHand("Stop etcd on " + other.where() + ".")
@@ -147,6 +160,7 @@ final class ReplacementGuards {
                 : refusalsFor(failed).checkMemberChange(new Change.RemoveMember(failed.id()), health, url);
         return removal.or(() -> objectionToRejoin(now, failed, url)
                 .flatMap(objection -> refuse(
+                        RefusalFactory.codeOf(objection),
                         failed,
                         "A new member could not join in its place. " + objection.why(),
                         Remedy.ofCommand(
@@ -162,8 +176,8 @@ final class ReplacementGuards {
         return Guard.objection(now.addMemberChange(url), hasDivergentData(now, failed) ? left.disarmed() : left, url);
     }
 
-    private static Optional<Refusal> refuse(Member member, String why, Remedy remedy) {
-        return Optional.of(refusalsFor(member).refuse(why, remedy));
+    private static Optional<Refusal> refuse(RefusalCode code, Member member, String why, Remedy remedy) {
+        return Optional.of(refusalsFor(member).refuse(code, why, remedy));
     }
 
     static RefusalFactory refusalsFor(Member member) {

@@ -8,6 +8,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
@@ -44,6 +45,7 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
         var refusals = ReplacementGuards.refusalsFor(member);
         if (!stray.canRejoin()) {
             return refusals.refuse(
+                    RefusalCode.CLUSTER_MISMATCH,
                     stray.host() + " runs a cluster of its own, and its data may be the one to keep. " + stray.words(),
                     Remedy.diagnose(stray.host()).withCaution("Delete nothing."));
         }

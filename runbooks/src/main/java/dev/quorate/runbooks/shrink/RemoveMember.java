@@ -19,6 +19,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
@@ -84,6 +85,7 @@ public final class RemoveMember extends BuiltInRunbook {
     private static Optional<Refusal> checkQuorumGuard(PlanContext now, RefusalFactory refusals, Member member) {
         if (member.voter() && now.health().voters().size() == 1) {
             return Optional.of(refusals.refuse(
+                    RefusalCode.QUORUM_AT_RISK,
                     member.where() + " is the only voter.",
                     "A cluster needs at least one voter. To shut it down, stop etcd there."));
         }
@@ -94,6 +96,7 @@ public final class RemoveMember extends BuiltInRunbook {
                 .map(heir -> checkLeaderStop(now, refusals, member)
                         .or(() -> checkQuorumGuard(now.health().ledBy(heir.id()), refusals, member)))
                 .orElseGet(() -> Optional.of(refusals.refuse(
+                        RefusalCode.QUORUM_AT_RISK,
                         member.where() + " is the leader, and no other voter can take over.",
                         "Bring back another voter first.")));
     }
@@ -105,6 +108,7 @@ public final class RemoveMember extends BuiltInRunbook {
         return now.generation() == Generation.V2
                 ? Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .map(objection -> refusals.refuse(
+                                RefusalFactory.codeOf(objection),
                                 member.where() + " is the leader, and etcd " + now.version()
                                         + " cannot move leadership, so I would have to stop it first. "
                                         + objection.why(),
@@ -152,6 +156,7 @@ public final class RemoveMember extends BuiltInRunbook {
             return ManualProcedure.ifNoSshLogin(now.seen(), refusals)
                     .map(hands -> hands.removeMember(now, member))
                     .orElseGet(() -> refusals.refuse(
+                            RefusalCode.MEMBER_RUNNING,
                             "etcd on " + member.where()
                                     + " is running, and I cannot work on its host. etcd would keep running there after"
                                     + " the removal.",
@@ -160,6 +165,7 @@ public final class RemoveMember extends BuiltInRunbook {
         }
         return member.started() && !mayHaveEndpoint(now, member)
                 ? refusals.refuse(
+                        RefusalCode.NOT_CONFIGURED,
                         "My configuration has no endpoint for " + member.where()
                                 + ", so I cannot check whether that member is still running.",
                         Remedy.beforeAskingAgain(

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +98,7 @@ record ContainerOverrides(
 
     private UnitOverrides.Result refuse(String why) {
         return new UnitOverrides.Refused(refusals.refuse(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
                 unit.name() + " on " + at + " " + why + ".",
                 Remedy.beforeAskingAgain("Change the container's command to the plain form `etcd --name=NAME"
                         + " --initial-cluster=LIST ...`.")));

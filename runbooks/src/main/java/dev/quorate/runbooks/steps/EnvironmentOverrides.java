@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
     UnitOverrides.Result forJoining(BootstrapSettings bootstrap) {
         if (!Address.isValid(bootstrap.name())) {
             return new UnitOverrides.Refused(refusals.refuse(
+                    RefusalCode.HOST_NOT_READY,
                     unit.name() + " on " + at + " gives the member a name with special characters."
                             + " I cannot write such a name into its settings safely.",
                     Remedy.beforeAskingAgain(
@@ -64,6 +66,7 @@ record EnvironmentOverrides(RefusalFactory refusals, Address at, HostView.UnitFa
                 .map(flag -> "`Environment=\"" + BootstrapSettings.toVariable(flag) + "=VALUE\"`")
                 .collect(Collectors.joining(", "));
         return new UnitOverrides.Refused(refusals.refuse(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
                 unit.name() + " on " + at + " has " + what + " in " + where
                         + " I have to change these flags for one start, but I cannot edit them in that place.",
                 Remedy.beforeAskingAgain("Take " + String.join(", ", left) + " out of there, and write " + lines

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,16 +69,19 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
         var free = place.facts().freeBytes();
         return refusals.refuseIf(
                         !version.hasLearners(),
+                        RefusalCode.UNSUPPORTED_VERSION,
                         why + "etcd " + version
                                 + " has no learners, so I cannot defragment the member before it starts voting.",
                         raise)
                 .or(() -> refusals.refuseIf(
                         !defragmentsItself() && !place.dataDirectory().matches("[\\w./@+-]+"),
+                        RefusalCode.UNSUPPORTED_INSTALLATION,
                         why + "I cannot defragment it, because the path " + place.dataDirectory()
                                 + " contains special characters.",
                         raise))
                 .or(() -> refusals.refuseIf(
                         !defragmentsItself() && findEtcdctl().isEmpty(),
+                        RefusalCode.HOST_NOT_READY,
                         why + "I need etcdctl on that host to defragment it.",
                         Remedy.beforeAskingAgain(
                                 "Put the etcdctl of etcd " + version + " into /usr/local/bin on " + at + ".")))
@@ -85,6 +89,7 @@ public record QuotaOverride(EtcdHost place, Version version, RaftLogReplay repla
                         .refuseIfScriptSets(settings().keySet()))
                 .or(() -> refusals.refuseIf(
                         free < needed,
+                        RefusalCode.HOST_NOT_READY,
                         "The disk of " + at + " has " + Amounts.bytes(free) + " free. The new member needs "
                                 + Amounts.bytes(needed) + ", because it may replay the whole Raft log.",
                         Remedy.beforeAskingAgain("Free space there.")));

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
@@ -46,23 +47,6 @@ public record RefusalFactory(String what) {
         return refuseIf(holds, code, why, Remedy.byHand(instead));
     }
 
-    public Refusal refuse(String why, Remedy remedy) {
-        return new Refusal(what, why, remedy);
-    }
-
-    /// For a remedy that holds no command which asks for a plan.
-    public Refusal refuse(String why, String instead) {
-        return refuse(why, Remedy.byHand(instead));
-    }
-
-    public Optional<Refusal> refuseIf(boolean holds, String why, Remedy remedy) {
-        return holds ? Optional.of(refuse(why, remedy)) : Optional.empty();
-    }
-
-    public Optional<Refusal> refuseIf(boolean holds, String why, String instead) {
-        return refuseIf(holds, why, Remedy.byHand(instead));
-    }
-
     public static RefusalFactory forRequest(Ask ask) {
         return new RefusalFactory("I planned nothing for " + ask.cluster() + ".");
     }
@@ -71,8 +55,47 @@ public record RefusalFactory(String what) {
         return new RefusalFactory("I planned nothing for " + ask.cluster() + ", because your command needs a quorum.");
     }
 
+    public static RefusalCode codeOf(StartVerdict.Unsafe unsafe) {
+        return switch (unsafe.reason()) {
+            case DATA -> RefusalCode.DATA_AT_RISK;
+            case SETTINGS -> RefusalCode.HOST_NOT_READY;
+        };
+    }
+
+    public static RefusalCode codeOf(Guard.Objection objection) {
+        return switch (objection.reason()) {
+            case NO_QUORUM -> RefusalCode.NO_QUORUM;
+            case LOSES_QUORUM, OUTAGE, SPENDS_VOTE, ETCD_REFUSES -> RefusalCode.QUORUM_AT_RISK;
+            case UNFINISHED -> RefusalCode.MEMBER_UNHEALTHY;
+            case LEADER -> RefusalCode.WRONG_MEMBER_ROLE;
+            case ALARM -> RefusalCode.ALARM_RAISED;
+            case UPGRADE -> RefusalCode.UNSUPPORTED_VERSION;
+        };
+    }
+
+    private static RefusalCode codeOf(Finding cause) {
+        return switch (cause.layer()) {
+            case BOT -> RefusalCode.BOT_UNAVAILABLE;
+            case HOST -> RefusalCode.HOST_NOT_READY;
+            case DATA -> RefusalCode.DATA_UNUSABLE;
+            case PROCESS, CLUSTER, LOAD, UNKNOWN -> RefusalCode.MEMBER_UNHEALTHY;
+        };
+    }
+
+    /// The code for a cluster that has no quorum or cannot be seen clearly.
+    private static RefusalCode codeOfUnclear(ClusterState seen) {
+        var clusterIds = seen.answered().stream()
+                .map(view -> view.status().clusterId())
+                .distinct()
+                .count();
+        return clusterIds > 1 || SplitBrain.detect(seen).isPresent()
+                ? RefusalCode.CLUSTER_MISMATCH
+                : RefusalCode.NO_QUORUM;
+    }
+
     public Refusal unsafeStart(StartVerdict.Unsafe unsafe) {
         return refuse(
+                codeOf(unsafe),
                 unsafe.why(),
                 unsafe.reason() == StartVerdict.Reason.SETTINGS
                         ? unsafe.remedy().thenAskAgain()
@@ -81,16 +104,18 @@ public record RefusalFactory(String what) {
 
     /// Refuses if the [Guard] objects to this change of the member at `peerUrl`.
     public Optional<Refusal> checkMemberChange(Change change, ClusterHealth.Clear health, Url peerUrl) {
-        return Guard.objection(change, health, peerUrl).map(objection -> refuse(objection.why(), objection.remedy()));
+        return Guard.objection(change, health, peerUrl)
+                .map(objection -> refuse(codeOf(objection), objection.why(), objection.remedy()));
     }
 
     public Refusal forCause(Finding cause) {
-        return refuse((cause.summary() + " " + cause.meaning()).strip(), Remedy.of(cause.cures()));
+        return refuse(codeOf(cause), (cause.summary() + " " + cause.meaning()).strip(), Remedy.of(cause.cures()));
     }
 
     /// Also names the other hosts on which `all` findings have the same cause.
     public Refusal forCause(Finding cause, List<Finding> all) {
         return refuse(
+                codeOf(cause),
                 forCause(cause).why()
                         + FindingText.alsoNeededOn(cause, all).map(" "::concat).orElse(""),
                 Remedy.of(cause.cures()));
@@ -105,13 +130,15 @@ public record RefusalFactory(String what) {
                 .limit(MAX_CAUSES)
                 .map(cause -> cause.equals(causes.getFirst()) ? forCause(cause).why() : cause.summary())
                 .collect(Collectors.joining(" "));
-        return refuse(why, Remedy.unlessDiagnosed("Ask " + BotCommand.DIAGNOSE + " for the next step."));
+        return refuse(
+                codeOfUnclear(seen), why, Remedy.unlessDiagnosed("Ask " + BotCommand.DIAGNOSE + " for the next step."));
     }
 
     /// Refuses during a rolling upgrade from etcd 2 to 3: neither the v2 nor the v3 forms fit all members.
     public Optional<Refusal> refuseMixedMajors(ObservedVersions versions) {
         return refuseIf(
                 versions.isMixed(),
+                RefusalCode.UNSUPPORTED_VERSION,
                 "The cluster is in the middle of an upgrade from etcd 2 to 3: " + versions.describe() + ".",
                 Remedy.beforeAskingAgain(
                         "Finish the upgrade or roll it back, so that all members run the same minor version."));
@@ -119,6 +146,7 @@ public record RefusalFactory(String what) {
 
     public Refusal noHostForV2Backup(Version version) {
         return refuse(
+                RefusalCode.HOST_UNREACHABLE,
                 "The cluster runs etcd " + version
                         + ", so I need to run `etcdctl backup` on the host of a healthy member."
                         + " I cannot read the data directory on any of those hosts.",
@@ -129,12 +157,14 @@ public record RefusalFactory(String what) {
     public Optional<Refusal> refuseIfNoneHealthy(ClusterHealth.Clear health) {
         return refuseIf(
                 health.healthyVoters().isEmpty(),
+                RefusalCode.NO_QUORUM,
                 "I see no healthy member, so the cluster may have lost its quorum.",
                 Remedy.unlessDiagnosed("Ask `health` to see what is wrong with each member."));
     }
 
     public Refusal hostUnknown(Address address) {
         return refuse(
+                RefusalCode.NOT_CONFIGURED,
                 "The host " + address + " is not in my configuration, and I connect only to configured hosts.",
                 Remedy.beforeAskingAgain(
                         "Add it to the cluster's `endpoints` or `hosts`, and run `systemctl reload quorate` on my"
@@ -143,7 +173,11 @@ public record RefusalFactory(String what) {
 
     public Refusal hostUnreached(HostView.Unreached host) {
         return refuse(
-                "I cannot work on " + host.address() + ": " + host.why() + ". Nothing was changed.", host.instead());
+                host.obstacle() == HostView.Obstacle.NOT_CONFIGURED
+                        ? RefusalCode.NOT_CONFIGURED
+                        : RefusalCode.HOST_UNREACHABLE,
+                "I cannot work on " + host.address() + ": " + host.why() + ". Nothing was changed.",
+                host.instead());
     }
 
     public Refusal foreignManager(Address at, String manager) {
@@ -159,6 +193,7 @@ public record RefusalFactory(String what) {
 
     private Refusal foreignManager(Address at, String manager, Function<Distribution, String> way, String otherwise) {
         return refuse(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
                 "etcd on " + at + " is run by " + manager + ", which would undo my changes.",
                 Distribution.named(manager)
                         .map(known -> "Use the tools of " + manager + " instead. " + way.apply(known))
@@ -177,6 +212,7 @@ public record RefusalFactory(String what) {
 
     public Refusal noUnit(Address at, String why) {
         return refuse(
+                RefusalCode.HOST_NOT_READY,
                 "No systemd unit on " + at + " runs etcd: " + why + ".",
                 Remedy.beforeAskingAgain("Install etcd there and enable its unit, without starting it."));
     }

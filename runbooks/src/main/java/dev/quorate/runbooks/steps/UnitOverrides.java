@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -185,6 +186,7 @@ public record UnitOverrides(
 
     private static Refused refuseUnreadConfigFile(RefusalFactory refusals, Address at, HostView.UnitFacts unit) {
         return new Refused(refusals.refuse(
+                RefusalCode.HOST_NOT_READY,
                 unit.name() + " on " + at + " reads a configuration file that I could not read: "
                         + unit.setting("ETCD_CONFIG_FILE").orElseThrow() + ".",
                 Remedy.beforeAskingAgain("Put that file back or make it readable, or correct its path in the unit.")));
@@ -192,6 +194,7 @@ public record UnitOverrides(
 
     static Refused refuseOverride(RefusalFactory refusals, Address at, HostView.UnitFacts unit, String why) {
         return new Refused(refusals.refuse(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
                 unit.name() + " on " + at + " " + why + ". So I cannot override its settings safely.",
                 "Move the bootstrap settings (initial-cluster, initial-cluster-state, discovery) into Environment="
                         + " lines of a drop-in (`systemctl edit "

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -76,6 +77,7 @@ public record WrapperScriptGuards(RefusalFactory refusals, EtcdHost place) {
     private Refusal refuse(String does, String what, String line) {
         var unit = place.unit();
         return refusals.refuse(
+                RefusalCode.UNSUPPORTED_INSTALLATION,
                 unit.script() + ", which " + unit.name() + " runs on " + place.address() + ", is a script that " + does,
                 "Take " + what + " out of the script and write `" + line + "`"
                         + (line.contains("=VALUE") ? " with its value" : "") + " into a drop-in (`systemctl edit "

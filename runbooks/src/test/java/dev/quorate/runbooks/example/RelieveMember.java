@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.PlanPipeline;
@@ -42,11 +43,14 @@ public final class RelieveMember implements Runbook {
     private static Planned planFor(PlanContext now, Member member) {
         var refusals = new RefusalFactory("I did not plan to relieve " + member.where() + ".");
         if (!now.isLeader(member)) {
-            return refusals.refuse("It does not lead.", "Ask `members` to see who does.");
+            return refusals.refuse(
+                    RefusalCode.WRONG_MEMBER_ROLE, "It does not lead.", "Ask `members` to see who does.");
         }
         if (now.nextLeader(member).isEmpty() || now.generation() == Generation.V2) {
             return refusals.refuse(
-                    "Nobody can take over its lead.", "Ask `health`: it takes another healthy voter, and etcd 3.");
+                    RefusalCode.MEMBER_UNHEALTHY,
+                    "Nobody can take over its lead.",
+                    "Ask `health`: it takes another healthy voter, and etcd 3.");
         }
         var title = "relieve member " + member.where() + " in " + now.ask().cluster();
         return now.plan(title, List.of(), List.of(), List.of(now.moveLeaderFrom(member)));
