@@ -12,6 +12,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.port.HostPort;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -184,6 +186,12 @@ final class DoorsTest {
                 .andShould()
                 .notBeProtected()
                 .check(CompiledClasses.core());
+    }
+
+    /// A simulated host would inherit it, and no random test would reach the code that needs that reading.
+    @Test
+    void the_ports_of_hosts_have_no_default_method() {
+        assertThat(HostPort.class.getMethods()).isNotEmpty().noneMatch(Method::isDefault);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.quorate.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.data.Percentage.withPercentage;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -15,11 +16,17 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.host.script.HostScript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -129,6 +136,33 @@ final class PermitRulesTest {
                                 && changing.contains(access.getName())))
                 .containsExactly(
                         "CertificateScript", "HostActionRunner", "HostScript", "ScriptCommand", "WalCommitBuilder");
+    }
+
+    @Test
+    void the_list_for_reviewers_has_the_right_sizes() throws IOException {
+        var rows = Pattern.compile("(?m)^\\| [^|]+\\? \\| (`.+`) \\| ([0-9,]+) \\|$")
+                .matcher(Tree.text(Tree.root().resolve("docs/operating/security.md")))
+                .results()
+                .toList();
+        var files = new ArrayList<Path>();
+        for (var module : Tree.modulesWithMainCode()) {
+            try (var found = Files.walk(module.resolve("src/main"))) {
+                found.filter(Files::isRegularFile).forEach(files::add);
+            }
+        }
+
+        assertThat(rows).isNotEmpty().allSatisfy(row -> {
+            var names = List.of(row.group(1).replace("`", "").split(", ", -1));
+            var lines = files.stream()
+                    .filter(file -> names.stream()
+                            .anyMatch(name -> file.endsWith(name)
+                                    || file.resolveSibling("").endsWith(name)))
+                    .mapToLong(file -> Tree.text(file).lines().count())
+                    .sum();
+            assertThat(lines)
+                    .as(row.group(1))
+                    .isCloseTo(Long.parseLong(row.group(2).replace(",", "")), withPercentage(15));
+        });
     }
 
     /// A port that wraps another one may pass an action on, but only from a method that acts.

@@ -33,6 +33,8 @@ record V2MemberObserver(EtcdHttpConnection http, Clock clock, Duration within) {
     /// Enough pauses to cover the second for which etcd counts an entry as sent or received, plus one.
     private static final int MAX_POLLS = 21;
 
+    /// A proxy would pass the request for the statistics on to some member, and so seem to be that member. Only a
+    /// proxy answers `/v2/config/local/proxy`, so that is asked first (etcd 2, proxy/proxy.go).
     GrpcMemberObserver.Observation observe() throws IOException, InterruptedException {
         var said = ReportedVersion.parse(http.get("/version")).orElseThrow(() -> notAMember("reports no etcd version"));
         if (http.get("/v2/config/local/proxy").isSuccess()) {

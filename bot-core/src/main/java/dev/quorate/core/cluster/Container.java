@@ -83,7 +83,8 @@ public record Container(
         return new Container(engine, image, command, environment, mounts, unread, template, found);
     }
 
-    /// kubelet is the unit of a static pod: it is what a plan stops, masks and starts.
+    /// kubelet is the unit of a static pod: it is what a plan stops, masks and starts. Changing the manifest would
+    /// not stop etcd, because kubelet ignores a changed manifest until it can reach the API server.
     public static boolean isKubelet(String unit) {
         return unit.equals(KUBELET);
     }

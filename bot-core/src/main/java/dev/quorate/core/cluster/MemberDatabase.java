@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /// The database of a member that answers, and what a defragmentation of it takes.
 public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answered view) {
-    /// The pace of a defragmentation on an ordinary SSD; see docs/measurements.md.
+    /// The pace of a defragmentation on an ordinary SSD. `deploy/bench/defragment` compares the estimate with real
+    /// pauses.
     private static final long BYTES_PER_SECOND = 150L << 20;
 
     private static final long REVISIONS_PER_SECOND = 400_000;

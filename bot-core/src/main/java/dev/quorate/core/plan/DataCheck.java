@@ -258,6 +258,9 @@ public sealed interface DataCheck extends Check {
             return "the only member is healthy and accepts writes";
         }
 
+        // After force-new-cluster, etcd silently discards one write for each log entry that it has dropped
+        // (etcd-io/etcd#20339). Test writes are repeated until one succeeds, so that etcd discards those and not the
+        // writes of clients.
         @Override
         public Set<Detail> details() {
             return EnumSet.of(Detail.WRITES);

@@ -151,7 +151,8 @@ public sealed interface HostCheck extends Check {
         }
     }
 
-    /// What systemd computed for the next start equals what was planned, byte for byte.
+    /// What systemd computed for the next start equals what was planned, byte for byte. The right file on disk does
+    /// not prove that: systemd ignores a setting with a stray quotation mark, and starts etcd anyway.
     record Computed(
             Address host,
             String unit,

@@ -30,10 +30,8 @@ public interface HostReader {
     /// Reads the certificate files of the etcd that this observation found. It calls `peers` from there with a new
     /// peer certificate, and with `callsItself` that etcd's own ports. Empty if the host did not answer within the
     /// deadline, or its settings name no certificate. Changes nothing.
-    default Optional<HostCertificates> readCertificates(
-            HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
-        return Optional.empty();
-    }
+    Optional<HostCertificates> readCertificates(
+            HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline);
 
     /// From now on, reaches the host `name` by dialing `configured`, with the login and the pinned key of that one.
     void addAlias(Address name, Address configured);

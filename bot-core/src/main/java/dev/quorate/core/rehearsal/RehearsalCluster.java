@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -142,6 +143,13 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     public synchronized CallOutcome execute(Action.OnHost action, Duration deadline) {
         advanceSimulation();
         return hosts.act(action, made -> deliverAction(made, deadline));
+    }
+
+    /// The simulated members use no TLS.
+    @Override
+    public Optional<HostCertificates> readCertificates(
+            HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
+        return Optional.empty();
     }
 
     @Override

@@ -3,11 +3,13 @@ package dev.quorate.deploy.wiring;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
@@ -56,6 +58,12 @@ public record HostsWithoutSsh(Clock clock) implements HostPort {
 
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<HostCertificates> readCertificates(
+            HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
         return Optional.empty();
     }
 

@@ -84,7 +84,6 @@ final class LabBot implements AutoCloseable {
     /// SIGKILL.
     void kill() throws InterruptedException {
         serving.kill();
-        serving.close();
     }
 
     /// Sends a signal such as `STOP`, unless the bot has ended.

@@ -4,12 +4,14 @@ import dev.quorate.runbooks.night.Cluster;
 import dev.quorate.runbooks.night.Fault;
 import dev.quorate.runbooks.night.Line;
 import dev.quorate.runbooks.night.Night;
+import dev.quorate.runbooks.night.Operation;
 import dev.quorate.runbooks.night.Stage;
 import dev.quorate.runbooks.night.Truth;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,10 @@ final class LabStage implements Stage {
     private static final long USUAL_QUOTA = 2L << 30;
 
     private static final Duration CATCHING_UP = Duration.ofSeconds(30);
+
+    private static final String RENEWAL_COMMAND = "openssl x509 -x509toreq -copy_extensions copy -in $ETCD_CERT_FILE"
+            + " -signkey $ETCD_KEY_FILE | openssl x509 -req -copy_extensions copy -CA $ETCD_TRUSTED_CA_FILE"
+            + " -CAkey /root/ca.key -days 3650 -out $ETCD_CERT_FILE.new";
 
     private final long began = System.nanoTime();
     private final Path log;
@@ -55,7 +61,27 @@ final class LabStage implements Stage {
         Lab.fetch(cluster.version());
         Lab.fetch(cluster.newerVersion());
         Lab.boot(cluster.spare(), choices());
+        if (night.task().operation() == Operation.RENEW) {
+            provideRenewalCommand();
+        }
         bot = new NightBot();
+    }
+
+    /// The hosts have the library of openssl, and not its program.
+    private void provideRenewalCommand() throws IOException {
+        for (var host = 1; host <= cluster.spare(); host++) {
+            var root = Lab.STATE.resolve("node" + host).resolve("root");
+            Files.copy(
+                    Path.of("/usr/bin/openssl"),
+                    root.resolve("usr/local/bin/openssl"),
+                    StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(Lab.STATE.resolve("ca.key"), root.resolve("root/ca.key"));
+        }
+        var configuration = Lab.STATE.resolve("quorate.yaml");
+        Files.writeString(
+                configuration,
+                Files.readString(configuration)
+                        .replace("\n    rooms:", "\n    renew-command: '" + RENEWAL_COMMAND + "'\n    rooms:"));
     }
 
     /// `log` gets what happens, at once and with its time.
@@ -239,9 +265,11 @@ final class LabStage implements Stage {
 
     @Override
     public void close() {
-        note("the log of the last bot:\n" + String.join("\n", bot.log()));
-        bot.close();
-        run(Lab::shut);
+        try (bot) {
+            note("the log of the last bot:\n" + String.join("\n", bot.log()));
+        } finally {
+            run(Lab::shut);
+        }
     }
 
     private static void run(Chore chore) {

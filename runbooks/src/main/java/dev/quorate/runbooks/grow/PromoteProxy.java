@@ -17,7 +17,9 @@ import java.util.Optional;
 
 /// Makes a voter of a host that found its discovery token full and became a proxy. Source: `Change etcd cluster size`
 /// on CoreOS Container Linux. The proxy is stopped before its data is set aside, because a restart policy would cause
-/// a crash loop. It joins as a learner, which that document does not cover.
+/// a crash loop. It joins as a learner, which that document does not cover: a second voter that fails to start would
+/// cost a one-member cluster its quorum. The data is renamed, where that document has `rm -rf` in a drop-in. If such
+/// a drop-in stayed, it would destroy the member's data at the next restart.
 public final class PromoteProxy extends BuiltInRunbook {
     public PromoteProxy() {
         super("promote-proxy", "promote proxy ADDRESS:ADDRESS", "turn a proxy into a voter");

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /// What a stage builds: healthy voters on 10.0.1.1 and up, and one spare host after them.
 ///
 /// - `usesDiscovery`: the members met through a discovery service; otherwise their settings list each other
-/// - `hasTls`, `hasPassword`: a stage without a network ignores them
+/// - `hasTls`, `hasPassword`: a stage without a network has only the certificates, and only for a renewal
 public record Cluster(int members, String version, boolean usesDiscovery, boolean hasTls, boolean hasPassword) {
     static final List<String> VERSIONS = List.of("3.4.23", "3.5.36", "3.6.17", "3.7.4");
 

@@ -5,7 +5,9 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Store;
@@ -15,6 +17,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.simulation.SeededScheduler;
 import dev.quorate.runbooks.stage.TestBot;
+import dev.quorate.runbooks.stage.TestCluster;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +40,26 @@ final class MemoryBot implements ChatPort.Live {
     private final Consumer<Line> room;
     private final Set<String> shownCards = new HashSet<>();
 
-    MemoryBot(SimulatedCluster cluster, Store store, Clock clock, boolean isWatched, Consumer<Line> room) {
+    MemoryBot(
+            SimulatedCluster cluster,
+            HostPort hosts,
+            Store store,
+            Clock clock,
+            boolean isWatched,
+            Consumer<Line> room) {
         watching = Optional.of(clock).filter(_ -> isWatched);
         this.room = room;
-        var inventory = cluster.inventory(List.of(ROOM));
+        var own = cluster.inventory(List.of(ROOM));
+        var inventory = new Inventory(
+                own.name(),
+                own.endpoints(),
+                own.moreHosts(),
+                own.rooms(),
+                own.id(),
+                own.manager(),
+                Optional.of("renew-etcd"));
         engine = TestBot.builder(clock, store)
-                .cluster(inventory, cluster)
+                .clusters(List.of(new TestCluster(inventory, cluster, hosts)))
                 .onCall("alice", "bob", "carol")
                 .watch(
                         isWatched

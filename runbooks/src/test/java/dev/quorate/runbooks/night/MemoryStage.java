@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.store.HostOutputSpool;
 import dev.quorate.core.port.store.RevisionStore;
 import dev.quorate.core.port.store.Store;
@@ -66,6 +67,7 @@ class MemoryStage implements Stage {
     private final Clock clock = time.clock(this::stretch);
     private final SimulatedCluster cluster;
     private final SimulatedMachines machines;
+    private final HostPort hosts;
     private final Store memory = new MemoryAuditRecord().toStore();
     private final FailingStore disk = new FailingStore(memory, Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
     private final Queue<Line> room = new ArrayDeque<>();
@@ -95,6 +97,7 @@ class MemoryStage implements Stage {
                 Version.parse(shape.version()).orElseThrow(),
                 clock);
         machines = new SimulatedMachines(cluster, clock);
+        hosts = night.task().operation() == Operation.RENEW ? new HostsWithCertificates(cluster, clock) : cluster;
         if (!shape.usesDiscovery()) {
             machines.useStaticList();
         }
@@ -115,7 +118,7 @@ class MemoryStage implements Stage {
 
     private MemoryBot startBot() {
         var store = new Store(disk, disk, disk, Disk.UNLIMITED, HostOutputSpool.NONE, revisions, disk);
-        var started = new MemoryBot(cluster, store, clock, isWatched, line -> {
+        var started = new MemoryBot(cluster, hosts, store, clock, isWatched, line -> {
             noteLine(line);
             room.add(line);
         });

@@ -84,7 +84,7 @@ public record Night(
                 random.nextInt(5) < 2,
                 random.nextInt(5) < 2);
         var past = Optional.of(drawTask(random, PASTS, cluster)).filter(_ -> random.nextInt(4) == 0);
-        var task = drawTask(random, List.of(Operation.values()), cluster);
+        var task = drawTonight(random, cluster);
         var stop = Optional.of(new Stop(random.nextInt(100), pick(random, List.of("resume", "abort"))))
                 .filter(_ -> random.nextBoolean());
         var faults = random.nextBoolean()
@@ -122,6 +122,19 @@ public record Night(
         return isStopped && random.nextInt(3) > 0
                 ? Moment.HALTED
                 : pick(random, List.of(Moment.BEFORE, Moment.DURING, Moment.DURING, Moment.AFTER));
+    }
+
+    /// A renewal needs TLS, and there takes the place of a snapshot, which every night saves anyway.
+    private static Task drawTonight(RandomGenerator random, Cluster cluster) {
+        var task = drawTask(
+                random,
+                Stream.of(Operation.values())
+                        .filter(one -> one != Operation.RENEW)
+                        .toList(),
+                cluster);
+        return task.operation() == Operation.SNAPSHOT && cluster.hasTls()
+                ? new Task(Operation.RENEW, task.host())
+                : task;
     }
 
     private static Task drawTask(RandomGenerator random, List<Operation> operations, Cluster cluster) {

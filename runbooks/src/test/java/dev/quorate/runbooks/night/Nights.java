@@ -77,16 +77,22 @@ public record Nights(Path folder, long firstSeed, long count, Duration time, boo
         }
     }
 
+    /// A stage that fails to close breaks a night that has passed, but hides neither a violation nor the transcript.
     private static Played play(Night night, Function<Night, Stage> stages) {
+        var played = new Played(Result.BROKEN, "", night.toString());
         try (var stage = stages.apply(night)) {
             var verdict = Operator.play(night, stage);
-            return verdict.violations().isEmpty()
+            played = verdict.violations().isEmpty()
                     ? new Played(Result.KEPT, summarize(verdict), verdict.toString())
                     : new Played(Result.VIOLATED, verdict.violations().getFirst(), verdict.toString());
+            return played;
         } catch (RuntimeException | AssertionError e) {
             var trace = new StringWriter();
             e.printStackTrace(new PrintWriter(trace));
-            return new Played(Result.BROKEN, e.toString().lines().findFirst().orElse(""), night + "\n\n" + trace);
+            var transcript = played.transcript() + "\n\n" + trace;
+            return played.result() == Result.VIOLATED
+                    ? new Played(Result.VIOLATED, played.summary(), transcript)
+                    : new Played(Result.BROKEN, e.toString().lines().findFirst().orElse(""), transcript);
         }
     }
 

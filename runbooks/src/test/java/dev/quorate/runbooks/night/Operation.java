@@ -21,7 +21,8 @@ public enum Operation {
     DEFRAGMENT,
     FREE_SPACE,
     SNAPSHOT,
-    UPGRADE;
+    UPGRADE,
+    RENEW;
 
     /// The faults that give a reason for it. They do not count among the night's own.
     List<Fault> causes(Cluster cluster, int host) {
@@ -39,7 +40,7 @@ public enum Operation {
             case MOUNT_DISK -> List.of(Kind.UNMOUNT_DISK.on(host));
             case FREE_SPACE -> List.of(Kind.NO_SPACE.on(host));
             case UPGRADE -> all.stream().map(Kind.NEWER_ETCD::on).toList();
-            case ADD, MOVE, REMOVE, RESTART_ONE, RESTART_ALL, DEFRAGMENT, SNAPSHOT -> List.of();
+            case ADD, MOVE, REMOVE, RESTART_ONE, RESTART_ALL, DEFRAGMENT, SNAPSHOT, RENEW -> List.of();
         };
     }
 
@@ -66,6 +67,7 @@ public enum Operation {
             case DEFRAGMENT -> "defragment cluster";
             case FREE_SPACE -> "free space";
             case SNAPSHOT -> "save snapshot";
+            case RENEW -> "renew certificates";
         };
     }
 

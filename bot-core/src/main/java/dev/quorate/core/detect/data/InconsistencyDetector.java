@@ -19,7 +19,8 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Healthy voters disagree about the data, or etcd says so with its CORRUPT alarm.
+/// Healthy voters disagree about the data, or etcd says so with its CORRUPT alarm. Only the hashes tell which
+/// member differs: up to 3.5 the alarm names no member, and in 3.6 it also names healthy ones.
 public final class InconsistencyDetector implements Detector {
     public static final Code DATA_DIFFERS = new Code(
             "data-differs",
