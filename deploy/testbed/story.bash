@@ -231,6 +231,12 @@ close_chats() {
 
 answer_to() { say_as bob "$@" && say "$answer"; } # WORDS [FLAG...]: prints the text
 
+expect_refusal() { # WORDS CODE
+  say_as bob "$1"
+  jq -es --arg code "$2" 'any(.kind == "refusal" and .code == $code)' "$work/answer.json" >/dev/null \
+    || wrong "expected the refusal $2 for \`$1\`, but got: $(<"$work/answer.json")"
+}
+
 request_plan() { # WORDS
   if [[ $1 == *' because '* ]]; then say_as alice "$1"; else say_as alice "$1 because of a test"; fi
   read_card || wrong "no plan for \`$1\`: $answer"

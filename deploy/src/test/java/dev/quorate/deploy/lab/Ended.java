@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.quorate.core.plan.RefusalCode;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,6 +39,15 @@ record Ended(String call, int code, List<String> out, List<String> err) {
             throw new AssertionError(found.size() + " lines of " + kind + " in " + this);
         }
         return found.getFirst();
+    }
+
+    /// The one refusal, which must have this code.
+    JsonNode refusal(RefusalCode expected) {
+        var refusal = only("refusal");
+        if (!refusal.path("code").asText().equals(expected.id())) {
+            throw new AssertionError("the refusal's code is not " + expected.id() + " in " + this);
+        }
+        return refusal;
     }
 
     List<String> lines() {

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.lab;
 
+import dev.quorate.core.plan.RefusalCode;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -33,7 +34,7 @@ final class GrowAndShrinkLabTest {
     void a_proxy_by_a_used_token_is_promoted_and_the_leader_moves_to_a_spare_host()
             throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(Kind.of("etcd2", "trixie").withTls(), 5, "--members", "3", "--spare", "1")) {
-            fixture.refuses("add member newcomer at 10.0.1.4", "10.0.1.4 is a proxy", "promote proxy 10.0.1.4");
+            fixture.refuses("add member newcomer at 10.0.1.4", RefusalCode.WRONG_MEMBER_ROLE, "promote proxy 10.0.1.4");
             fixture.does("promote proxy 10.0.1.4", 1, 2, 3);
             var leader = fixture.leader();
             fixture.does("move member 10.0.1." + leader + " to 10.0.1.5", 1, 2, 3, 4);

@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.plan.RefusalCode;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,17 +95,17 @@ final class InstallationsLabTest {
                     .doesNotContain("I could not check");
             Lab.killSecond();
             assertThat(bot.says("alice", "replace member 10.0.1.2")
-                            .only("refusal")
+                            .refusal(RefusalCode.NOT_CONFIGURED)
                             .toString())
-                    .contains("has no `ssh`");
+                    .contains("`ssh`");
             var ended = bot.says("bob", "approve " + bot.asked("remove member 10.0.1.2 because it is gone"));
             assertThat(ended.code()).as("%s", ended).isZero();
             assertThat(Etcd.members(1)).hasSize(2);
             Lab.hurt(3, "kill");
             assertThat(bot.says("alice", "recover cluster from 10.0.1.1")
-                            .only("refusal")
+                            .refusal(RefusalCode.NOT_CONFIGURED)
                             .toString())
-                    .contains("has no `ssh`")
+                    .contains("`ssh`")
                     .doesNotContain("`lost");
         }
     }

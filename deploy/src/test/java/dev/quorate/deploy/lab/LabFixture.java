@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
@@ -88,11 +89,11 @@ final class LabFixture implements AutoCloseable {
         assertThat(ended.code()).as("%s", ended).isZero();
     }
 
-    /// Checks that the ask is refused in one message that contains these words.
-    void refuses(String ask, String... words) throws InterruptedException {
+    /// Checks that the ask is refused in one message that has this code and contains these words.
+    void refuses(String ask, RefusalCode code, String... words) throws InterruptedException {
         var ended = bot.says("alice", ask);
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
-        assertThat(ended.only("refusal").toString()).contains(words);
+        assertThat(ended.refusal(code).toString()).contains(words);
     }
 
     /// For lost quorum: two approve, each by typing the cluster's name.

@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ final class RefusalsLabTest {
             refuses(bot, "replce membr 10.0.1.2", "replace member");
             refuses(bot, "replace member 10.0.1.9 because it is down", "10.0.1.9");
             refuses(bot, "replace member 10.0.1 because it is down", "10.0.1");
-            refuses(bot, ASK, "is up and voting");
+            refuses(bot, ASK, "10.0.1.2").refusal(RefusalCode.MEMBER_RUNNING);
             refuses(bot, "approve 12345678", "12345678");
         }
     }
@@ -62,7 +63,7 @@ final class RefusalsLabTest {
         try (var bot = LabBot.in(folder, Map.of())) {
             Lab.hurt(2, "stop-etcd");
             Lab.hurt(3, "stop-etcd");
-            refuses(bot, ASK, "quorum");
+            refuses(bot, ASK).refusal(RefusalCode.NO_QUORUM);
         }
     }
 
@@ -153,7 +154,8 @@ final class RefusalsLabTest {
 
     private static void refusesForItsHost(LabBot bot) throws InterruptedException {
         Lab.awaitSurvivors();
-        refuses(bot, ASK, "I cannot work on 10.0.1.2");
+        var refusal = refuses(bot, ASK).refusal(RefusalCode.HOST_UNREACHABLE);
+        assertThat(refusal.path("why").asText()).contains("10.0.1.2");
     }
 
     private void refusesWithKnownHosts(String known, String clue) throws InterruptedException, IOException {
@@ -164,13 +166,19 @@ final class RefusalsLabTest {
         }
     }
 
+    private static Ended refuses(LabBot bot, String command, String clue) throws InterruptedException {
+        var ended = refuses(bot, command);
+        assertThat(ended.only("refusal").path("text").asText()).contains(clue);
+        return ended;
+    }
+
     /// Checks the refusal both as a script and as a person at a terminal receive it.
-    private static void refuses(LabBot bot, String command, String clue) throws InterruptedException {
+    private static Ended refuses(LabBot bot, String command) throws InterruptedException {
         var ended = bot.says("alice", command);
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
         assertThat(ended.lines()).as("%s", ended).hasSize(1);
-        assertThat(ended.only("refusal").path("text").asText()).contains(clue);
         assertThat(ended.only("refusal").path("instead").asText()).isNotBlank();
         assertThat(ended.lines()).noneMatch(LabBot::isOfAStackTrace);
+        return ended;
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ final class ReplaceMemberLabTest {
             var plan = bot.asked();
             var own = bot.says("alice", "approve " + plan);
             assertThat(own.code()).as("%s", own).isEqualTo(1);
-            assertThat(own.only("refusal").path("text").asText()).contains("approve their own plan");
+            own.refusal(RefusalCode.SECOND_PERSON_NEEDED);
             var ended = bot.says("bob", "approve " + plan);
             assertThat(ended.code()).as("%s", ended).isZero();
             recordHasEveryStep(bot, plan);
