@@ -9,9 +9,11 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -258,6 +260,8 @@ public abstract class JournalContract {
                     Map.entry(ClusterName.class, () -> new ClusterName(word())),
                     Map.entry(Target.class, () -> new Target(word())),
                     Map.entry(RunId.class, () -> FIRST),
+                    // A store keeps neither this code nor that of a halt.
+                    Map.entry(RefusalCode.class, () -> RefusalCode.UNSPECIFIED),
                     Map.entry(Url.class, () -> new Url(oneOf("http", "https"), word(), 1 + random.nextInt(65535))),
                     Map.entry(Quorum.class, this::quorum),
                     Map.entry(
@@ -375,7 +379,9 @@ public abstract class JournalContract {
 
         private Object collection(Class<?> shape, Type... parts) {
             if (shape == Optional.class) {
-                return random.nextBoolean() ? Optional.of(value(parts[0])) : Optional.empty();
+                return !parts[0].equals(HaltCode.class) && random.nextBoolean()
+                        ? Optional.of(value(parts[0]))
+                        : Optional.empty();
             }
             var size = Collections.frequency(unfinished, unfinished.peek()) < MOST_NESTED ? random.nextInt(4) : 0;
             if (shape == List.class || shape == Set.class) {

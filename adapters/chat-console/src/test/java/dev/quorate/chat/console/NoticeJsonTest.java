@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.contract.Reports;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -64,7 +66,14 @@ final class NoticeJsonTest {
                 Map.entry(
                         "vote",
                         new Notice.VoteCast(Samples.RUN, Samples.PLAN, "bob", true, "bob approved " + Samples.PLAN)),
-                Map.entry("run", new Notice.RunChanged(Samples.RUN, Samples.PLAN, RunState.NEEDS_PERSON, HALT)),
+                Map.entry(
+                        "run",
+                        new Notice.RunChanged(
+                                Samples.RUN,
+                                Samples.PLAN,
+                                RunState.NEEDS_PERSON,
+                                HALT,
+                                Optional.of(HaltCode.PRECONDITION_FAILED))),
                 Map.entry(
                         "step",
                         new Notice.StepChanged(

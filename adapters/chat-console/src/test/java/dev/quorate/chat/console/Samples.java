@@ -19,6 +19,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -91,8 +92,11 @@ public final class Samples {
     }
 
     public static Notice refused() {
-        return new Notice.Refused(
-                new Refusal("I planned nothing.", "10.0.1.2 answers and votes.", "Ask `health` to see who is down."));
+        return new Notice.Refused(new Refusal(
+                RefusalCode.MEMBER_RUNNING,
+                "I planned nothing.",
+                "10.0.1.2 answers and votes.",
+                "Ask `health` to see who is down."));
     }
 
     public static Notice health(boolean healthy) {

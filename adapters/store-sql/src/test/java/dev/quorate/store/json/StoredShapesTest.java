@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.RunEvent;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Records of past runs are read for years. Renaming a core record or component makes them unreadable. The compiler
@@ -56,12 +59,19 @@ final class StoredShapesTest {
         } else if (shape.isRecord()) {
             shapes.put(
                     shape.getTypeName(),
-                    Arrays.stream(shape.getRecordComponents())
+                    storedComponents(shape)
                             .map(part ->
                                     part.getName() + " " + part.getGenericType().getTypeName())
                             .toList()
                             .toString());
-            Arrays.stream(shape.getRecordComponents()).forEach(part -> add(part.getGenericType(), shapes));
+            storedComponents(shape).forEach(part -> add(part.getGenericType(), shapes));
         }
+    }
+
+    /// `StoredFormTest` shows that the codes are left out.
+    private static Stream<RecordComponent> storedComponents(Class<?> shape) {
+        return Arrays.stream(shape.getRecordComponents())
+                .filter(part -> part.getType() != RefusalCode.class
+                        && !(shape == Notice.RunChanged.class && part.getName().equals("halt")));
     }
 }

@@ -1,0 +1,44 @@
+package dev.quorate.store.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.run.HaltCode;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// What has a code is stored with the same bytes as before there were codes.
+final class StoredFormTest {
+    private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
+    private static final Refusal REFUSAL = new Refusal(RefusalCode.PLAN_EXPIRED, "No.", "Late.", "Ask.");
+
+    private final StrictJson<Notice> json = new StrictJson<>(Notice.class, "the notice");
+
+    @Test
+    void a_refused_vote_in_the_audit_record() {
+        assertThat(new EventCodec().write(RUN, 2, new RunEvent.VoteRefused("bob", "unix:bob", REFUSAL)))
+                .isEqualTo("""
+                    {"kind":"vote-refused","person":"bob","account":"unix:bob",\
+                    "refusal":{"what":"No.","why":"Late.","instead":"Ask."}}\
+                    """);
+    }
+
+    @Test
+    void notices_in_the_outbox_also_inside_another() {
+        var halt =
+                new Notice.RunChanged(RUN, "7f3a91c2", RunState.NEEDS_PERSON, "x", Optional.of(HaltCode.HOST_REBOOTED));
+        var vote = new Notice.VoteCast(RUN, "7f3a91c2", "bob", false, "x", Notice.Audience.ROOM, REFUSAL.code());
+        var refused = new Notice.Refused(REFUSAL);
+
+        assertThat(List.<Notice>of(
+                        halt, vote, refused, new Notice.Abridged(halt, ""), new Notice.Timed(refused, List.of())))
+                .map(notice -> json.write("the notice", StoredForm.of(notice)))
+                .noneMatch(body -> body.contains("code") || body.contains("halt"));
+    }
+}
