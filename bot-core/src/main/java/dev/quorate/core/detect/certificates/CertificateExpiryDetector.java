@@ -40,7 +40,7 @@ public final class CertificateExpiryDetector implements Detector {
             Severity.CRITICAL,
             "`x509: certificate has expired`, often only after a restart.",
             "A certificate of a member, or of its CA, has expired.",
-            RENEWAL_ADVICE);
+            RENEWAL_ADVICE + " An expired CA must be replaced by hand, and etcd must then be restarted.");
     static final Code NOT_YET_VALID = new Code(
             "certificate-not-yet-valid",
             Layer.HOST,
