@@ -3,6 +3,8 @@
 # gets the same as CI.
 
 budget_seconds=900
+# No piece is shorter than four minutes, so without this the end of the budget would often stay unused.
+overrun_seconds=90
 latest_commits=20
 
 # Prints the files that differ from this commit, or from the one before the latest commits. A shallow clone may lack
@@ -56,7 +58,7 @@ choose_pieces() { # [COMMIT]
   local piece reason seconds left=$budget_seconds
   while read -r piece reason; do
     seconds=$(own_rows "$piece" takes)
-    if ((seconds <= left)); then
+    if ((seconds <= left + overrun_seconds)); then
       left=$((left - seconds))
       printf '%-22s %4d s  %s\n' "$piece" "$seconds" "$reason"
     fi

@@ -1,5 +1,6 @@
 package dev.quorate.core.runner;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
@@ -7,6 +8,7 @@ import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RebootRecovery;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// All that a run may do although no step and no undo says so. Each follows from an approved action, and works only
@@ -48,27 +50,45 @@ enum Safeguard {
     private boolean follows(Action action, Action planned, Plan plan) {
         return switch (this) {
             case UNMASK_BEFORE_START ->
-                (planned instanceof Action.Starts start
-                                && action.equals(new Action.UnmaskAndReload(start.host(), start.unit())))
-                        || (planned instanceof Action.UnmaskAndStart(var host, var unit)
-                                && action.equals(new Action.UnmaskAndReload(host, unit)));
+                matches(
+                                planned,
+                                Action.Starts.class,
+                                start -> action.equals(new Action.UnmaskAndReload(start.host(), start.unit())))
+                        || matches(
+                                planned,
+                                Action.UnmaskAndStart.class,
+                                start -> action.equals(new Action.UnmaskAndReload(start.host(), start.unit())));
             case MASK_AGAINST_DEPENDENTS ->
-                planned instanceof Action.StartDependents(var host, _, _)
-                        && plan.focus().stream()
-                                .anyMatch(etcd -> etcd.address().equals(host)
-                                        && action.equals(new Action.Fence(host, etcd.unit())));
+                matches(planned, Action.StartDependents.class, start -> masksEtcdOn(start.host(), action, plan));
             case START_DEPENDENTS_AFTER_ABORT ->
-                planned instanceof Action.StartDependents start && action.equals(afterAbort(start));
+                matches(planned, Action.StartDependents.class, start -> action.equals(afterAbort(start)));
             case SET_ASIDE_AFTER_REBOOT ->
-                planned instanceof Action.SetAside(var host, var directory, var suffix)
-                        && action instanceof Action.SetAside again
-                        && again.equals(new Action.SetAside(host, directory, again.suffix()))
-                        && again.suffix().startsWith(suffix + RebootRecovery.BOOT_INFIX);
+                matches(planned, Action.SetAside.class, aside -> repeatsAfterBoot(aside, action));
             case MOVE_LEADER_BEFORE_DEFRAGMENTATION ->
-                planned instanceof Action.Defragment(var member, _, var heir, _)
-                        && action.equals(new Action.MoveLeader(member, heir));
+                matches(
+                        planned,
+                        Action.Defragment.class,
+                        one -> action.equals(new Action.MoveLeader(one.member(), one.heir())));
             case WRITE_TEST -> false;
         };
+    }
+
+    private static <T extends Action> boolean matches(Action action, Class<T> kind, Predicate<T> condition) {
+        return action.as(kind).filter(condition).isPresent();
+    }
+
+    private static boolean masksEtcdOn(Address host, Action action, Plan plan) {
+        return plan.focus().stream()
+                .anyMatch(etcd -> etcd.address().equals(host) && action.equals(new Action.Fence(host, etcd.unit())));
+    }
+
+    private static boolean repeatsAfterBoot(Action.SetAside planned, Action action) {
+        return matches(
+                action,
+                Action.SetAside.class,
+                again -> again.host().equals(planned.host())
+                        && again.dataDirectory().equals(planned.dataDirectory())
+                        && again.suffix().startsWith(planned.suffix() + RebootRecovery.BOOT_INFIX));
     }
 
     /// Returns the start of all units that the step names, including those that the finished plan would leave
