@@ -28,9 +28,7 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
                 throws InterruptedException;
 
         /// Whether etcd has to be masked while this start is refused, so that no other unit starts it.
-        default boolean needsMask(Action.Starts start) {
-            return false;
-        }
+        boolean needsMask(Action.Starts start);
     }
 
     sealed interface Result {}

@@ -62,9 +62,7 @@ public final class ClusterPorts {
     /// of a snapshot's download.
     ActionResult execute(Permit permit, Action action, ClusterState seen, Duration deadline, TransferListener saving) {
         var plan = permit.plan();
-        var isCovered = Safeguard.plannedActions(plan).anyMatch(action::equals)
-                || Safeguard.find(plan, action).isPresent();
-        require(permit, isCovered, action.getClass().getSimpleName());
+        require(permit, Safeguard.covers(plan, action), action.getClass().getSimpleName());
         return switch (action) {
             case Action.Look _ -> ActionResult.withoutView(new CallOutcome.Done(List.of()));
             case Action.OnHost onHost ->

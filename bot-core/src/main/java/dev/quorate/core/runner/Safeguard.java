@@ -7,7 +7,6 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RebootRecovery;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -27,18 +26,18 @@ enum Safeguard {
     /// Grants leases that hold no key, where a check of the plan asks whether writes work. It is no [Action].
     WRITE_TEST;
 
-    /// Returns the actions of the plan's steps and of their undos.
-    static Stream<Action> plannedActions(Plan plan) {
+    /// Whether the action is a step of this plan, the undo of a step, or a safeguard that follows from one of them.
+    static boolean covers(Plan plan, Action action) {
+        return plannedActions(plan)
+                .anyMatch(planned -> planned.equals(action)
+                        || Stream.of(values()).anyMatch(safeguard -> safeguard.follows(action, planned, plan)));
+    }
+
+    private static Stream<Action> plannedActions(Plan plan) {
         return plan.steps().stream()
                 .flatMap(step -> step.undo() instanceof Undo.By undo
                         ? Stream.concat(Stream.of(step.action()), undo.actions().stream())
                         : Stream.of(step.action()));
-    }
-
-    static Optional<Safeguard> find(Plan plan, Action action) {
-        return Stream.of(values())
-                .filter(safeguard -> plannedActions(plan).anyMatch(planned -> safeguard.follows(action, planned, plan)))
-                .findFirst();
     }
 
     static boolean allowsWriteTest(Plan plan) {
