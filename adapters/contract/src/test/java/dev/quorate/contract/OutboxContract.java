@@ -7,6 +7,7 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
@@ -49,6 +50,17 @@ public abstract class OutboxContract {
         store.outbox().put(START, written);
         assertThat(outgoing(store.outbox())).isEqualTo(written);
         assertThat(outgoing(reopened(store).outbox())).isEqualTo(written);
+    }
+
+    @Test
+    void a_refusal_with_a_code_is_accepted_and_keeps_its_words() {
+        var outbox = store().outbox();
+        var refusal =
+                new Refusal(RefusalCode.NO_QUORUM, "I planned nothing.", "There is no quorum.", "Say `diagnose`.");
+
+        outbox.put(START, List.of(new Outgoing(SLACK, new Notice.Refused(refusal))));
+
+        assertThat(texts(outbox, 0, 10)).containsExactly(refusal.text());
     }
 
     @Test

@@ -279,6 +279,22 @@ final class HostProbeRunnerTest {
         assertThat(shell.inputReader().lines()).containsExactly("0", "0", "3", "3", "3");
     }
 
+    /// The trial runs before any approval, and may run as root.
+    @Test
+    void the_trial_of_a_restore_tool_in_a_container_mounts_the_data_read_only() throws Exception {
+        var tools = Files.createDirectory(temporary.resolve("engine"));
+        var calls = temporary.resolve("calls");
+        var docker = Files.writeString(tools.resolve("docker"), "#!/bin/sh\necho \"$@\" >" + calls + "\n");
+        assertThat(docker.toFile().setExecutable(true)).isTrue();
+        var script = HostScript.TRY.text().replaceAll("(?m)^PATH=", "PATH=" + tools + ":");
+        var shell = new ProcessBuilder(
+                        "sh", "-c", script, "try", "restore_tool", files.toString(), "docker:etcd#etcdutl", "root")
+                .start();
+
+        assertThat(shell.waitFor(Await.DEADLINE)).isTrue();
+        assertThat(Files.readString(calls)).contains("--volume=" + files + ":" + files + ":ro ");
+    }
+
     @Test
     void an_idle_port_is_told_from_an_open_one() throws IOException {
         Url url;
