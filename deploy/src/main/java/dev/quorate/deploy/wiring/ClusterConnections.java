@@ -8,6 +8,8 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.host.SshHosts;
+import dev.quorate.host.ssh.HostKeyWarning;
+import dev.quorate.host.ssh.SshConnectionFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +20,11 @@ public final class ClusterConnections implements AutoCloseable {
     private final List<EtcdApiRouter> etcds = new ArrayList<>();
     private final List<SshHosts> hosts = new ArrayList<>();
     private final List<ConnectedCluster> connectedClusters;
+    private final SshConnectionFactory sshConnections;
 
     public ClusterConnections(Configuration configuration, Clock clock) {
         var wiring = ClusterWiring.of(configuration, clock);
+        sshConnections = wiring.shared();
         connectedClusters = configuration.clusters().stream()
                 .map(cluster -> {
                     var etcd = wiring.createEtcdClient(cluster);
@@ -37,6 +41,11 @@ public final class ClusterConnections implements AutoCloseable {
 
     public List<ConnectedCluster> connectedClusters() {
         return connectedClusters;
+    }
+
+    /// Covers the hosts and jump hosts that were contacted so far.
+    public List<HostKeyWarning> listHostKeyWarnings() {
+        return sshConnections.listHostKeyWarnings();
     }
 
     /// Returns all clusters if no name is given. Letter case matters only if two names differ in nothing else.

@@ -3,7 +3,9 @@ package dev.quorate.host.ssh;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.port.Clock;
 import dev.quorate.host.script.ScriptOutcome;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +38,16 @@ public final class SshConnectionFactory {
         idle.closeExcess();
     }
 
+    /// Returns the hosts and jump hosts that were trusted so far, although OpenSSH would have refused them.
+    public synchronized List<HostKeyWarning> listHostKeyWarnings() {
+        return dialer == null
+                ? List.of()
+                : dialer.listWarnings().stream()
+                        .distinct()
+                        .sorted(Comparator.comparing(HostKeyWarning::host).thenComparingInt(HostKeyWarning::port))
+                        .toList();
+    }
+
     public SshConnection newConnection(SshSettings.Login login, Purpose purpose) {
         return new SshConnection(login, findJumpHost(login, purpose), dialer(), idle);
     }
@@ -56,7 +68,7 @@ public final class SshConnectionFactory {
     }
 
     private static ScriptOutcome.NotSent blameJumpHost(SshSettings.Login jump, ScriptOutcome.NotSent failure) {
-        var name = jump.address() + (jump.port() == PinnedHostKeys.DEFAULT_PORT ? "" : " (port " + jump.port() + ")");
+        var name = PinnedHostKeys.describeHost(jump.address(), jump.port());
         return new ScriptOutcome.NotSent(
                 Obstacle.JUMP_HOST,
                 "I cannot connect through the jump host " + name + ": " + failure.why(),

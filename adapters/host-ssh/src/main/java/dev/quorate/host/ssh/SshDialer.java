@@ -14,6 +14,8 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +62,8 @@ final class SshDialer {
     private final LoginBackoff backoff;
     private final SshKeyLoader sshKeyLoader = new SshKeyLoader();
     private final Set<String> loggedProblems = ConcurrentHashMap.newKeySet();
+    private final Map<SshSettings.Login, HostKeyWarning> warnings = new ConcurrentHashMap<>();
+    private final HostKeyRecorder recorder = new HostKeyRecorder();
     private final DefaultConfig config = new DefaultConfig();
 
     SshDialer(Clock clock) {
@@ -67,6 +71,7 @@ final class SshDialer {
         this.backoff = new LoginBackoff(clock);
         EcdsaAliasProvider.register();
         HostCertificates.configure(config);
+        recorder.configure(config);
         config.setLoggerFactory(new NoOpLoggerFactory());
         config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
         // An sshd that rejects us with our data unread resets the connection, and its own message is lost.
@@ -86,7 +91,10 @@ final class SshDialer {
         PinnedHostKeys pinned;
         try {
             pinned = new PinnedHostKeys(
-                    Files.readString(login.knownHosts()).replace("\ufeff", ""), config.getLoggerFactory(), clock);
+                    Files.readString(login.knownHosts()).replace("\ufeff", ""),
+                    config.getLoggerFactory(),
+                    recorder,
+                    clock);
         } catch (IOException | RuntimeException e) {
             return failure(
                     Obstacle.HOST_KEY,
@@ -109,10 +117,15 @@ final class SshDialer {
         var result = connect(client, login, jump, pinned, deadline)
                 .<Result>map(failure -> failure)
                 .orElseGet(() -> authenticate(client, login, credentials));
+        pinned.warning().ifPresent(warning -> warnings.put(login, warning));
         if (result instanceof Failed) {
             disconnect(client);
         }
         return result;
+    }
+
+    List<HostKeyWarning> listWarnings() {
+        return List.copyOf(warnings.values());
     }
 
     static Socket connectDirectly(Address host, int port, Deadline deadline) throws IOException {
