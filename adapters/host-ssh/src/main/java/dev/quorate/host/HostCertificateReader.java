@@ -115,10 +115,30 @@ record HostCertificateReader(
                                         new Query("staged", pair.key()))),
                         authorityPaths().values().stream().map(path -> Query.file(path, MAX_BUNDLE_BYTES)),
                         authorityKeyPaths().map(path -> new Query("exists", path)),
+                        linkQueries(),
                         kubeadmQueries().values().stream(),
                         Stream.of(new Query("program", "kubeadm")),
                         keyFolders().map(folder -> new Query("busy", folder + "/.")))
                 .flatMap(queries -> queries);
+    }
+
+    private Stream<Query> linkQueries() {
+        return Stream.concat(
+                        tls.listKeyPairs().stream().flatMap(pair -> Stream.of(pair.key(), pair.certificate())),
+                        tls.pathsByVariable().values().stream())
+                .map(path -> new Query("links", path));
+    }
+
+    private Map<String, String> parseForeignLinks(ScriptOutput files) {
+        var links = new TreeMap<String, String>();
+        linkQueries().forEach(query -> {
+            var link = query.findSection(files).text("foreign");
+            if (!link.isEmpty()) {
+                // The link's owner may have chosen its name, and people will paste it into a shell.
+                links.put(query.subject(), ScriptArguments.isPath(link) ? link : query.subject());
+            }
+        });
+        return links;
     }
 
     private Stream<String> keyFolders() {
@@ -183,7 +203,15 @@ record HostCertificateReader(
                 .flatMap(folder -> Stream.of(folder, folder + "/."))
                 .anyMatch(folder -> new Query("busy", folder).isConfirmedIn(files));
         return new HostCertificates(
-                clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, Connections.NONE);
+                clock,
+                pairs,
+                authorities,
+                authorityKey,
+                hasKubeadm,
+                others,
+                isBusy,
+                Connections.NONE,
+                parseForeignLinks(files));
     }
 
     private List<KeyPair> probePrivateKeys(List<KeyPair> pairs) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /// - `authorityKey`: where the key of the client port's CA lies, if it is on this host. It is never read
 /// - `others`: the node's other certificates from kubeadm, by kubeadm's names for them
 /// - `isBusy`: whether a renewal is writing files
+/// - `foreignLinks`: by the path of a file, a link on the way to it that belongs to neither root nor the file's owner
 public record HostCertificates(
         Instant clock,
         List<KeyPair> pairs,
@@ -25,11 +26,25 @@ public record HostCertificates(
         boolean hasKubeadm,
         Map<String, CertificateChain> others,
         boolean isBusy,
-        Connections connections) {
+        Connections connections,
+        Map<String, String> foreignLinks) {
     public HostCertificates {
         pairs = List.copyOf(pairs);
         authorities = Map.copyOf(authorities);
         others = Map.copyOf(others);
+        foreignLinks = Map.copyOf(foreignLinks);
+    }
+
+    public HostCertificates(
+            Instant clock,
+            List<KeyPair> pairs,
+            Map<Use, Credentials.Pem> authorities,
+            Optional<String> authorityKey,
+            boolean hasKubeadm,
+            Map<String, CertificateChain> others,
+            boolean isBusy,
+            Connections connections) {
+        this(clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, connections, Map.of());
     }
 
     /// A certificate with its key: the one that is in place, and the new one beside it.
@@ -75,7 +90,8 @@ public record HostCertificates(
     }
 
     public HostCertificates withConnections(Connections made) {
-        return new HostCertificates(clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, made);
+        return new HostCertificates(
+                clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, made, foreignLinks);
     }
 
     public Optional<KeyPair> findPair(Use use) {

@@ -67,6 +67,9 @@ public final class RenewCertificates extends BuiltInRunbook {
         var refusal = refuseSharedHost(members, refusals)
                 .or(() -> BlockingFindings.findRenewalBlocker(seen).map(refusals::forCause))
                 .or(() -> hosts.stream()
+                        .flatMap(host -> refuseForeignLinks(host, refusals).stream())
+                        .findFirst())
+                .or(() -> hosts.stream()
                         .flatMap(host -> host.findCertificateFault().stream())
                         .findFirst()
                         .map(fault -> refuseForFault(fault, refusals)))
@@ -101,6 +104,20 @@ public final class RenewCertificates extends BuiltInRunbook {
                         RefusalCode.UNSUPPORTED_INSTALLATION,
                         "Several members run on " + host + ", and I support one etcd per host.",
                         "Replace their certificates by hand. etcd needs no restart."));
+    }
+
+    private static Optional<Refusal> refuseForeignLinks(RenewalHost host, RefusalFactory refusals) {
+        var links = host.listForeignLinks();
+        return links.stream()
+                .findFirst()
+                .map(first -> refusals.refuse(
+                        RefusalCode.HOST_NOT_READY,
+                        "The link " + first + " on " + host.address() + " belongs neither to root nor to the owner of"
+                                + " the file that it leads to. I do not follow such a link as root.",
+                        Remedy.of(List.of(new Cure.ByHand(
+                                "Check where the link leads. If that is right, run this as root on " + host.address()
+                                        + ", and ask again:",
+                                List.of("chown -h root " + String.join(" ", links)))))));
     }
 
     private static Refusal refuseForFault(CertificateValidator.Fault fault, RefusalFactory refusals) {

@@ -186,6 +186,21 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
                 .toList();
     }
 
+    /// Returns the links that root would have to follow, and does not. Only a command makes the script read the CA
+    /// files.
+    List<String> listForeignLinks() {
+        var files = switch (certificateSource()) {
+            case STAGED, KUBEADM -> found.listFiles();
+            case COMMAND -> found.foreignLinks().keySet();
+            case NONE -> List.<String>of();
+        };
+        return files.stream()
+                .flatMap(file -> Stream.ofNullable(found.foreignLinks().get(file)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /// Returns what is known to be wrong before anything runs.
     Optional<CertificateValidator.Fault> findCertificateFault() {
         var review = new CertificateValidator(seen, address(), found);

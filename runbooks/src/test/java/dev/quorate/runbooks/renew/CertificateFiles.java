@@ -37,6 +37,7 @@ public final class CertificateFiles {
     /// What the ports show in the place of the file.
     Optional<CertificateChain> stale = Optional.empty();
 
+    Map<String, String> foreignLinks = Map.of();
     List<Url> refusedBy = List.of();
     Optional<Boolean> healthy = Optional.empty();
 
@@ -85,6 +86,7 @@ public final class CertificateFiles {
                 true,
                 others,
                 false,
-                new Connections(Map.of(Use.SERVER, shown, Use.PEER, shown), Optional.empty(), refusedBy, healthy));
+                new Connections(Map.of(Use.SERVER, shown, Use.PEER, shown), Optional.empty(), refusedBy, healthy),
+                foreignLinks);
     }
 }

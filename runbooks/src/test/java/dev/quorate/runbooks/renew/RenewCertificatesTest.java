@@ -164,6 +164,12 @@ final class RenewCertificatesTest {
         Golden.matches("renew-too-late", PlanText.of(plan()));
     }
 
+    @Test
+    void a_link_that_root_will_not_follow_is_refused_before_the_approval() {
+        on(2).foreignLinks = Map.of("/etc/etcd/tls/etcd.key", "/etc/etcd/tls");
+        assertThat(refusal()).contains("The link /etc/etcd/tls on 10.0.1.2", "chown -h root /etc/etcd/tls");
+    }
+
     record Flaw(String key, Consumer<TestCertificate> change) {
         @Override
         public String toString() {

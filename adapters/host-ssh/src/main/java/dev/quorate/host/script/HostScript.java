@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public enum HostScript {
     LOOK("read/look", "read/containers", "read/dependents"),
     EXAMINE("read/examine"),
-    READ_CERTIFICATES("read/read-certificates"),
+    READ_CERTIFICATES("read/read-certificates", "read/links"),
     TRY("read/try", List.of("read/on-data", "read/restore-tool", "read/holders")),
     LOG_END("read/log-end"),
     DATABASE_END("read/database-end"),
@@ -32,7 +32,7 @@ public enum HostScript {
     MOVE_MANIFEST("change/move-manifest"),
     MOUNT("change/mount"),
     CHANGE_OWNER("change/change-owner"),
-    CHANGE_CERTIFICATES("change/change-certificates"),
+    CHANGE_CERTIFICATES("change/change-certificates", "read/links", "change/take-aside"),
     RENAME_DATA("change/rename-data", "read/holders"),
     COPY_DATA("change/copy-data", "read/on-data", "read/holders"),
     COMMIT_LOG("change/commit-log", "read/on-data"),

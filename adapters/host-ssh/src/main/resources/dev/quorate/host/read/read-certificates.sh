@@ -12,6 +12,7 @@ read_kubeconfig() {
 }
 sum() { [ ! -f "$1" ] || sha256sum <"$1"; }
 read_staged() { [ ! -e "$1.new" ] || [ "$(sum "$1.new")" = "$(sum "$1")" ] || say yes ''; }
+read_links() { link=$(foreign_links "$(walk "$1")" | head -n 1); [ -z "$link" ] || [ ! -e "$1" ] || say foreign "$link"; }
 read_exists() { [ ! -e "$1" ] || say yes ''; }
 read_program() { ! has "$1" || say yes ''; }
 read_busy() { [ ! -d "$1" ] || flock --shared --nonblock "$1" true || say yes ''; }
