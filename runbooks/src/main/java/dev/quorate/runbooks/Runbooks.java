@@ -7,6 +7,7 @@ import dev.quorate.runbooks.care.FreeSpace;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.care.RestartMembers;
 import dev.quorate.runbooks.care.SaveBackup;
+import dev.quorate.runbooks.care.StopMember;
 import dev.quorate.runbooks.cure.FixOwner;
 import dev.quorate.runbooks.cure.FixPeerUrl;
 import dev.quorate.runbooks.cure.MountDisk;
@@ -50,6 +51,7 @@ public final class Runbooks {
                 new FreeSpace(),
                 new RenewCertificates(),
                 new StartMember(),
+                new StopMember(),
                 new MountDisk(),
                 new FixOwner(),
                 new FixPeerUrl(),

@@ -86,6 +86,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 faultUnless(
                         units.stream().allMatch(ScriptArguments::isAnyUnit),
                         "The name of a unit contains characters that I do not allow in a command");
+            case Action.LockStart(_, var unit, _) -> validateUnit(unit);
             case Action.Disable(_, var unit) -> validateUnit(unit);
             case Action.Enable(_, var unit) -> validateUnit(unit);
             case Action.CopyData(_, var directory, var suffix) -> validateDataPath(directory, suffix);
@@ -123,6 +124,8 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
             case Action.Starts start -> ScriptCommand.of(HostScript.START, start.unit(), "leave");
             case Action.StartDependents(_, var units, _) ->
                 ScriptCommand.of(HostScript.START_DEPENDENTS, String.join(" ", units));
+            case Action.LockStart locking ->
+                ScriptCommand.of(HostScript.LOCK, locking.unit(), locking.lock().dropIn());
             case Action.Disable(_, var unit) -> ScriptCommand.of(HostScript.ENABLE, unit, "disable");
             case Action.Enable(_, var unit) -> ScriptCommand.of(HostScript.ENABLE, unit, "enable");
             case Action.CopyData(_, var directory, var suffix) ->
@@ -215,6 +218,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                     Action.Mount _,
                     Action.ChangeOwner _,
                     Action.OnCertificates _,
+                    Action.LockStart _,
                     Action.Disable _,
                     Action.Enable _,
                     Action.CopyData _,

@@ -111,6 +111,7 @@ record HostCertificateReader(
                                 .flatMap(pair -> Stream.of(
                                         Query.file(pair.certificate(), MAX_CHAIN_BYTES),
                                         Query.file(pair.certificate() + TlsFiles.STAGED_SUFFIX, MAX_CHAIN_BYTES),
+                                        new Query("kept", pair.certificate(), MAX_CHAIN_BYTES, ""),
                                         new Query("staged", pair.certificate()),
                                         new Query("staged", pair.key()))),
                         authorityPaths().values().stream().map(path -> Query.file(path, MAX_BUNDLE_BYTES)),
@@ -211,7 +212,21 @@ record HostCertificateReader(
                 others,
                 isBusy,
                 Connections.NONE,
-                parseForeignLinks(files));
+                parseForeignLinks(files),
+                parseKeptCopies(files));
+    }
+
+    private Map<String, Optional<CertificateChain>> parseKeptCopies(ScriptOutput files) {
+        var copies = new TreeMap<String, Optional<CertificateChain>>();
+        for (var pair : tls.listKeyPairs()) {
+            var part = new Query("kept", pair.certificate()).findSection(files);
+            for (var path : part.values("kept")) {
+                copies.put(
+                        path,
+                        CertificateChain.parse(part.sectionOrEmpty("kept", path).text("certificates")));
+            }
+        }
+        return copies;
     }
 
     private List<KeyPair> probePrivateKeys(List<KeyPair> pairs) {

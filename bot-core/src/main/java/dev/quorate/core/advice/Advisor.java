@@ -113,7 +113,7 @@ public final class Advisor {
                 isLeftOut = isUnwanted.test(command);
                 followsWork = false;
             }
-            followsWork |= cure instanceof Cure.ByHand;
+            followsWork |= cure instanceof Cure.ByHand || cure.isStop();
             if (!isLeftOut) {
                 kept.addAll(cure instanceof Cure.Choice choice ? keepWorkingBranches(choice, visited) : List.of(cure));
             }
@@ -142,7 +142,8 @@ public final class Advisor {
         if (cures.stream().allMatch(Cure.ByHand.class::isInstance)) {
             cures.addAll(findAlternative(remedy, further));
         }
-        if (remedy.use() == Remedy.Use.BEFORE_ASKING_AGAIN && cures.stream().allMatch(Cure.ByHand.class::isInstance)) {
+        if (remedy.use() == Remedy.Use.BEFORE_ASKING_AGAIN
+                && cures.stream().allMatch(cure -> cure instanceof Cure.ByHand || cure.isStop())) {
             cures.add(refused.afterwards());
         }
         return prependText((refusal.why() + " " + remedy.caution()).strip() + " ", cures);

@@ -28,6 +28,7 @@ public record BotCommand(Verb verb, String object, String clause) {
         DEFRAGMENT_CLUSTER("defragment cluster"),
         FREE_SPACE("free space"),
         START_MEMBER("start member"),
+        STOP_MEMBER("stop member"),
         MOUNT_DISK("mount disk on"),
         FIX_OWNER("fix owner on"),
         FIX_PEER_URL("fix peer url of"),
@@ -139,6 +140,10 @@ public record BotCommand(Verb verb, String object, String clause) {
 
     public static BotCommand start(Address member) {
         return of(Verb.START_MEMBER, member.value());
+    }
+
+    public static BotCommand stop(Address host) {
+        return of(Verb.STOP_MEMBER, host.value());
     }
 
     public static BotCommand mountDisk(Address host) {

@@ -3,6 +3,7 @@ package dev.quorate.core.cluster;
 import dev.quorate.core.cluster.HostCertificates.CertificateFile;
 import dev.quorate.core.cluster.HostCertificates.KeyPair;
 import dev.quorate.core.cluster.TlsFiles.Use;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 /// The one answer to "may etcd on this host rely on these certificates?". Planning asks it, and so does the run before
 /// and after it puts a file in place. `seen` must hold the certificates of the cluster.
 public record CertificateValidator(ClusterState seen, Address host, HostCertificates found) {
+    /// An old certificate that ends within this time would fail before anybody has planned another renewal.
+    private static final Duration LEAST_VALIDITY = Duration.ofHours(1);
+
     /// `why` is a clause that names the file.
     public record Fault(Kind kind, String why) {
         public enum Kind {
@@ -35,6 +39,30 @@ public record CertificateValidator(ClusterState seen, Address host, HostCertific
     /// Judges the files that are in place.
     public Optional<Fault> checkCurrentFiles() {
         return findFirstFault(pair -> checkContent(pair, pair.current()));
+    }
+
+    /// Judges the old certificates that a renewal has kept under this suffix, before they are put back.
+    public Optional<Fault> checkKeptFiles(String suffix) {
+        return findFirstFault(pair -> {
+            var path = pair.current().path() + "." + suffix;
+            if (!found.kept().containsKey(path)) {
+                return Optional.empty();
+            }
+            return found.kept()
+                    .getOrDefault(path, Optional.empty())
+                    .map(chain -> checkDates(path, chain)
+                            .or(() -> checkTrust(pair.use(), path, chain))
+                            .or(() -> checkRemainingTime(path, chain)))
+                    .orElseGet(() -> faultOf(path, "holds no certificate"));
+        });
+    }
+
+    /// One that is about to end is still better than files in place that do not work.
+    private Optional<Fault> checkRemainingTime(String path, CertificateChain old) {
+        return old.until().isBefore(seen.at().plus(LEAST_VALIDITY))
+                        && checkCurrentFiles().isEmpty()
+                ? faultOf(path, "expires on " + Utc.day(old.until()))
+                : Optional.empty();
     }
 
     /// Like `checkCurrentFiles`, for files whose predecessors are gone. They must name the member as it is dialed.

@@ -132,8 +132,13 @@ public record ClusterState(
     boolean seemsRetired(Address host) {
         return endpoints.stream().noneMatch(view -> view.endpoint().address().equals(host))
                 && unit(host)
-                        .filter(unit -> unit.startsAtBoot() || unit.running() || unit.masked())
+                        .filter(unit -> unit.running() || unit.masked() || isMeantToRun(host, unit))
                         .isEmpty();
+    }
+
+    /// A lock retires a host only together with its data. `stop member` leaves a member's log in place.
+    private boolean isMeantToRun(Address host, HostView.UnitFacts unit) {
+        return unit.isStartLocked() ? clusterIdOn(host).filter(lineage::accepts).isPresent() : unit.startsAtBoot();
     }
 
     public Optional<HostView.Facts> facts(Address address) {

@@ -197,11 +197,12 @@ record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) 
         }
         var host = forgetful.get().host();
         var kind = forgetful.get().copy().extent().revision() <= 1 ? "empty" : "older";
-        var stop = seen.unit(host).map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd");
+
         return refuseStart(
                 host + " would vote with " + kind + " data, and " + unread.getFirst()
                         + " may have the newest data. A start could lose that data.",
-                Remedy.byHand("Run `" + stop + "` on " + host + ".")
+                new StopAdvice(host, seen)
+                        .remedy("Stop etcd on " + host + ".")
                         .thenCommand("Then start etcd on " + start.host() + ".", BotCommand.start(start.host())));
     }
 

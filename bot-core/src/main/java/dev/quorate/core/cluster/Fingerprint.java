@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,8 +13,8 @@ import java.util.TreeSet;
 /// The part of a state that a plan depends on, as sorted facts `key -> value`, and their SHA-256.
 ///
 /// Keys: `cluster`, `leader`, `member/ID`, `health/ID`, `version/ID`, `alarm/ID/KIND`, `boot/ADDRESS`,
-/// `machine/ADDRESS`, `unit/ADDRESS` (settings and drop-ins), `run/ADDRESS` (up or not up), `data/ADDRESS`,
-/// `manifest/ADDRESS/PATH` (a rival of a pod's manifest).
+/// `machine/ADDRESS`, `unit/ADDRESS` (settings and drop-ins), `run/ADDRESS` (up, not up, masked or locked),
+/// `data/ADDRESS`, `manifest/ADDRESS/PATH` (a rival of a pod's manifest).
 /// Values that change on a healthy cluster anyway (indexes, terms, sizes, names, clocks) are left out.
 public record Fingerprint(SortedMap<String, String> facts) {
     public Fingerprint {
@@ -29,6 +30,8 @@ public record Fingerprint(SortedMap<String, String> facts) {
 
     /// Begins the `cluster` fact when the endpoints contradict each other. The reasons follow.
     public static final String BLIND = "blind: ";
+
+    private static final String LOCKED = "locked";
 
     private static final String SECOND_MANIFEST = "a second manifest of etcd; move it out of that folder";
 
@@ -114,6 +117,15 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return !facts.getOrDefault("run/" + host, "up").equals("up");
     }
 
+    public boolean isLockedOn(Address host) {
+        return LOCKED.equals(facts.get("run/" + host));
+    }
+
+    /// Whether both observations have found the same machine at this address.
+    public boolean isSameMachine(Address host, Fingerprint other) {
+        return Objects.equals(facts.get("machine/" + host), other.facts.get("machine/" + host));
+    }
+
     public boolean isRaised(Alarm.Kind kind) {
         return facts.keySet().stream().anyMatch(key -> key.startsWith("alarm/") && key.endsWith("/" + kind));
     }
@@ -169,7 +181,10 @@ public record Fingerprint(SortedMap<String, String> facts) {
 
     /// Coarse on purpose: a unit that crash-loops is "not up" at every instant of its loop.
     private static String describeRunState(HostView.UnitFacts unit, boolean serves) {
-        return unit.masked() ? "masked" : serves || unit.activeState().equals("active") ? "up" : "not up";
+        if (unit.masked()) {
+            return "masked";
+        }
+        return serves || unit.activeState().equals("active") ? "up" : unit.isStartLocked() ? LOCKED : "not up";
     }
 
     private static String describeData(HostView.Facts seen) {

@@ -119,7 +119,11 @@ public final class Guard {
             var left = "only " + during.healthy() + " of " + Amounts.count(during.voters(), "member")
                     + " would be up, and a quorum needs " + during.majority() + ".";
             return change instanceof Change.Stop && before.voters() <= 2
-                    ? refuseChange(Reason.OUTAGE, "That would cause an outage: " + left)
+                    ? Optional.of(new Objection(
+                            Reason.OUTAGE,
+                            "That would cause an outage: " + left,
+                            "Add a third member first. Or accept the outage, and ask `restart member` for one"
+                                    + " member at a time."))
                     : Optional.of(
                             objectToMissingVotes(Reason.LOSES_QUORUM, "The cluster would lose quorum: " + left, now));
         }

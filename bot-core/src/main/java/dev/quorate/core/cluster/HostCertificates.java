@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// - `others`: the node's other certificates from kubeadm, by kubeadm's names for them
 /// - `isBusy`: whether a renewal is writing files
 /// - `foreignLinks`: by the path of a file, a link on the way to it that belongs to neither root nor the file's owner
+/// - `kept`: the old certificates that renewals have kept, by their paths; empty for a file that holds none
 public record HostCertificates(
         Instant clock,
         List<KeyPair> pairs,
@@ -27,12 +28,14 @@ public record HostCertificates(
         Map<String, CertificateChain> others,
         boolean isBusy,
         Connections connections,
-        Map<String, String> foreignLinks) {
+        Map<String, String> foreignLinks,
+        Map<String, Optional<CertificateChain>> kept) {
     public HostCertificates {
         pairs = List.copyOf(pairs);
         authorities = Map.copyOf(authorities);
         others = Map.copyOf(others);
         foreignLinks = Map.copyOf(foreignLinks);
+        kept = Map.copyOf(kept);
     }
 
     public HostCertificates(
@@ -44,7 +47,7 @@ public record HostCertificates(
             Map<String, CertificateChain> others,
             boolean isBusy,
             Connections connections) {
-        this(clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, connections, Map.of());
+        this(clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, connections, Map.of(), Map.of());
     }
 
     /// A certificate with its key: the one that is in place, and the new one beside it.
@@ -91,7 +94,7 @@ public record HostCertificates(
 
     public HostCertificates withConnections(Connections made) {
         return new HostCertificates(
-                clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, made, foreignLinks);
+                clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, made, foreignLinks, kept);
     }
 
     public Optional<KeyPair> findPair(Use use) {

@@ -207,7 +207,7 @@ public sealed interface HostView {
     /// - `environment`: what a start would pass to etcd: EnvironmentFile over Environment, minus UnsetEnvironment
     /// - `arguments`: argv of ExecStart, program first
     /// - `dropIns`: the files on disk in all of the unit's drop-in directories, in the order systemd reads them
-    /// - `loadedDropIns`: the paths that systemd reports as read; none while the unit is masked
+    /// - `loadedDropIns`: the paths that systemd has read, except a start lock; none while it is masked
     /// - `user`: the value of User=; if it is empty, PID 1 starts etcd as root, and a wrapper may drop privileges
     /// - `mainPid`: zero when no process runs
     /// - `enablement`: its behavior at boot, in systemd's terms: enabled, disabled, static, masked-runtime
@@ -433,9 +433,16 @@ public sealed interface HostView {
             return container.map(Container::rivals).orElse(List.of());
         }
 
-        /// Returns the shell command that stops etcd and its restarts.
+        /// Whether a [StartLock] keeps etcd from starting. A pod whose manifest is back has none, whatever its
+        /// drop-in says.
+        public boolean isStartLocked() {
+            return dropIns.stream().anyMatch(file -> StartLock.isLockFile(file.path())) && !(isPod() && startsAtBoot());
+        }
+
+        /// @deprecated Use [StopAdvice], which keeps etcd stopped and names the units that depend on it.
+        @Deprecated
         public String stopCommand() {
-            return "systemctl stop " + name + (isPod() ? "; " + Container.END_POD : "");
+            return String.join("; ", UnitCommands.stop(name));
         }
 
         /// Returns the program that the unit starts, or the file that its shell runs: `sh /opt/run-etcd`.

@@ -63,7 +63,7 @@ public final class Findings {
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
         return weighed.stream()
                 .map(finding -> finding.layer() == Layer.DATA && !mayReplace
-                        ? finding.keeping(cure -> !(cure instanceof Cure.Command))
+                        ? finding.keeping(cure -> !(cure instanceof Cure.Command) || cure.isStop())
                         : finding)
                 .map(finding -> seen.health() instanceof ClusterHealth.NoQuorum && finding.matters()
                         ? finding.as(Severity.CRITICAL)

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.data.DamagedDataCause;
@@ -324,11 +325,11 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 seen.catalog().bestToRestore().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
         var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
         var words = "A snapshot or a backup may have newer data than " + survivor
-                + ". I can compare them only after you stop etcd on " + survivor + ".";
+                + ". I can compare them only while etcd on " + survivor + " is stopped.";
         return seen.unit(survivor)
                 .filter(unit -> isUndecided && !unit.stopped())
-                .map(unit -> List.of(
-                        new Cure.ByHand(words, unit.stopCommand()),
+                .map(_ -> List.of(
+                        new StopAdvice(survivor, seen).cure(words),
                         new Cure.Command("Then I can tell you which copy is the newest.", BotCommand.DIAGNOSE)));
     }
 
@@ -346,7 +347,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     /// A recovery is refused while another host has more, even in files from which etcd cannot start.
-    private Optional<Cure> adviseSetAside(Address host, boolean hasBegunAgain) {
+    private List<Cure> adviseSetAside(Address host, boolean hasBegunAgain) {
         var why = hasBegunAgain
                 ? "etcd on " + host
                         + " started a new cluster from an empty data directory. Its revision is higher, but it"
@@ -355,10 +356,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         return adviseMove(host, why, hasBegunAgain ? "second" : "damaged");
     }
 
-    private Optional<Cure> adviseMove(Address host, String why, String label) {
-        var words = (why + " On " + host + ", stop etcd and move that data aside. This deletes nothing.").strip();
-        return seen.unit(host)
-                .flatMap(unit -> seen.data(host).map(data -> SetAsideData.adviseMove(words, host, unit, data, label)));
+    private List<Cure> adviseMove(Address host, String why, String label) {
+        return SetAsideData.adviseMove(why, host, seen, label);
     }
 
     private List<Clue> describeCopies() {

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
@@ -121,8 +122,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                             + " has the newest writes. Do not replace it. I can compare its data only while etcd is"
                             + " stopped.")
                     .curedBy(
-                            new Cure.ByHand(
-                                    "On " + host + ", stop etcd. The others keep their quorum.", unit.stopCommand()),
+                            new StopAdvice(host, seen).cure("Stop etcd on " + host + ". The others keep their quorum."),
                             new Cure.Command("Then let me compare the data.", BotCommand.DIAGNOSE));
         }
         var compared = member.map(one -> new SetupChanges(one).addDifferences(finding.shownBy(quoteLastErrors(one))))

@@ -178,7 +178,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 approvers,
                 new BotQuestionHandler(
                         grammar, rooms, recorder, notifier, people, policy, clock, watch, page, pastIncidents),
-                new ClusterQuestionHandler(planning, rooms, notifier, people, new Observer(clock), withHistory, clock),
+                new ClusterQuestionHandler(
+                        planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, clock),
                 new PlanRequestHandler(
                         planning,
                         rooms,

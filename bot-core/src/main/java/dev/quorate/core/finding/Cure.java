@@ -43,6 +43,12 @@ public sealed interface Cure {
         return this instanceof Command command && command.request().equals(wanted);
     }
 
+    /// Whether this cure is `stop member`. Like work by hand, it gives up no data, and comes before the plans that
+    /// can only be judged afterwards.
+    default boolean isStop() {
+        return this instanceof Command command && command.request().verb() == BotCommand.Verb.STOP_MEMBER;
+    }
+
     /// How a command relates to the cures before it. That decides whether the advisor can check it now.
     enum Turn {
         /// It is the next thing to do. It is checked, unless work by hand comes before it.

@@ -12,6 +12,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
@@ -20,7 +21,11 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.OpenRuns;
+import dev.quorate.core.recording.RunRecorder;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -32,6 +37,7 @@ public record ClusterQuestionHandler(
         People people,
         Observer observer,
         UnaryOperator<ClusterState> addPast,
+        RunRecorder recorder,
         Clock clock) {
 
     void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
@@ -53,7 +59,7 @@ public record ClusterQuestionHandler(
     private void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command, ClusterReader cluster)
             throws InterruptedException {
         var question = command.question();
-        var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), question.details());
+        var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster));
         var planner = planning.plannerForAnswer(cluster, clock, question);
         if (question instanceof MissingSourceQuestion source) {
             var advice = new Advisor(planner, seen).advise();
@@ -72,6 +78,15 @@ public record ClusterQuestionHandler(
             question.followUp(member, seen, later, planner)
                     .ifPresent(report -> sendReport(incoming, question, report, later));
         }
+    }
+
+    /// A question that names causes also says what `abort` would do to a halted run.
+    private Set<Detail> detailsFor(Question question, ClusterReader cluster) {
+        var details = new HashSet<>(question.details());
+        if (details.contains(Detail.ALL_STORED_DATA)) {
+            details.addAll(OpenRuns.detailsFor(cluster.inventory().name(), recorder));
+        }
+        return details;
     }
 
     private void sendReport(IncomingMessage incoming, Question question, Report report, ClusterState seen) {

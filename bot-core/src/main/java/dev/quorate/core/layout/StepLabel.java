@@ -72,6 +72,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case Action.Fence on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
             case Action.StopMember on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
             case Action.Disable on -> onHost(on, "Disable at boot", StepRole.STOP);
+            case Action.LockStart on -> onHost(on, "Lock its start", StepRole.STOP);
             case Action.SetAside on -> onHost(on, "Move its data aside", StepRole.STOP);
             case Action.MoveManifest on -> onHost(on, "Move a manifest", StepRole.STOP);
             case Action.CopyData on -> onHost(on, "Copy its data", StepRole.BACK_UP);

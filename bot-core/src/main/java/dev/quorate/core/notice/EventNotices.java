@@ -118,7 +118,7 @@ public final class EventNotices {
                         "running: " + Vote.voterLabel(person, account)
                                 + " said `abort`. I am undoing the steps that can be undone.");
             case RunEvent.Skipped(var mark) ->
-                runNotice(now, "running: I am skipping the " + mark + " too, because it fails for the same reason.");
+                runNotice(now, "running: I am skipping the " + mark + ": " + Sentences.withFullStop(now.last()));
             case RunEvent.Parked(var left) ->
                 runNotice(
                         now, "paused: Quorate is shutting down. The run continues when Quorate starts again. " + left);

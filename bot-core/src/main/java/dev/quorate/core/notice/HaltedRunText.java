@@ -12,6 +12,8 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.run.UndoReview;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,6 +24,9 @@ import java.util.stream.Stream;
 public final class HaltedRunText {
 
     private static final String ABORT_OF_STOPPED_ROLLBACK_TEXT = " Saying `abort` again also continues the rollback.";
+
+    private static final String CERTIFICATES_TEXT =
+            " A host keeps its new certificates if the old ones have expired by then.";
 
     private HaltedRunText() {}
 
@@ -156,6 +161,21 @@ public final class HaltedRunText {
                         + " continue this run within those five minutes.";
     }
 
+    /// Like `describeAbort`, with the undos that it would skip in this observation.
+    public static String describeAbort(RunProgress progress, ClusterState seen) {
+        var skipped = new LinkedHashMap<String, List<Integer>>();
+        UndoReview.forecast(progress, seen)
+                .forEach((number, why) ->
+                        skipped.computeIfAbsent(why, _ -> new ArrayList<>()).add(number));
+        return describeAbort(progress)
+                + skipped.entrySet().stream()
+                        .map(reason -> " It will not undo "
+                                + listStepTitles(
+                                        progress, reason.getValue().stream().mapToInt(Integer::intValue))
+                                + ", because " + reason.getKey() + ".")
+                        .collect(Collectors.joining());
+    }
+
     /// Describes what `abort` would do at this point, with a leading space.
     public static String describeAbort(RunProgress progress) {
         if (!progress.mark().isUndo()) {
@@ -184,7 +204,8 @@ public final class HaltedRunText {
         for (var number = progress.mark().isUndo() ? 0 : progress.firstStepToUndo(); number > 0; number--) {
             switch (progress.plan().step(number).undo()) {
                 case Undo.By by -> {
-                    return describeRollback(progress, number, describeUndo(progress, by));
+                    return describeRollback(progress, number, describeUndo(progress, by))
+                            + (UndoReview.restoresCertificates(progress) ? CERTIFICATES_TEXT : "");
                 }
                 case Undo.Impossible _ -> {
                     return " `abort` ends the run here: the completed steps stay in effect, and the others do not run.";

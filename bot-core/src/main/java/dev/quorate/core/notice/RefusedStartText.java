@@ -52,10 +52,21 @@ public final class RefusedStartText {
             case StartVerdict.Unsafe(var reason, var why, var remedy) ->
                 " " + why + " " + remedy.inOneLine()
                         + switch (reason) {
-                            case DATA -> " Do not reboot " + host + " before that, because a boot starts etcd.";
+                            case DATA -> "";
                             case SETTINGS -> " Then " + start;
                         };
             case StartVerdict.Unknown(var why, _) -> " " + why + " Ask " + BotCommand.diagnose(host) + ".";
         };
+    }
+
+    /// For the end of an aborted run, with a leading space.
+    public static String describeLock(Address host) {
+        return " etcd on " + host + " is locked, so only a plan can start it.";
+    }
+
+    /// For the end of an aborted run, with a leading space.
+    public static String describeMissingLock(Address host) {
+        return " A reboot or a playbook would start etcd on " + host + ", which may not be safe. To prevent that, ask "
+                + BotCommand.stop(host) + ".";
     }
 }

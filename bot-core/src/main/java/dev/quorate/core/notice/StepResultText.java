@@ -52,6 +52,7 @@ final class StepResultText {
             case Action.StartDependents _ -> "Started the units that depend on etcd";
             case Action.Disable disable -> "Disabled " + disable.unit();
             case Action.Enable enable -> "Enabled " + enable.unit();
+            case Action.LockStart _ -> "Locked the start of etcd";
             case Action.Reload _ -> "Reloaded systemd";
             case Action.SetAside aside -> "Moved aside the data in " + aside.dataDirectory();
             case Action.PutBack back -> "Moved the old data back into " + back.dataDirectory();

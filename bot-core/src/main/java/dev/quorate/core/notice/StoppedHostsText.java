@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.HostCheck;
@@ -147,9 +148,8 @@ final class StoppedHostsText {
     /// Says what a kubelet that stays stopped costs. Where etcd is no member, kubelet can run without it.
     static String describeStoppedKubelets(RunProgress progress) {
         var now = new StoppedHostsText(progress);
-        var alone = " To start kubelet without etcd, run this on that host: `mv -b " + Container.MANIFEST + " "
-                + Container.PARKED + "; " + Mask.lift(Container.KUBELET) + "; systemctl start " + Container.KUBELET
-                + "`.";
+        var alone = " To start kubelet without etcd, run this on that host: `" + UnitCommands.PARK_MANIFEST + "; "
+                + Mask.lift(Container.KUBELET) + "; systemctl start " + Container.KUBELET + "`.";
         return hostsWithoutKubelet(progress).stream()
                 .map(host -> " kubelet is stopped on " + host + ", and Kubernetes evicts its pods after five minutes."
                         + (now.isMember(host) ? "" : alone))

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Effects.Fact;
 import dev.quorate.core.plan.Effects.Lifecycle;
@@ -189,7 +190,7 @@ public sealed interface Action {
         }
     }
 
-    /// Undoes a fence.
+    /// Undoes a fence. It lifts a start lock, except that of a pod, whose kubelet then starts without etcd.
     record UnmaskAndStart(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
@@ -279,7 +280,19 @@ public sealed interface Action {
         }
     }
 
-    /// Undoes Disable: the unit starts at boot again.
+    /// Keep a stopped etcd from starting, until an action starts it on purpose.
+    record LockStart(Address host, String unit, StartLock.Reason reason) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofLock(host, unit);
+        }
+
+        public StartLock lock() {
+            return new StartLock(host, unit, reason);
+        }
+    }
+
+    /// Undoes Disable: the unit starts at boot again. A pod loses its start lock.
     record Enable(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
@@ -337,7 +350,7 @@ public sealed interface Action {
     }
 
     /// Ask systemd to start the unit without waiting: with Type=notify and no quorum the wait would never end.
-    /// `peerUrl` belongs to the member that will answer from that host.
+    /// It lifts a start lock first. `peerUrl` belongs to the member that will answer from that host.
     sealed interface Starts extends OnHost {
         String unit();
 

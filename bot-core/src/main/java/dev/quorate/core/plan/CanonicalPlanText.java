@@ -85,6 +85,7 @@ final class CanonicalPlanText {
                     HostCheck.Unmasked _,
                     HostCheck.Cleared _,
                     HostCheck.Enabled _,
+                    HostCheck.StartLocked _,
                     HostCheck.RivalManifest _,
                     HostCheck.DataEntry _,
                     HostCheck.Runs _,

@@ -3,6 +3,8 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +14,6 @@ import java.util.stream.Stream;
 /// `--json`, and to compare Quorate with manual work. Quorate never runs these lines: it calls etcd's API and sends
 /// fixed scripts. `NEW_ID` stands for the id that the added member gets.
 public final class Commands {
-    /// Keeps a start or a stop from reaching other units. A stop shows it only where there are some.
-    private static final String IGNORE_DEPS_FLAG = "--job-mode=ignore-requirements ";
-
     private Commands() {}
 
     /// Returns the commands of a whole step: the action, then the check that proves it, with its wait. `via` is a
@@ -26,19 +25,21 @@ public final class Commands {
         return commands;
     }
 
-    /// Returns the step's commands, plus those for a WAL directory that is separate from the data directory.
+    /// Returns the step's commands, plus those for a start lock and for a WAL directory of its own.
     public static List<String> of(Plan plan, Step step, Url via) {
         var commands = new ArrayList<String>();
+        step.action()
+                .as(Action.Starts.class)
+                .filter(start -> plan.fingerprint().isLockedOn(start.host()))
+                .ifPresent(start -> StartLock.liftCommands(start.unit())
+                        .forEach(command -> commands.add(sudoOverSsh(start.host(), command))));
         for (var command : of(step, via, plan.generation())) {
             plan.focusOf(step)
                     .filter(focus -> !focus.walDirectory().isEmpty()
                             && command.matches("ssh \\S+ sudo ((mv|cp) .*/member .*|chown -hR .*/member)"))
                     .ifPresent(focus -> commands.add(command.replace("/restored/member ", "/restored/member/wal ")
                             .replace(focus.dataDirectory() + "/member", focus.walDirectory())));
-            commands.add(
-                    step.effects().host().filter(plan::hasDependentsOn).isPresent()
-                            ? command.replace("sudo systemctl stop ", "sudo systemctl stop " + IGNORE_DEPS_FLAG)
-                            : command);
+            commands.add(command);
         }
         return commands;
     }
@@ -103,6 +104,7 @@ public final class Commands {
             case HostCheck.NoData(var host, var directory) -> asRoot(host, "ls -A " + directory);
             case HostCheck.NothingAside(var host, var directory, _) -> asRoot(host, "ls -A " + directory);
             case HostCheck.DropInOnDisk(var host, var path, _) -> List.of("ssh " + host + " sha256sum " + path);
+            case HostCheck.StartLocked(var host, var unit) -> List.of("ssh " + host + " cat " + StartLock.path(unit));
             case HostCheck.RivalManifest(var host, _, _) -> asRoot(host, "ls " + Container.MANIFESTS);
             case HostCheck.DropInGone(var host, var path) -> List.of("ssh " + host + " test ! -e " + path);
             case HostCheck.Computed(var host, var unit, _, _, _, _) -> showUnitSettings(host, unit);
@@ -190,7 +192,9 @@ public final class Commands {
             case Action.StartDependents(_, var units, _) ->
                 units.stream()
                         .map(unit -> sudoOverSsh(
-                                at, "systemctl start --no-block " + IGNORE_DEPS_FLAG + escapeForSshShell(unit)))
+                                at,
+                                "systemctl start --no-block " + UnitCommands.ONLY_THIS_UNIT + " "
+                                        + escapeForSshShell(unit)))
                         .toList();
             case Action.Reload _ -> asRoot(at, "systemctl daemon-reload");
             case Action.Starts start -> asRoot(at, "systemctl start --no-block " + start.unit());
@@ -200,6 +204,9 @@ public final class Commands {
             case Action.MoveManifest(_, var from, var to) ->
                 asRoot(at, "mv -nT " + escapeForSshShell(from) + " " + escapeForSshShell(to));
             case Action.RemoveSettings(_, var path) -> asRoot(at, "rm -f " + path);
+            case Action.LockStart locking ->
+                List.of(sudoOverSsh(at, "sh") + " <<'END'\n"
+                        + String.join("\n", locking.lock().commands()) + "\nEND");
             case Action.Disable(_, var unit) -> asRoot(at, "systemctl disable " + unit);
             case Action.Enable(_, var unit) -> asRoot(at, "systemctl enable " + unit);
             case Action.CopyData(_, var directory, var suffix) ->
@@ -236,11 +243,8 @@ public final class Commands {
     }
 
     private static List<String> stopCommands(Address at, String unit) {
-        var commands =
-                new ArrayList<>(List.of(Mask.maskCommand(unit), "systemctl daemon-reload", "systemctl stop " + unit));
-        if (Container.isKubelet(unit)) {
-            commands.add(Container.END_POD);
-        }
+        var commands = new ArrayList<>(List.of(Mask.maskCommand(unit), UnitCommands.RELOAD));
+        commands.addAll(UnitCommands.stop(unit));
         return commands.stream().map(command -> sudoOverSsh(at, command)).toList();
     }
 

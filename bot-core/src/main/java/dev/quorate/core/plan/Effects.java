@@ -6,7 +6,9 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -160,6 +162,13 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
         return ofUnitChange(host, new Change.None(), Pace.PROMPT, ofPod, manifests, parked);
     }
 
+    static Effects ofLock(Address host, String unit) {
+        var needs = new ArrayList<>(
+                ofBootChange(host, unit, new Lifecycle.Untouched()).needs());
+        needs.add(new Probe.Directory(host, StartLock.directory(unit)));
+        return ofFileChange(host, needs.toArray(Need[]::new));
+    }
+
     static String folderOf(String path) {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
@@ -207,7 +216,10 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     /// Whether it would start etcd on a host whose unit is in this state. A static pod needs both a running kubelet
     /// and its manifest, or a copy of that.
     public boolean startsEtcdOf(HostView.UnitFacts unit) {
-        var hasManifest = !unit.isPod() || unit.startsAtBoot() || !unit.rivals().isEmpty();
+        var hasManifest = !unit.isPod()
+                || unit.startsAtBoot()
+                || !unit.rivals().isEmpty()
+                || (unit.isStartLocked() && starts().isPresent());
         var starts = etcd instanceof Lifecycle.HandedToKubelet ? unit.awaitsManifest() : runsUnit() && hasManifest;
         return !unit.running() && starts;
     }

@@ -84,6 +84,7 @@ final class HashedCheckText {
                 "the next start on " + host + " rejoins from the log of the member at " + url + ", and " + of(settings);
             case HostCheck.Enabled(var host, var unit, var enabled) ->
                 unit + " on " + host + (enabled ? " starts at boot" : " does not start at boot");
+            case HostCheck.StartLocked _ -> "";
             case HostCheck.RivalManifest(var host, var path, var present) ->
                 "kubelet on " + host + (present ? " finds " : " does not find ") + path;
             case HostCheck.DataEntry(var host, var directory, var name) -> directory + " on " + host + " holds " + name;

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import java.util.List;
 import java.util.Objects;
@@ -278,6 +279,26 @@ public sealed interface HostCheck extends Check {
                 var state = unit + (found.startsAtBoot() ? " starts at boot" : " does not start at boot") + " ("
                         + found.enablement() + ")";
                 return VerdictFactory.holdsIf(found.startsAtBoot() == enabled, state);
+            });
+        }
+    }
+
+    /// A start lock is in place, and systemd knows of it unless a mask hides the unit.
+    record StartLocked(Address host, String unit) implements HostCheck {
+        @Override
+        public String words() {
+            return "the start of etcd on " + host + " is locked";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return VerdictFactory.checkUnit(seen, host, found -> {
+                if (!found.isStartLocked()) {
+                    return Verdict.not(StartLock.path(unit) + " is missing");
+                }
+                return found.needsReload() && !found.masked()
+                        ? Verdict.not(unit + " needs a daemon-reload")
+                        : Verdict.holds("no reboot or playbook can start etcd on " + host);
             });
         }
     }

@@ -202,6 +202,21 @@ public record Plan(
         return steps.getLast().after() instanceof HostCheck.Cleared;
     }
 
+    /// Whether the plan only stops etcd on a host and keeps it stopped. It takes no side on which data is the
+    /// cluster's.
+    public boolean onlyStops() {
+        return actions(Action.LockStart.class).findAny().isPresent()
+                && actions(Action.SetAside.class).findAny().isEmpty()
+                && actions(Action.Starts.class).findAny().isEmpty();
+    }
+
+    /// Whether the step stops a member of a cluster of one or two, as the card has announced.
+    public boolean causesOutage(Step step) {
+        return step.effects().quorum() instanceof Change.Stop
+                && start.quorum().voters() <= 2
+                && start.quorum().holds();
+    }
+
     public Risk risk() {
         return steps.stream().map(Step::risk).max(Risk::compareTo).orElse(Risk.READ_ONLY);
     }

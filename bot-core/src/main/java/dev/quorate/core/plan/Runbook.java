@@ -31,5 +31,11 @@ public interface Runbook {
         return false;
     }
 
+    /// Whether it may be planned while the hosts hold the data of several clusters, provided that one is this
+    /// cluster.
+    default boolean worksInSplit() {
+        return false;
+    }
+
     Planned plan(Ask ask, ClusterState seen);
 }

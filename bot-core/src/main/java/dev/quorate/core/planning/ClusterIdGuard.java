@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -41,12 +42,18 @@ public final class ClusterIdGuard {
         };
     }
 
+    /// Whether a host has this cluster's log. Whatever else runs on its hosts is then in its way.
+    static boolean seesOwnCluster(ClusterState seen) {
+        return findHostWithOwnWal(seen).isPresent();
+    }
+
     /// An id that is known only by the logs next to it may be recovered from, and nothing else: a plan for it would
     /// put it on record as the cluster's id.
     static Planned refuseIfForeign(Planned planned, ClusterState seen) {
         if (!(planned instanceof Plan plan
                 && seen.health() instanceof ClusterHealth.Clear health
                 && plan.acceptedLoss().isEmpty()
+                && !plan.onlyStops()
                 && plan.clusterId().equals(health.id())
                 && !seen.lineage().accepts(health.id()))) {
             return planned;
@@ -136,11 +143,11 @@ public final class ClusterIdGuard {
     private static Optional<Refusal> adviseStopping(ClusterState seen, Address host, EndpointView.Status status) {
         var why = host + " answers as cluster " + status.clusterId() + " at revision " + status.revision()
                 + ", without a quorum. Others answer under another id that this cluster has had.";
-        var rest =
-                ", which serves no clients now. Delete nothing. Then ask `health`, and I compare its data with theirs.";
-        return seen.unit(host)
-                .map(unit -> refusal(
-                        RefusalCode.CLUSTER_MISMATCH, seen, why, "Run `" + unit.stopCommand() + "` on " + host + rest));
+        var stop = new StopAdvice(host, seen)
+                .remedy("Stop etcd on " + host + ", which serves no clients now.")
+                .thenByHand("Then ask `health`, and I compare its data with theirs.")
+                .withCaution("Delete nothing.");
+        return seen.unit(host).map(_ -> refusal(RefusalCode.CLUSTER_MISMATCH, seen, why, stop));
     }
 
     private static String describeMismatch(ClusterState seen, ClusterId found) {

@@ -57,7 +57,9 @@ public record PlanFactory(List<Runbook> runbooks) {
     /// Refuses before the runbook is asked: the cluster is another one, the bot is too slow to see it, or something
     /// else manages its members.
     static Optional<Refusal> refuseBeforePlanning(Runbook runbook, Inventory cluster, ClusterState seen) {
-        var another = runbook.adoptsClusterId() ? Optional.<Refusal>empty() : ClusterIdGuard.findRefusal(seen);
+        var another = runbook.adoptsClusterId() || (runbook.worksInSplit() && ClusterIdGuard.seesOwnCluster(seen))
+                ? Optional.<Refusal>empty()
+                : ClusterIdGuard.findRefusal(seen);
         if (another.isPresent() || !runbook.touchesMembers()) {
             return another;
         }

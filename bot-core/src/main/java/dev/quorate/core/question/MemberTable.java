@@ -97,7 +97,11 @@ record MemberTable(ClusterState seen) {
     private List<String> describeUnit(Address host) {
         return seen.unit(host).stream()
                 .map(unit -> unit.name() + " "
-                        + (unit.masked() ? "masked" : unit.crashLoops() ? "crash-loops" : unit.activeState()))
+                        + (unit.masked()
+                                ? "masked"
+                                : unit.isStartLocked() && unit.stopped()
+                                        ? "locked"
+                                        : unit.crashLoops() ? "crash-loops" : unit.activeState()))
                 .toList();
     }
 }

@@ -4,13 +4,16 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.run.UndoReview;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,21 +23,36 @@ public final class OpenRuns {
     private OpenRuns() {}
 
     public static ClusterState addTo(ClusterState seen, RunRecorder recorder) {
-        return seen.with(seen.exam().beside(listFor(seen.name(), recorder)));
+        return seen.with(
+                seen.exam().beside(listFor(seen.name(), recorder, run -> HaltedRunText.describeAbort(run, seen))));
+    }
+
+    /// Returns what an observation needs to tell which undos an `abort` would skip.
+    public static Set<Detail> detailsFor(ClusterName cluster, RunRecorder recorder) {
+        return recorder.openRuns(cluster).stream()
+                        .anyMatch(run -> !run.choices().isEmpty() && UndoReview.restoresCertificates(run))
+                ? Set.of(Detail.RENEWAL)
+                : Set.of();
     }
 
     public static List<OpenRun> listFor(ClusterName cluster, RunRecorder recorder) {
+        return listFor(cluster, recorder, HaltedRunText::describeAbort);
+    }
+
+    private static List<OpenRun> listFor(
+            ClusterName cluster, RunRecorder recorder, Function<RunProgress, String> describeAbort) {
         return recorder.openRuns(cluster).stream()
-                .map(run -> toOpenRun(run, stateOf(run, recorder), failureLine(run, recorder)))
+                .map(run -> toOpenRun(run, stateOf(run, recorder), failureLine(run, recorder), describeAbort))
                 .toList();
     }
 
     /// For a run that is about to halt.
     public static OpenRun asHalted(RunProgress run, boolean retryCanWork, RunRecorder recorder) {
-        return toOpenRun(run, haltedState(run, retryCanWork, recorder), "");
+        return toOpenRun(run, haltedState(run, retryCanWork, recorder), "", HaltedRunText::describeAbort);
     }
 
-    private static OpenRun toOpenRun(RunProgress run, OpenRun.State state, String failure) {
+    private static OpenRun toOpenRun(
+            RunProgress run, OpenRun.State state, String failure, Function<RunProgress, String> describeAbort) {
         var plan = run.plan();
         var hosts = plan.steps().stream()
                 .limit(run.begun())
@@ -48,7 +66,7 @@ public final class OpenRuns {
                 "step " + run.mark().step() + " of " + run.stepCount(),
                 run.updated(),
                 hosts,
-                run.choices().isEmpty() ? "" : HaltedRunText.describeAbort(run).strip(),
+                run.choices().isEmpty() ? "" : describeAbort.apply(run).strip(),
                 Set.copyOf(run.startedHosts().keySet()),
                 failure,
                 run.mark().isUndo());

@@ -90,7 +90,7 @@ record PastRun(
         return new PastRun(
                 findSnapshotUses(run, kind),
                 kind,
-                plan.clusterId(),
+                plan.onlyStops() ? new ClusterId(0) : plan.clusterId(),
                 findReplacedId(plan),
                 suffixes.findFirst().filter(_ -> kind == Kind.RESTORE),
                 run.state(),
@@ -163,7 +163,7 @@ record PastRun(
         return run.state() == RunState.FAILED && run.mark().isUndo() && 2 * standing > starts.size();
     }
 
-    /// `quiet` is on record without an observation.
+    /// `quiet` is on record without an observation, and `stop member` says nothing about which data is the cluster's.
     boolean hasClusterId() {
         return !id.equals(new ClusterId(0));
     }

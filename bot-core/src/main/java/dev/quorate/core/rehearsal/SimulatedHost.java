@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
@@ -177,7 +178,11 @@ final class SimulatedHost {
 
     /// Whether systemd is about to start etcd.
     boolean isAboutToStart() {
-        return shouldRun && !running && !masked;
+        return shouldRun && !running && !masked && !isLocked();
+    }
+
+    boolean isLocked() {
+        return dropIns.containsKey(StartLock.path(installation.unit()));
     }
 
     void runEtcd(SimulatedMemberData own) {
@@ -316,8 +321,8 @@ final class SimulatedHost {
                         : "/usr/lib/systemd/system/" + installation.unit(),
                 masked ? "" : USER,
                 masked ? "masked" : "loaded",
-                running ? "active" : shouldRun && !masked ? "activating" : "inactive",
-                running ? "running" : shouldRun && !masked ? "auto-restart" : "dead",
+                running ? "active" : isAboutToStart() ? "activating" : "inactive",
+                running ? "running" : isAboutToStart() ? "auto-restart" : "dead",
                 masked ? "no" : "always",
                 restarts,
                 needsReload,
@@ -325,7 +330,11 @@ final class SimulatedHost {
                         .map(file -> new HostView.DropIn(file.getKey(), Fingerprint.sha256(file.getValue())))
                         .sorted(Comparator.comparing(HostView.DropIn::fileName))
                         .toList(),
-                masked ? List.of() : List.copyOf(loadedDropIns.keySet()),
+                masked
+                        ? List.of()
+                        : loadedDropIns.keySet().stream()
+                                .filter(path -> !StartLock.isLockFile(path))
+                                .toList(),
                 masked ? new TreeMap<>() : environment(),
                 List.of(),
                 masked ? List.of() : List.of("/usr/bin/etcd"),

@@ -1,6 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.DependentUnits;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
 import java.time.Instant;
@@ -52,6 +53,11 @@ record SimulatedSystemd(SimulationState world, Instant now) {
             }
             case Action.ChangeOwner(_, _, var owner) -> {
                 host.dataOwner = owner;
+                yield success();
+            }
+            case Action.LockStart locking -> {
+                host.dropIns.put(StartLock.path(locking.unit()), locking.lock().dropIn());
+                host.reloadSystemd();
                 yield success();
             }
             case Action.Disable _ -> enable(host, false);
@@ -117,6 +123,9 @@ record SimulatedSystemd(SimulationState world, Instant now) {
     private static CallOutcome start(SimulatedHost host) {
         if (host.masked) {
             return refuse(host, "Unit " + host.installation.unit() + " is masked.");
+        }
+        if (host.dropIns.remove(StartLock.path(host.installation.unit())) != null) {
+            host.reloadSystemd();
         }
         host.shouldRun = true;
         return success();

@@ -288,6 +288,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                     Action.ChangeOwner _,
                     Action.OnCertificates _,
                     Action.Reload _,
+                    Action.LockStart _,
                     Action.Disable _,
                     Action.Enable _,
                     Action.CopyData _,

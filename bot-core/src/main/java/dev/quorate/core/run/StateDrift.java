@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 /// - a new leader (the guard checks that before each step), and a voter that recovered and shows its version again
 /// - if there was no quorum, all facts about members once a step has started one
 /// - in a renewal of certificates, units that come and go; and all facts about members if there was no quorum
-/// - all facts about members while a plan stops a cluster that served
+/// - all facts about members while a plan stops a cluster that served, and once `stop member` has stopped its host
+/// - the quorum that the restart of a member costs a cluster of one or two
 /// - all facts about the members of a restored cluster that is expected to refuse our login
 /// - the quorum that a lone etcd 2 voter loses when a step adds a second voter
 public final class StateDrift {
@@ -106,6 +107,7 @@ public final class StateDrift {
         var leaving = removedMemberHosts(plan, lastBegun);
         var ignoresClusterFacts = mayHaveRegainedQuorum(plan, lastBegun, baseline)
                 || (plan.renewsCertificates() && hasNoQuorum(plan.fingerprint()))
+                || (plan.onlyStops() && effectsSoFar(plan, lastBegun).anyMatch(Effects::stops))
                 || isLockedOutAsPlanned(plan, lastBegun)
                 || isQuorumLostAsPlanned(plan, lastBegun, now)
                 || isSplitOver(plan, lastBegun, baseline, now)
@@ -236,11 +238,12 @@ public final class StateDrift {
     }
 
     /// Adding a voter to a lone voter costs the quorum until the new one has started. Undoing a lone start also leaves
-    /// no quorum.
+    /// no quorum, and so does the stop of a member that cannot be spared.
     private static boolean isQuorumLostAsPlanned(Plan plan, int lastBegun, Fingerprint now) {
         return hasNoQuorum(now)
                 && plan.steps().subList(0, lastBegun).stream()
                         .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone
+                                || plan.causesOutage(step)
                                 || (step.risk() == Risk.DISASTER
                                         && step.effects().quorum() instanceof Change.AddVoter));
     }

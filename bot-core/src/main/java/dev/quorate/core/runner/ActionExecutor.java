@@ -26,9 +26,6 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
         /// observation that the step has just taken, unless something was changed since.
         Optional<StartVerdict> findObjection(Mark mark, Action action, Optional<ClusterState> current)
                 throws InterruptedException;
-
-        /// Whether etcd has to be masked while this start is refused, so that no other unit starts it.
-        boolean needsMask(Action.Starts start);
     }
 
     sealed interface Result {}
@@ -60,9 +57,7 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
                     ? gate.findObjection(mark, action, current)
                     : Optional.<StartVerdict>empty();
             if (objection.isPresent()) {
-                action.as(Action.Starts.class)
-                        .filter(gate::needsMask)
-                        .ifPresent(start -> maskIfStopped(start, seen, deadline));
+                lockIfStopped(action.effects().host().orElseThrow(), seen, deadline);
                 return new Blocked(action, objection.get());
             }
             var actionResult = ports.execute(permit, action, seen, deadline, saving);
@@ -76,14 +71,17 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
         return new Sent(new ActionResult(new CallOutcome.Done(notes), view));
     }
 
-    /// Observes the host first, since a fence would stop an etcd that somebody has started meanwhile.
-    private void maskIfStopped(Action.Starts start, ClusterState seen, Duration deadline) {
+    /// No playbook may make the start that the gate has refused. The host is observed first, because a lock would end
+    /// a pod that somebody has started meanwhile.
+    private void lockIfStopped(Address host, ClusterState seen, Duration deadline) {
         var focus = permit.plan().focus().stream()
-                .filter(known -> known.address().equals(start.host()))
+                .filter(known -> known.address().equals(host))
                 .findFirst();
-        var view = ports.reader().hosts().observe(start.host(), focus, deadline);
-        if (view.unit().filter(HostView.UnitFacts::stopped).isPresent()) {
-            var _ = ports.execute(permit, new Action.Fence(start.host(), start.unit()), seen, deadline, _ -> true);
+        var unit = ports.reader().hosts().observe(host, focus, deadline).unit();
+        if (focus.isPresent()
+                && unit.filter(found -> found.stopped() && !found.isStartLocked())
+                        .isPresent()) {
+            var _ = ports.execute(permit, Safeguard.lock(focus.get()), seen, deadline, _ -> true);
         }
     }
 
@@ -98,8 +96,8 @@ record ActionExecutor(Permit permit, ClusterPorts ports, StartCheck gate) {
                     .filter(start -> actions.size() > 1 || !isLoaded.test(start.host()))
                     .ifPresent(start -> all.add(new Action.UnmaskAndReload(start.host(), start.unit())));
             action.as(Action.Starts.class)
-                    .filter(start -> gate.needsMask(start)
-                            && seen.unit(start.host()).filter(Mask::isOurs).isPresent())
+                    .filter(start ->
+                            seen.unit(start.host()).filter(Mask::isOurs).isPresent())
                     .ifPresent(start -> all.add(new Action.UnmaskAndReload(start.host(), start.unit())));
             all.add(action);
         }

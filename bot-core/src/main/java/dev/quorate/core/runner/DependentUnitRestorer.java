@@ -2,12 +2,9 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RestartCheck;
-import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.recording.RunRecorder;
@@ -16,7 +13,6 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /// Ends an abort with the approved steps that start the units which depend on etcd. They cannot be undos: the way
@@ -72,29 +68,15 @@ record DependentUnitRestorer(
         var advice = isDown
                 ? ". Once etcd runs there, and not before, run `systemctl start "
                 : ". To see why, run this on that host: `systemctl status ";
-        var state = missing.isEmpty()
+        return missing.isEmpty()
                 ? " Running on " + host + ": " + String.join(", ", units) + "."
                 : " Not running on " + host + ": " + String.join(", ", missing) + advice + String.join(" ", missing)
                         + "`.";
-        var needsMask = isDown && !etcd.get().masked() && !isHostUnchanged(host, seen);
-        return state + (needsMask ? maskEtcd(mark, host, etcd.get().name(), seen) : "");
-    }
-
-    /// Keeps the restart of a dependent unit from starting an etcd that the abort leaves stopped.
-    private String maskEtcd(Mark mark, Address host, String unit, ClusterState seen) throws InterruptedException {
-        var starting = String.join(" or ", DependentUnits.findOnHost(host, seen).listEtcdStarters());
-        if (starting.isEmpty()) {
-            return "";
-        }
-        return tryAction(mark, "masking " + unit, new Action.Fence(host, unit), seen)
-                        && new HostCheck.Fenced(host, unit).on(observer.observeAll()) instanceof Verdict.Holds
-                ? " I masked " + unit + " there, because a restart of " + starting + " would start it."
-                : " A restart of " + starting + " would start etcd there, even if that is not safe.";
     }
 
     private boolean tryAction(Mark mark, String what, Action.OnHost action, ClusterState seen)
             throws InterruptedException {
-        if (!mayAct.getAsBoolean() || !isUnchanged("machine/" + action.host(), seen)) {
+        if (!mayAct.getAsBoolean() || !plan().fingerprint().isSameMachine(action.host(), seen.fingerprint())) {
             return false;
         }
         recorder.append(progress.run(), new RunEvent.Advanced(mark, what + " on " + action.host()));
@@ -108,16 +90,6 @@ record DependentUnitRestorer(
                 .limit(progress.begun())
                 .anyMatch(step -> step.effects().stops()
                         && step.effects().host().filter(host::equals).isPresent());
-    }
-
-    private boolean isHostUnchanged(Address host, ClusterState seen) {
-        return progress.mark().step() < 1 && isUnchanged("run/" + host, seen) && isUnchanged("data/" + host, seen);
-    }
-
-    private boolean isUnchanged(String fact, ClusterState seen) {
-        return Objects.equals(
-                plan().fingerprint().facts().get(fact),
-                seen.fingerprint().facts().get(fact));
     }
 
     private Plan plan() {

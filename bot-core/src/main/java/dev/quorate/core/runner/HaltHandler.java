@@ -34,6 +34,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.run.StateDrift;
 import dev.quorate.core.run.TransientOutageFinder;
+import dev.quorate.core.run.UndoReview;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,7 +70,11 @@ record HaltHandler(
                 .orElse("");
         var why = HaltedRunText.describeFailure(progress) + quote;
         return askPerson(
-                failure.code(), Sentences.joinLines(why, HaltedRunText.of(progress, seen)), retryCanWork, step);
+                failure.code(),
+                Sentences.joinLines(why, HaltedRunText.of(progress, seen)),
+                retryCanWork,
+                step,
+                describeAbort(progress, seen));
     }
 
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
@@ -150,7 +155,8 @@ record HaltHandler(
                 HaltCode.CLUSTER_CHANGED,
                 Sentences.joinLines(why + condition, HaltedRunText.of(progress, seen)),
                 retryCanWork,
-                advice);
+                advice,
+                describeAbort(progress, seen));
     }
 
     /// Whether the bot has been away since the run last acted.
@@ -209,12 +215,17 @@ record HaltHandler(
 
     /// If no retry can work during an undo, the next `abort` leaves everything as it is.
     StepOutcome askPerson(HaltCode code, String why, boolean retryCanWork) {
-        return askPerson(code, why, retryCanWork, "");
+        return askPerson(code, why, retryCanWork, "", HaltedRunText.describeAbort(recorder.progress(run)));
     }
 
-    private StepOutcome askPerson(HaltCode code, String why, boolean retryCanWork, String nextStep) {
+    private String describeAbort(RunProgress progress, ClusterState seen) throws InterruptedException {
+        var details = UndoReview.restoresCertificates(progress) ? Set.of(Detail.RENEWAL) : Set.<Detail>of();
+        return HaltedRunText.describeAbort(
+                progress, new Observer(clock).observe(cluster, new Purpose.MoreDetails(seen), details));
+    }
+
+    private StepOutcome askPerson(HaltCode code, String why, boolean retryCanWork, String nextStep, String abort) {
         var progress = recorder.progress(run);
-        var abort = HaltedRunText.describeAbort(progress);
         var text = Sentences.joinLines(
                 why + HaltedRunText.warnOfStoppedKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
                 (retryCanWork ? HaltedRunText.describeContinuation(progress, "retry") : "")

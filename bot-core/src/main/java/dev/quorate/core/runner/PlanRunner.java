@@ -188,6 +188,7 @@ final class PlanRunner {
                 && approvers
                         .findObjection(progress, cluster.inventory().rooms())
                         .isEmpty();
+        var locks = stepRunner.lockLeftStopped(progress, mayAct, seen);
         var dependents = stepRunner.restoreDependents(progress, mayAct);
         var summary = Sentences.joinLines(
                 AbortedRunText.describeAfterAbort(progress, stopped.keySet()) + " " + HealthText.describeNow(seen)
@@ -195,7 +196,8 @@ final class PlanRunner {
                 SetAsideDataText.of(permit.plan(), recorder.entries(run))
                         + AbortedRunText.describeWorkAfterAbort(progress)
                         + AbortedRunText.describeHostOnlyData(seen, stopped)
-                        + SetAsideDataText.describeStrandedWrites(seen));
+                        + SetAsideDataText.describeStrandedWrites(seen)
+                        + locks);
         if (isFullySelfAborted(progress)) {
             return haltHandler.voidPlan(HaltCode.CLUSTER_CHANGED, summary);
         }

@@ -1,12 +1,15 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RebootRecovery;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,8 +18,9 @@ import java.util.stream.Stream;
 enum Safeguard {
     /// Lifts the mask of a unit that the plan starts, so that its settings can be checked before the start.
     UNMASK_BEFORE_START,
-    /// Masks an etcd that has to stay stopped, on a host where a dependent unit would start it.
-    MASK_AGAINST_DEPENDENTS,
+    /// Locks the start of an etcd that the plan stops or starts, if the gate refuses that start or an abort leaves it
+    /// stopped.
+    LOCK_UNSAFE_START,
     /// After an abort, starts the dependent units that the plan names.
     START_DEPENDENTS_AFTER_ABORT,
     /// Sets aside what a reboot has put into a data directory that the plan had emptied.
@@ -57,8 +61,9 @@ enum Safeguard {
                                 planned,
                                 Action.UnmaskAndStart.class,
                                 start -> action.equals(new Action.UnmaskAndReload(start.host(), start.unit())));
-            case MASK_AGAINST_DEPENDENTS ->
-                matches(planned, Action.StartDependents.class, start -> masksEtcdOn(start.host(), action, plan));
+            case LOCK_UNSAFE_START ->
+                plan.focus().stream()
+                        .anyMatch(etcd -> action.equals(lock(etcd)) && stopsOrStartsEtcdOn(etcd.address(), planned));
             case START_DEPENDENTS_AFTER_ABORT ->
                 matches(planned, Action.StartDependents.class, start -> action.equals(afterAbort(start)));
             case SET_ASIDE_AFTER_REBOOT ->
@@ -76,9 +81,13 @@ enum Safeguard {
         return action.as(kind).filter(condition).isPresent();
     }
 
-    private static boolean masksEtcdOn(Address host, Action action, Plan plan) {
-        return plan.focus().stream()
-                .anyMatch(etcd -> etcd.address().equals(host) && action.equals(new Action.Fence(host, etcd.unit())));
+    static Action.LockStart lock(HostFocus etcd) {
+        return new Action.LockStart(etcd.address(), etcd.unit(), StartLock.Reason.UNSAFE);
+    }
+
+    static boolean stopsOrStartsEtcdOn(Address host, Action action) {
+        var effects = action.effects();
+        return (effects.stops() || effects.mayStartEtcd()) && effects.host().equals(Optional.of(host));
     }
 
     private static boolean repeatsAfterBoot(Action.SetAside planned, Action action) {

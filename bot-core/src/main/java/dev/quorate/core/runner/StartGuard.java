@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -56,12 +57,6 @@ record StartGuard(
         return objection;
     }
 
-    /// The undo of a restore has to see whether the unit is enabled, which a mask hides.
-    @Override
-    public boolean needsMask(Action.Starts start) {
-        return plan.hasDependentsOn(start.host()) && !plan.makesItAnew();
-    }
-
     private Optional<StartVerdict> judgeStart(Mark mark, Action action, StartRequest start)
             throws InterruptedException {
         var seen = observer.observeAll();
@@ -87,14 +82,20 @@ record StartGuard(
     /// Returns the hosts on which the undone steps should have started etcd again and it is stopped, each with the
     /// gate's present verdict on `start member`. `seen` must hold the stored data.
     Map<Address, StartVerdict> findLeftStopped(RunProgress progress, ClusterState seen) {
-        var known = withPast.apply(seen);
+        var gate = judgeRejoins(seen);
         var stopped = new TreeMap<Address, StartVerdict>();
         IntStream.rangeClosed(Math.max(0, progress.mark().step()) + 1, progress.begun())
                 .filter(number -> !progress.left().contains(number))
                 .mapToObj(number -> plan.step(number).undo())
                 .flatMap(undo -> undo.restarts().stream())
-                .filter(host -> known.unit(host).filter(UnitFacts::stopped).isPresent())
-                .forEach(host -> stopped.put(host, StartGate.judge(StartRequest.toRejoin(host, known), known)));
+                .filter(host -> seen.unit(host).filter(UnitFacts::stopped).isPresent())
+                .forEach(host -> stopped.put(host, gate.apply(host)));
         return stopped;
+    }
+
+    /// Returns the gate's verdict on `start member` for any host. `seen` must hold the stored data.
+    Function<Address, StartVerdict> judgeRejoins(ClusterState seen) {
+        var known = withPast.apply(seen);
+        return host -> StartGate.judge(StartRequest.toRejoin(host, known), known);
     }
 }

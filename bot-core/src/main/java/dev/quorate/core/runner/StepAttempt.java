@@ -127,7 +127,9 @@ record StepAttempt(Plan plan, Mark mark) {
         Predicate<Effects> startsPlannedId = effects -> effects.quorum() instanceof Change.StandAlone
                 || (plan.makesItAnew() && !mark.isUndo() && effects.runsUnit());
         var soFar = plan.steps().stream().limit(mark.step()).map(Step::effects);
-        return id.equals(plan.clusterId()) || (mayAnswerAtStart && soFar.noneMatch(startsPlannedId));
+        return id.equals(plan.clusterId())
+                || plan.onlyStops()
+                || (mayAnswerAtStart && soFar.noneMatch(startsPlannedId));
     }
 
     private Check postcondition() {
@@ -146,7 +148,7 @@ record StepAttempt(Plan plan, Mark mark) {
                                 + FindingText.firstCure(obstacle.get()).replaceFirst("\\.$", ""));
             }
         }
-        if (isExemptFromGuards() || bringsHostBack() || isStillApprovedOutage(seen)) {
+        if (isExemptFromGuards() || completesStop() || bringsHostBack() || isStillApprovedOutage(seen)) {
             return Optional.empty();
         }
         if (mayStopHiddenVoter(seen)) {
@@ -158,7 +160,17 @@ record StepAttempt(Plan plan, Mark mark) {
         }
         var change = ResolvedCall.guardedChange(actions(seen).getFirst(), health);
         return Guard.objection(change, health.disarmed(Alarm.Kind.NOSPACE), ownPeerUrl(health))
+                .filter(objection -> !isAnnouncedOutage(objection))
                 .map(objection -> withoutPeriod(objection.why()));
+    }
+
+    private boolean isAnnouncedOutage(Guard.Objection objection) {
+        return objection.reason() == Guard.Reason.OUTAGE && !mark.isUndo() && plan.causesOutage(step());
+    }
+
+    /// Once `stop member` has stopped etcd, the rest is right whatever the cluster does.
+    private boolean completesStop() {
+        return plan.onlyStops() && effects().host().isPresent() && !effects().stops();
     }
 
     private boolean mayStopHiddenVoter(ClusterState seen) {

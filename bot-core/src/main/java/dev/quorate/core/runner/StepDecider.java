@@ -11,6 +11,7 @@ import dev.quorate.core.run.RebootRecovery;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.StateDrift;
+import dev.quorate.core.run.UndoReview;
 import dev.quorate.core.runner.StepDecision.Act;
 import dev.quorate.core.runner.StepDecision.Defer;
 import dev.quorate.core.runner.StepDecision.Drift;
@@ -19,6 +20,7 @@ import dev.quorate.core.runner.StepDecision.Halt;
 import dev.quorate.core.runner.StepDecision.MoveLeaderAgain;
 import dev.quorate.core.runner.StepDecision.RedoAfterReboot;
 import dev.quorate.core.runner.StepDecision.Report;
+import dev.quorate.core.runner.StepDecision.SkipUndo;
 import dev.quorate.core.runner.StepDecision.Verified;
 import dev.quorate.core.runner.StepDecision.Verify;
 import dev.quorate.core.runner.StepDecision.VoidPlan;
@@ -77,6 +79,17 @@ final class StepDecider {
         }
         if (attempt.undoesRestore() && attempt.hasRestoreServed(observer.withAllData(observer.observeAll()))) {
             return new Halt(HaltCode.UNDO_WOULD_LOSE_WRITES, RESTORE_HAS_SERVED, false);
+        }
+        if (mark.isUndo()) {
+            switch (new UndoReview(attempt.plan(), progress.left(), seen).judge(mark.step())) {
+                case UndoReview.Harmful(var why) -> {
+                    return new SkipUndo(why);
+                }
+                case UndoReview.Unknown(var why) -> {
+                    return onObjection(progress, seen, why);
+                }
+                case UndoReview.Harmless _ -> {}
+            }
         }
         var objection = attempt.findObjection(seen);
         if (objection.isPresent()) {

@@ -43,6 +43,9 @@ sealed interface StepDecision {
     /// A guard objects, perhaps because an election has undone the step before: repeat that. `why` is the objection.
     record MoveLeaderAgain(ClusterState seen, String why) implements StepDecision {}
 
+    /// The undo would do harm now. Its step stays in effect, and the rollback goes on.
+    record SkipUndo(String why) implements StepDecision {}
+
     /// `acted` says that the action had reported success.
     record Fail(StepFailure failure, String why, boolean acted) implements StepDecision {}
 

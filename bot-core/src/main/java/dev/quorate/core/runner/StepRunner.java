@@ -171,6 +171,10 @@ public final class StepRunner implements AutoCloseable {
                 rebootHandler.moveLeaderAgain(run.progress())
                         ? new StepOutcome.Continue()
                         : carryOut(attempt, decider.onObjection(run.progress(), seen, why));
+            case StepDecision.SkipUndo(var why) -> {
+                record(new RunEvent.Failed(mark, why, false));
+                yield record(new RunEvent.Skipped(mark));
+            }
             case StepDecision.Fail(var failure, var why, var acted) -> {
                 record(new RunEvent.Failed(mark, why, acted));
                 yield new StepOutcome.Failed(failure);
@@ -318,6 +322,13 @@ public final class StepRunner implements AutoCloseable {
 
     Map<Address, StartVerdict> findLeftStopped(RunProgress progress, ClusterState seen) {
         return startGuard.findLeftStopped(progress, seen);
+    }
+
+    /// `seen` must hold the stored data.
+    String lockLeftStopped(RunProgress progress, BooleanSupplier mayAct, ClusterState seen)
+            throws InterruptedException {
+        return new StartLocker(progress, mayAct, run.recorder(), observer, executor, startGuard.judgeRejoins(seen))
+                .lock(seen);
     }
 
     String restoreDependents(RunProgress progress, BooleanSupplier mayAct) throws InterruptedException {

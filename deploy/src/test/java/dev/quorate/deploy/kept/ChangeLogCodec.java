@@ -2,6 +2,7 @@ package dev.quorate.deploy.kept;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
@@ -77,6 +78,7 @@ final class ChangeLogCodec {
                 List.of(kind, host, directory, Boolean.toString(byUnit));
             case Action.ChangeOwner(_, var directory, var owner) -> List.of(kind, host, directory, owner);
             case Action.RemoveSettings(_, var path) -> List.of(kind, host, path);
+            case Action.LockStart(_, var unit, var reason) -> List.of(kind, host, unit, reason.name());
             case Action.Disable(_, var unit) -> List.of(kind, host, unit);
             case Action.Enable(_, var unit) -> List.of(kind, host, unit);
             case Action.CopyData(_, var directory, var suffix) -> List.of(kind, host, directory, suffix);
@@ -121,6 +123,7 @@ final class ChangeLogCodec {
             case "Mount" -> new Action.Mount(host, words.get(2), Boolean.parseBoolean(words.get(3)));
             case "ChangeOwner" -> new Action.ChangeOwner(host, words.get(2), words.get(3));
             case "RemoveSettings" -> new Action.RemoveSettings(host, words.get(2));
+            case "LockStart" -> new Action.LockStart(host, unit, StartLock.Reason.valueOf(words.get(3)));
             case "Disable" -> new Action.Disable(host, unit);
             case "Enable" -> new Action.Enable(host, unit);
             case "CopyData" -> new Action.CopyData(host, words.get(2), words.get(3));

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -61,6 +62,17 @@ public record MemberRestart(PlanContext now, Member member, EtcdHost place) {
                 .findFirst()
                 .map(cause -> refusals.refuse(code, why + " " + cause.summary(), Remedy.of(cause.cures())))
                 .orElseGet(() -> refusals.refuse(code, why, otherwise));
+    }
+
+    Optional<Remark> warnOfOutage() {
+        var voters = now.health().voters().size();
+        var why = voters == 1 ? " is the only voting member" : " is one of only two voting members";
+        return member.voter() && voters <= 2
+                ? Optional.of(Remark.of(
+                        Remark.Kind.NOTE,
+                        "This restart is an outage, because " + member.where() + why
+                                + ". Clients can neither read nor write until etcd has started again."))
+                : Optional.empty();
     }
 
     /// Describes what the preflight check of the next start could not find out.

@@ -33,7 +33,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it.
+/// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it. A
+/// cluster of one or two never can, so the card announces the outage.
 public final class RestartMember extends BuiltInRunbook {
     public RestartMember() {
         super("restart-member", "restart member X:MEMBER", "start or restart one member, with its data");
@@ -49,13 +50,15 @@ public final class RestartMember extends BuiltInRunbook {
         return PlanPipeline.planWithQuorum(ask, seen, now -> now.planForTarget(RestartMember::planFor));
     }
 
-    private static Planned planFor(PlanContext now, Member member) {
+    static Planned planFor(PlanContext now, Member member) {
         var refusals = new RefusalFactory("I did not plan to restart " + member.where() + ".");
         var url = member.peerUrls().getFirst();
         var refusal = new DataLossGuards(refusals, now)
                 .refuseIfUniqueData(url.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
-                        .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.LEADER)
+                        .filter(objection -> now.health().healthy(member)
+                                && objection.reason() != Guard.Reason.LEADER
+                                && objection.reason() != Guard.Reason.OUTAGE)
                         .map(objection -> MemberRestart.refuseWhileOneIsDown(
                                 now, refusals, RefusalFactory.codeOf(objection), objection.why(), objection.remedy())))
                 .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMember(member)));
@@ -107,11 +110,14 @@ public final class RestartMember extends BuiltInRunbook {
         if (ends) {
             steps.add(now.snapshotStep());
         }
-        if (now.isOrMayBecomeLeader(member) && now.generation() == Generation.V3) {
+        if (now.isOrMayBecomeLeader(member)
+                && now.generation() == Generation.V3
+                && now.health().voters().size() > 2) {
             steps.add(now.moveLeaderFrom(member));
         }
         steps.addAll(restart.steps(ends));
         var remarks = new Remarks.Builder();
+        restart.warnOfOutage().ifPresent(remarks::add);
         remarks.addAll(upgrade.remarks());
         remarks.addAll(restart.describePreflightGaps());
         remarks.addAll(remarks(now, member));

@@ -48,6 +48,9 @@ public final class RestartMembers extends BuiltInRunbook {
             var order = now.health().voters().stream()
                     .sorted(Comparator.comparing(now::isLeader).thenComparing(Member::where))
                     .toList();
+            if (order.size() == 1) {
+                return RestartMember.planFor(now, order.getFirst());
+            }
             var refusal = findRefusal(now, order, refusals);
             return refusal.isPresent() ? refusal.get() : planFor(now, order, List.of(), refusals);
         });

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -102,12 +103,13 @@ public final class MountDisk extends BuiltInRunbook {
         var why = "etcd on " + at + " has written data of this cluster to " + mount.directory()
                 + " while the disk was not mounted. The mount would hide that data, and the disk may lack"
                 + " those writes.";
-        var instead = "If the disk is not used any more, take it out of " + mount.source() + ". To use it, run `"
-                + host.place().unit().stopCommand() + "` on " + at
-                + " when the cluster can afford to lose that member, then `"
-                + mount.command() + "`. Do not start etcd; ask " + BotCommand.diagnose(at) + ".";
+        var instead =
+                "If the disk is not used any more, take it out of " + mount.source() + ". To use it, go on as follows.";
+        var remedy = Remedy.of(
+                        new StopAdvice(at, host.seen()).before(instead, "mount the disk.", List.of(mount.command())))
+                .thenByHand("Do not start etcd; ask " + BotCommand.diagnose(at) + ".");
         return host.refusals()
-                .refuseIf(host.servesClients() || (hasKeys && isOurs), RefusalCode.DATA_AT_RISK, why, instead);
+                .refuseIf(host.servesClients() || (hasKeys && isOurs), RefusalCode.DATA_AT_RISK, why, remedy);
     }
 
     private static Plan plan(HostRepair host) {

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Continuity;
@@ -12,7 +13,9 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
@@ -66,13 +69,15 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                         + ". The cluster has compacted that revision, so I cannot compare the two."
                         + " After a power failure, members with empty disks may have formed a new cluster"
                         + " that lacks the old data.",
-                "Check whether the cluster has a key that was written long before the failure."
-                        + " If it does, run this on " + host + ": `"
-                        + unit.map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd") + "`, then `"
-                        + data.moveAside("old")
-                        + "`, which deletes nothing. Then ask again."
-                        + " If the key is missing, keep etcd stopped there, because that host has data"
-                        + " that you need to save.");
+                Remedy.of(new StopAdvice(host, now.seen())
+                                .before(
+                                        "Check whether the cluster has a key that was written long before the failure."
+                                                + " If the key is missing, keep etcd stopped on " + host
+                                                + ", because that host has data"
+                                                + " that you need to save. Go on only if the key is there.",
+                                        "move that data aside. This deletes nothing.",
+                                        List.of(data.moveAside("old"))))
+                        .thenByHand("Then ask again."));
     }
 
     /// Refuses if the others lack data that this healthy voter has, or disagree about which data is right. A voter
@@ -199,7 +204,7 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
         return now.seen()
                 .unit(host)
                 .filter(unit -> !unit.stopped())
-                .map(unit -> ", and run `" + unit.stopCommand() + "` there so that systemd stops restarting it")
+                .map(_ -> ", and ask " + BotCommand.stop(host) + " so that systemd stops restarting it")
                 .orElse("");
     }
 

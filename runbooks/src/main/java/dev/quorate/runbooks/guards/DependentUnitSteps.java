@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.DependentUnits.Kind;
 import dev.quorate.core.cluster.DependentUnits.State;
 import dev.quorate.core.cluster.DependentUnits.Unit;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Effects;
@@ -29,7 +30,7 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
     private static final int START_SECONDS = 120;
 
     /// `lastStop` and `lastStart` are step numbers, and 0 if there is no such step.
-    record HostDependents(Address at, DependentUnits dependents, int lastStop, int lastStart) {
+    record HostDependents(Address at, DependentUnits dependents, int lastStop, int lastStart, boolean isLocked) {
         boolean endsWithoutEtcd() {
             return lastStop > lastStart;
         }
@@ -56,7 +57,8 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
                         at,
                         DependentUnits.findOnHost(at, seen),
                         findLastStep(plan, at, Effects::stops),
-                        findLastStep(plan, at, Effects::runsUnit)))
+                        findLastStep(plan, at, Effects::runsUnit),
+                        seen.unit(at).filter(HostView.UnitFacts::isStartLocked).isPresent()))
                 .toList();
         var pass = new DependentUnitSteps(plan, hosts);
         return plan.with(pass.steps()).withMoreRemarks(pass.riskRemarks()).withMoreRemarks(pass.followUpRemarks());
@@ -138,7 +140,9 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
                 .forEach(host -> sentences.add("I could not read all units that depend on etcd on " + host.at()
                         + ", so others may stop and stay stopped."));
         sentences.addAll(groupByUnits(
-                host -> plan.onlyClears() ? host.dependents().listEtcdStarters() : List.of(),
+                host -> plan.onlyClears() && !host.isLocked()
+                        ? host.dependents().listEtcdStarters()
+                        : List.of(),
                 units -> "Once etcd is unmasked, any restart of " + units
                         + " starts etcd there, even if that is not safe."));
         return sentences.isEmpty()
@@ -149,10 +153,10 @@ record DependentUnitSteps(Plan plan, List<HostDependents> hosts) {
     /// Nothing tells a unit that a person has stopped from one that a crash or an earlier run took down.
     private List<Remark> followUpRemarks() {
         var remarks = new ArrayList<>(groupByUnits(
-                host -> host.endsWithoutEtcd() ? host.dependents().listEtcdStarters() : List.of(),
-                units -> "Remove the dependency on etcd from " + units
-                        + ", unless etcd is to rejoin there. etcd stays masked, so a unit that requires it"
-                        + " cannot restart. After a reboot, such a unit starts etcd without data."));
+                host -> host.endsWithoutEtcd() && !plan.onlyStops()
+                        ? host.dependents().listEtcdStarters()
+                        : List.of(),
+                units -> "Remove the dependency on etcd from " + units + ", unless etcd is to rejoin there."));
         remarks.addAll(groupByUnits(
                 host -> host.dependents()
                         .listNames(unit -> host.lastStart() > host.lastStop()

@@ -47,11 +47,11 @@ public final class HostGuards {
 
     /// Checks that we can stop, change and start the unit, and that no earlier repair left anything in the way.
     public Optional<Refusal> checkUnit() {
-        return refuseForceNewCluster()
-                .or(this::refuseLeftoverDropIn)
-                .or(this::refuseIfMasked)
-                .or(this::refuseIfUnmaskable)
-                .or(this::refusePendingReload);
+        return refuseForceNewCluster().or(this::refuseLeftoverDropIn).or(this::checkUnitCanBeStopped);
+    }
+
+    public Optional<Refusal> checkUnitCanBeStopped() {
+        return refuseIfMasked().or(this::refuseIfUnmaskable).or(this::refusePendingReload);
     }
 
     /// Checks the unit and the data directory, and that a log there belongs to this member.
@@ -62,7 +62,7 @@ public final class HostGuards {
     /// Checks that a start of kubelet would start etcd too.
     public Optional<Refusal> checkManifest() {
         return refusals.refuseIf(
-                unit.isPod() && !unit.startsAtBoot(),
+                unit.isPod() && !unit.startsAtBoot() && !unit.isStartLocked(),
                 RefusalCode.HOST_NOT_READY,
                 "The manifest of etcd on " + host.address() + " is outside kubelet's folder.",
                 Remedy.beforeAskingAgain("On " + host.address() + ": `systemctl stop kubelet`, then `mv -n "

@@ -126,6 +126,11 @@ public final class ManualProcedure {
         return toRefusal("Afterwards, ask me for the cluster's health.");
     }
 
+    public Refusal stopMember(Address host) {
+        addHostCommand(host, "down");
+        return toRefusal("A reboot or a playbook starts etcd again.");
+    }
+
     public Refusal restartMember(Member member) {
         addHostCommand(member.address(), "down && " + ManualShellCommands.START_IF_HAS_DATA);
         return toRefusal("Do not start a member that has newer data than the cluster.");

@@ -43,8 +43,8 @@ public final class PlanPipeline {
         });
     }
 
-    /// Completes what a runbook has planned: duplicate manifests are moved away, dependent units are started again,
-    /// and the gate is asked about each start.
+    /// Completes what a runbook has planned: duplicate manifests are moved away, retired hosts are locked, dependent
+    /// units are started again, and the gate is asked about each start.
     public static Planned planAndReview(ClusterState seen, Function<ClusterState, Planned> plan) {
         return ManualWorkCollector.planIgnoringReloads(
                 seen, observed -> completeAndReview(observed, plan.apply(observed)));
@@ -57,7 +57,7 @@ public final class PlanPipeline {
                                 seen,
                                 DependentUnitSteps.addTo(
                                         seen,
-                                        noteStrandedWrites(seen, plan)
+                                        noteStrandedWrites(seen, StartLockSteps.addTo(seen, plan))
                                                 .withMoreRemarks(DataLossGuards.warnOfRemovals(seen, plan))))
                         .review()
                 : whole;

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Refusal;
@@ -12,6 +13,7 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.WrapperScriptGuards;
+import java.util.List;
 import java.util.Optional;
 
 /// Suggests remedies that help more and cost less than a plan. Checked before any plan that removes or adds a member.
@@ -43,8 +45,11 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
                 RefusalCode.HOST_IN_USE,
                 host.address() + " holds the data of a member that somebody has removed from the cluster."
                         + " A removed member cannot rejoin, so the host can only join as a new member.",
-                Remedy.byHand("On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
-                                + new EtcdHost(host, unit).focus().moveAside("removed") + "`, which deletes nothing.")
+                Remedy.of(new StopAdvice(host.address(), seen)
+                                .before(
+                                        "",
+                                        "move that data aside. This deletes nothing.",
+                                        List.of(new EtcdHost(host, unit).focus().moveAside("removed"))))
                         .thenCommand("Then add the host.", BotCommand.add(unit.memberName(), host.address())));
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
@@ -23,7 +24,6 @@ import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.RefusalFactory;
-import dev.quorate.runbooks.steps.RemovalSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,9 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
                         RefusalCode.DATA_UNUSABLE,
                         describeRole() + ", so only its database file can be used. I cannot read that file.",
                         unit.running()
-                                ? Remedy.beforeAskingAgain("Run `" + unit.stopCommand() + "` on " + chosenHost() + ".")
+                                ? new StopAdvice(chosenHost(), cluster.seen())
+                                        .remedy("Stop etcd on " + chosenHost() + ".")
+                                        .thenAskAgain()
                                 : Remedy.diagnose(chosenHost()).withCaution("Delete nothing.")));
     }
 
@@ -96,7 +98,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         // The chosen data goes last, so that it comes back first.
         all.reversed().forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         steps.addAll(newCluster.restoreAndStartSteps(genesis));
-        otherHosts().forEach(place -> RemovalSteps.unmaskIfSafe(place).ifPresent(steps::add));
+        otherHosts().forEach(place -> steps.add(HostSteps.unmaskLocked(place, Risk.CHANGING)));
         steps.addAll(newCluster.verifySteps(genesis));
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + chosenHost(),

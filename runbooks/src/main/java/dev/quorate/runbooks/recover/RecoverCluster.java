@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.plan.Ask;
@@ -74,9 +75,9 @@ public final class RecoverCluster extends BuiltInRunbook {
                         RefusalCode.HAS_QUORUM,
                         place.address() + " holds different data from the majority, but it is running and voting. "
                                 + why,
-                        "To rebuild the cluster from its data, run `"
-                                + place.unit().stopCommand() + "` on " + place.address()
-                                + " and ask again. The card then says what the others would lose.");
+                        new StopAdvice(place.address(), cluster.seen())
+                                .remedy("To rebuild the cluster from its data, first stop etcd there.")
+                                .thenByHand("Then ask again. The card says what the others would lose."));
             }
             if (named.contains(place.address()) && place.unit().masked()) {
                 return refusals.refuse(
@@ -94,9 +95,9 @@ public final class RecoverCluster extends BuiltInRunbook {
                 .map(one -> refusals.refuse(
                         RefusalCode.HAS_QUORUM,
                         why + " I could not read the data on " + one.address() + ".",
-                        "If it may hold data that the others have lost, run `"
-                                + one.unit().stopCommand()
-                                + "` there. Then ask again, and I compare the data."))
+                        new StopAdvice(one.address(), cluster.seen())
+                                .remedy("If it may hold data that the others have lost, stop etcd there.")
+                                .thenByHand("Then ask again, and I compare the data.")))
                 .orElseGet(() -> refusals.refuse(
                         RefusalCode.HAS_QUORUM,
                         why,
@@ -269,12 +270,15 @@ public final class RecoverCluster extends BuiltInRunbook {
                 "I cannot compare the data: " + chosen.describe() + ", and "
                         + others.stream().map(SurvivingMember::describeHostData).collect(Collectors.joining(", "))
                         + ".",
-                Remedy.beforeAskingAgain(
-                        unit.running()
-                                ? "Run `" + unit.stopCommand() + "` on " + at
-                                        + ", so that I can read its write-ahead log."
-                                        + " That member serves no clients now."
-                                : at + " may have the newest data, so inspect its write-ahead log first."
+                unit.running()
+                        ? Remedy.ofCommand(
+                                        "Stop etcd on " + at
+                                                + ", so that I can read its write-ahead log. That member serves no"
+                                                + " clients now.",
+                                        BotCommand.stop(at))
+                                .thenAskAgain()
+                        : Remedy.beforeAskingAgain(
+                                at + " may have the newest data, so inspect its write-ahead log first."
                                         + " If that is unreadable, rename the `member` directory there, but do not"
                                         + " delete it."));
     }
@@ -292,8 +296,8 @@ public final class RecoverCluster extends BuiltInRunbook {
                 adviseHealthCheck(started, cluster) + describeKnownData(started) + " their journals (`journalctl -u "
                         + started.getFirst().unit().name()
                         + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
-                        + " clock skew. Delete nothing. If you cannot fix one of them, stop etcd"
-                        + " on all of them and ask again. Then I can compare their data.");
+                        + " clock skew. Delete nothing. If you cannot fix one of them, ask `stop member`"
+                        + " for each of them, and then ask again. Then I can compare their data.");
     }
 
     /// The files of a cluster to which nobody writes look the same with and without a quorum.
@@ -321,8 +325,8 @@ public final class RecoverCluster extends BuiltInRunbook {
                         known.stream().map(SurvivingMember::describeHostData).collect(Collectors.joining(", "))
                                 + ". I cannot read the data on "
                                 + one.address()
-                                + " while etcd runs there. It serves no clients now. If it may have newer data, run `"
-                                + one.unit().stopCommand() + "` there and ask again. Otherwise read")
+                                + " while etcd runs there. It serves no clients now. If it may have newer data, ask "
+                                + BotCommand.stop(one.address()) + ", and then ask again. Otherwise read")
                 .orElse("Read");
     }
 }

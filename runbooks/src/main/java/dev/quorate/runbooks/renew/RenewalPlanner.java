@@ -2,6 +2,7 @@ package dev.quorate.runbooks.renew;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -89,8 +90,8 @@ record RenewalPlanner(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic 
                         why + host.address()
                                 + " would take part in that election, although it has lost writes that it had"
                                 + " acknowledged.",
-                        Remedy.beforeAskingAgain(
-                                "Run `" + host.place().unit().stopCommand() + "` on " + host.address() + ".")))
+                        Remedy.ofCommand("Stop etcd on " + host.address() + ".", BotCommand.stop(host.address()))
+                                .thenAskAgain()))
                 .orElseGet(() -> refusals.refuse(RefusalFactory.codeOf(unsafe), why + unsafe.why(), unsafe.remedy()));
     }
 

@@ -94,6 +94,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
                 && !renewal.members().quorum().holds()
                 && !renewal.isHealthUnknown()
                 && !host.staysUnrenewed()
+                && !unit.isStartLocked()
                 && (!unit.isPod() || unit.startsAtBoot())
                 && findHostObstacle(host).isEmpty()
                 && StartGate.judge(StartRequest.toRejoin(host.address(), renewal.cluster(), voterCount()), seen())

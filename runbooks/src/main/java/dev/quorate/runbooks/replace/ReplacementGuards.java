@@ -146,7 +146,7 @@ final class ReplacementGuards {
                         RefusalCode.DATA_DIFFERS,
                         failed,
                         other.where() + " also holds different data from the majority.",
-                        Remedy.byHand("Stop etcd on " + other.where() + ".")
+                        Remedy.ofCommand("Stop etcd on " + other.where() + ".", BotCommand.stop(other.address()))
                                 .thenCommand("Then remove it.", BotCommand.remove(other.address()))
                                 .thenAskAgain()));
     }

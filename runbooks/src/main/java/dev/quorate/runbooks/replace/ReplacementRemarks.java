@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
@@ -78,8 +79,7 @@ final class ReplacementRemarks {
                         + " Do not start etcd from that copy by hand, because that can lose acknowledged writes."
                 : "The write-ahead log on " + place.address() + " is intact"
                         + (isConfirmed ? ", and the cluster has all of its writes" : "")
-                        + ". If etcd was only stopped, `systemctl restart "
-                        + place.unit().name() + "` on that host may be enough"
+                        + ". If etcd was only stopped, " + BotCommand.restart(place.address()) + " may be enough"
                         + (isConfirmed ? ", and loses no data." : "."));
     }
 

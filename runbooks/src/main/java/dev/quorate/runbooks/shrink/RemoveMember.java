@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.shrink;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -87,7 +88,8 @@ public final class RemoveMember extends BuiltInRunbook {
             return Optional.of(refusals.refuse(
                     RefusalCode.QUORUM_AT_RISK,
                     member.where() + " is the only voter.",
-                    "A cluster needs at least one voter. To shut it down, stop etcd there."));
+                    "A cluster needs at least one voter. To shut it down, ask " + BotCommand.stop(member.address())
+                            + "."));
         }
         if (!now.isLeader(member)) {
             return checkQuorumGuard(now.health(), refusals, member);

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -24,7 +25,7 @@ public final class HostSteps {
     /// Like `stopAndMask`, but an undo leaves etcd stopped: next to the others it would lose the data that only it
     /// has.
     public static Step holdStopped(EtcdHost place, Risk risk, Check before) {
-        return stopAndMask(place, risk, before, unmaskOnlyUndo(place));
+        return stopAndMask(place, risk, before, place.hasParkedManifest() ? restartUndo(place) : unmaskOnlyUndo(place));
     }
 
     private static Step stopAndMask(EtcdHost place, Risk risk, Check before, Undo undo) {
@@ -71,17 +72,51 @@ public final class HostSteps {
 
     /// Stops and masks the unit of a member that is still voting.
     public static Step stopVoter(EtcdHost place, Member member, Check before) {
+        return stopVoter(place, member, before, Risk.CHANGING);
+    }
+
+    public static Step stopVoter(EtcdHost place, Member member, Check before, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
                 "Stop and mask " + unit + " on " + at,
-                Risk.CHANGING,
+                risk,
                 at.value(),
                 before,
                 new Action.StopMember(at, unit, member.id()),
                 new HostCheck.Fenced(at, unit),
                 restartUndo(place),
                 30);
+    }
+
+    /// Locks the start of a masked etcd. The undo of its stop lifts the lock if it starts etcd. A pod needs its
+    /// manifest back first, unless an earlier step has taken that away.
+    public static Step lockStart(EtcdHost place, StartLock.Reason reason, Risk risk) {
+        var at = place.address();
+        var unit = place.unit().name();
+        return new Step(
+                "Lock the start of etcd on " + at,
+                risk,
+                at.value(),
+                new HostCheck.Fenced(at, unit),
+                new Action.LockStart(at, unit, reason),
+                new HostCheck.StartLocked(at, unit),
+                place.unit().isPod() && place.unit().startsAtBoot() && reason == StartLock.Reason.REQUESTED
+                        ? new Undo.By(
+                                "put etcd's manifest back on " + at,
+                                List.of(new Action.Enable(at, unit)),
+                                new HostCheck.Enabled(at, unit, true))
+                        : new Undo.NotNeeded(),
+                30);
+    }
+
+    /// Takes the mask off a locked etcd, so that its settings can be read and the units that require it can start. A
+    /// node gets its kubelet back.
+    public static Step unmaskLocked(EtcdHost place, Risk risk) {
+        var locked = new HostCheck.StartLocked(place.address(), place.unit().name());
+        return place.unit().isPod()
+                ? StaticPodSteps.startKubeletAlone(place, risk)
+                : unmaskWithoutUndo(place, locked, risk);
     }
 
     public static Step startEtcd(EtcdHost place, Url peerUrl, Risk risk, Check before, Check after, int waitSeconds) {

@@ -3,7 +3,6 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
-import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import java.util.ArrayList;
@@ -13,6 +12,8 @@ import java.util.Optional;
 /// The steps that permanently remove a member and retire its host: the unit is disabled and stopped, and the data is
 /// set aside. If a removed member started again, it would bring an old log to the cluster or become a proxy. Its log
 /// stays in place until the removal, because a listed member may be needed for the quorum, even a dead one.
+///
+/// `StartLockSteps` adds the lock that keeps the host from starting afterwards.
 ///
 /// - `place`: empty if its host cannot be worked on
 public record RemovalSteps(PlanContext now, Member member, Optional<EtcdHost> place) {
@@ -25,7 +26,7 @@ public record RemovalSteps(PlanContext now, Member member, Optional<EtcdHost> pl
             steps.add(HostSteps.stopAndMask(host, Risk.CHANGING, new ClusterCheck.Absent(member.id()))
                     .forGood());
             steps.add(moveDataAside(host));
-            unmaskIfSafe(host).ifPresent(steps::add);
+            steps.add(HostSteps.unmaskLocked(host, Risk.CHANGING));
         });
         return steps;
     }
@@ -52,21 +53,8 @@ public record RemovalSteps(PlanContext now, Member member, Optional<EtcdHost> pl
         steps.add(now.waitUntilAnotherLeads(member));
         steps.add(now.removeMember(member, new ClusterCheck.StillDown(member.id())));
         place.ifPresent(host -> steps.add(moveDataAside(host)));
-        place.flatMap(RemovalSteps::unmaskIfSafe).ifPresent(steps::add);
+        place.ifPresent(host -> steps.add(HostSteps.unmaskLocked(host, Risk.CHANGING)));
         return steps;
-    }
-
-    /// A mask that stayed would be in the way of a later `add member`. It stays only where another unit may pull
-    /// etcd in: one requires it, or it cannot be disabled.
-    public static Optional<Step> unmaskIfSafe(EtcdHost host) {
-        if (host.unit().isPod()) {
-            return Optional.of(StaticPodSteps.startKubeletAlone(host));
-        }
-        var empty = new HostCheck.NoData(host.address(), host.dataDirectory());
-        return (host.unit().startsAtBoot() || host.unit().enablement().equals("disabled"))
-                        && host.host().facts().dependents().listEtcdStarters().isEmpty()
-                ? Optional.of(HostSteps.unmaskWithoutUndo(host, empty, Risk.CHANGING))
-                : Optional.empty();
     }
 
     private static Optional<Step> disableIfEnabled(EtcdHost host) {

@@ -37,11 +37,11 @@ public final class StaticPodSteps {
     }
 
     /// Starts kubelet without etcd, because the node's other pods need kubelet.
-    static Step startKubeletAlone(EtcdHost place) {
+    static Step startKubeletAlone(EtcdHost place, Risk risk) {
         var at = place.address();
         return new Step(
                 "Start kubelet on " + at + " without etcd",
-                Risk.CHANGING,
+                risk,
                 at.value(),
                 new HostCheck.Enabled(at, Container.KUBELET, false),
                 new Action.UnmaskAndStart(at, Container.KUBELET),

@@ -38,6 +38,7 @@ public final class CertificateFiles {
     Optional<CertificateChain> stale = Optional.empty();
 
     Map<String, String> foreignLinks = Map.of();
+    Map<String, Optional<CertificateChain>> kept = Map.of();
     List<Url> refusedBy = List.of();
     Optional<Boolean> healthy = Optional.empty();
 
@@ -87,6 +88,7 @@ public final class CertificateFiles {
                 others,
                 false,
                 new Connections(Map.of(Use.SERVER, shown, Use.PEER, shown), Optional.empty(), refusedBy, healthy),
-                foreignLinks);
+                foreignLinks,
+                kept);
     }
 }

@@ -105,6 +105,43 @@ final class RenewalRunTest {
     }
 
     @Test
+    void abort_keeps_new_certificates_whose_predecessors_have_expired_during_the_halt_and_says_so_before()
+            throws InterruptedException {
+        open(2);
+        onThirdHost = draft -> draft.names = List.of("10.0.1.9");
+        bot.runs("renew certificates");
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text())
+                .contains("A host keeps its new certificates if the old ones have expired by then.")
+                .doesNotContain("It will not undo");
+        bot.clock.advance(Duration.ofDays(3));
+
+        assertThat(bot.answer("alice", "diagnose"))
+                .contains(
+                        "It will not undo step 3 (Put the new certificates in place on 10.0.1.1",
+                        "expired on 2026-11-24");
+        bot.says("bob", "abort");
+
+        assertThat(bot.awaits(RunState.FAILED).text())
+                .contains("Still in effect: step 3", "on 10.0.1.2")
+                .doesNotContain("All changes were undone");
+        assertThat(daysLeft()).containsExactly(365L, 365L, 2L);
+    }
+
+    @Test
+    void abort_does_not_put_back_a_certificate_that_has_minutes_left() throws InterruptedException {
+        open(2);
+        onThirdHost = draft -> draft.names = List.of("10.0.1.9");
+        bot.runs("renew certificates");
+        bot.awaits(RunState.NEEDS_PERSON);
+        bot.clock.advance(Duration.ofDays(2).minusMinutes(20));
+
+        bot.says("bob", "abort");
+
+        bot.awaits(RunState.FAILED);
+        assertThat(daysLeft()).containsExactly(365L, 365L, 2L);
+    }
+
+    @Test
     void a_member_that_goes_on_showing_the_old_certificate_holds_up_the_next() throws InterruptedException {
         open(9);
         var second = on(Scene.address(2));
@@ -148,6 +185,7 @@ final class RenewalRunTest {
                 case Action.DiscardCertificates _ -> host.staged = Optional.empty();
                 case Action.InstallCertificates _ -> {
                     kept.put(at, host.current);
+                    host.kept = Map.of(host.name + ".crt." + change.suffix(), Optional.of(host.current));
                     host.current = host.staged.orElseThrow();
                     host.staged = Optional.empty();
                 }

@@ -125,8 +125,9 @@ public final class PermitAudit {
                 || (isSameHost
                         && switch (sent) {
                             case Action.UnmaskAndReload _ -> intended.effects().mayStartEtcd();
-                            case Action.Fence _ ->
-                                intended instanceof Action.Starts || intended instanceof Action.StartDependents;
+                            case Action.LockStart _ ->
+                                intended.effects().mayStartEtcd()
+                                        || intended.effects().stops();
                             case Action.SetAside _, Action.StartDependents _ -> sent.getClass() == intended.getClass();
                             default -> false;
                         });

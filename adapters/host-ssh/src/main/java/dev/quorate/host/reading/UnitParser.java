@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.cluster.HostView.ConfigFile;
 import dev.quorate.core.cluster.HostView.DropIn;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ record UnitParser(Map<String, JsonNode> unit) {
                 property("NRestarts").asInt(),
                 property("NeedDaemonReload").asBoolean(),
                 dropIns,
-                computes ? toStrings(property("DropInPaths")) : List.of(),
+                computes ? readLoadedDropIns() : List.of(),
                 computes ? buildEnvironment(settings) : new TreeMap<>(),
                 computes ? environmentFiles() : List.of(),
                 computes ? readExecStart() : List.of(),
@@ -67,6 +68,13 @@ record UnitParser(Map<String, JsonNode> unit) {
                 readEnablement(),
                 computes ? config : Optional.empty(),
                 botSettingsFiles);
+    }
+
+    /// A start lock is no setting: a plan that lifts it expects the same drop-ins before and after.
+    private List<String> readLoadedDropIns() {
+        return toStrings(property("DropInPaths")).stream()
+                .filter(path -> !StartLock.isLockFile(path))
+                .toList();
     }
 
     /// A quadlet's unit is `generated` whether a boot starts it or not.

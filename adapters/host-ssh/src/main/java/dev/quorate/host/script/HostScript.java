@@ -24,7 +24,8 @@ public enum HostScript {
     FOLLOW("read/follow", "read/containers"),
 
     FENCE("change/fence", "read/containers"),
-    START("change/start", "change/unmask"),
+    LOCK("change/lock", "read/containers"),
+    START("change/start", "read/containers", "change/unmask", "change/unlock"),
     START_DEPENDENTS("change/start-dependents"),
     RELOAD("change/reload", "change/unmask"),
     WRITE_DROP_IN("change/write-drop-in"),
@@ -38,7 +39,7 @@ public enum HostScript {
     COMMIT_LOG("change/commit-log", "read/on-data"),
     BACK_UP_DATA("change/back-up-data", "read/on-data"),
     WRITE_SETTINGS("change/write-settings"),
-    ENABLE("change/enable", "read/containers"),
+    ENABLE("change/enable", "read/containers", "change/unlock"),
     RECEIVE_SNAPSHOT("change/receive-snapshot", "read/on-data"),
     RESTORE_DATA("change/restore-data", "read/on-data", "read/restore-tool"),
     /// This fragment runs before each action, never alone.

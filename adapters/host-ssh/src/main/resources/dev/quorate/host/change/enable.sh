@@ -1,5 +1,5 @@
-# enable.sh UNIT WAY: WAY `disable` lets no boot start the unit, WAY `enable` lets it. What runs is left as it is; systemd
-# reads its files again. Exit 3: no, and nothing was changed; 4: half done.
+# enable.sh UNIT WAY: WAY `disable` lets no boot start the unit, WAY `enable` lets it, and lifts the lock of a pod.
+# What runs is left as it is; systemd reads its files again. Exit 3: no, and nothing was changed; 4: half done.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
@@ -9,8 +9,9 @@ echo begun
 
 if [ "$unit" = kubelet.service ]; then
   if [ "$way" = enable ]; then from=$parked to=$manifest; else from=$manifest to=$parked; fi
+  if [ "$way" = enable ] && { is_locked || [ -d "$manifest" ]; }; then unlock || exit 4; fi
   # A file that somebody left in the parking place keeps a numbered name.
-  [ ! -e "$from" ] || [ "$way" = enable -a -e "$to" ] || mv -T --backup=numbered -- "$from" "$to" || exit 3
+  [ ! -f "$from" ] || [ "$way" = enable -a -e "$to" ] || mv -T --backup=numbered -- "$from" "$to" || exit 3
   sync -- "$to" "${manifest%/*}" || exit 4
   echo "etcd's manifest is $to"
   exit 0

@@ -13,6 +13,12 @@ read_kubeconfig() {
 sum() { [ ! -f "$1" ] || sha256sum <"$1"; }
 read_staged() { [ ! -e "$1.new" ] || [ "$(sum "$1.new")" = "$(sum "$1")" ] || say yes ''; }
 read_links() { link=$(foreign_links "$(walk "$1")" | head -n 1); [ -z "$link" ] || [ ! -e "$1" ] || say foreign "$link"; }
+# The certificates that renewals have kept beside a file, the newest three.
+read_kept() { # FILE MOST-BYTES
+  (set +f; printf '%s\n' "$1".quorate-*Z) | tail -n 3 | while read -r kept; do
+    [ ! -f "$kept" ] || say kept "$kept" certificates "$(certificates "$2" <"$kept")"
+  done
+}
 read_exists() { [ ! -e "$1" ] || say yes ''; }
 read_program() { ! has "$1" || say yes ''; }
 read_busy() { [ ! -d "$1" ] || flock --shared --nonblock "$1" true || say yes ''; }

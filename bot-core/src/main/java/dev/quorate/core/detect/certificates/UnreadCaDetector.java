@@ -5,9 +5,10 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -100,12 +101,13 @@ public final class UnreadCaDetector implements Detector {
             ObservedMember member, MemberCertificate peer, List<ObservedMember> verifiers) {
         var first = verifiers.getFirst();
         var restart = first.unit().stream()
-                .map(unit -> unit.isPod() ? Container.END_POD : "systemctl restart --no-block " + unit.name())
+                .map(unit -> UnitCommands.restart(unit.name()))
                 .toList();
         var order =
                 verifiers.stream().map(verifier -> verifier.host().value()).collect(Collectors.joining(", then on "));
+        var dependents = new StopAdvice(first.host(), member.seen()).describeDependents();
         if (!(member.health() instanceof ClusterHealth.Clear clear)) {
-            return List.of(new Cure.ByHand("Restart etcd on " + order + ".", restart));
+            return List.of(new Cure.ByHand("Restart etcd on " + order + "." + dependents, restart));
         }
         if (clear.quorum().failureTolerance() > 0) {
             return verifiers.stream()
@@ -124,7 +126,7 @@ public final class UnreadCaDetector implements Detector {
                 new Cure.ByHand(
                         "If the old certificate is gone, restart etcd yourself on " + order
                                 + ". Wait for each to be up again. I do not offer a plan for this, because the cluster"
-                                + " has no quorum during the first restart.",
+                                + " has no quorum during the first restart." + dependents,
                         restart));
     }
 }

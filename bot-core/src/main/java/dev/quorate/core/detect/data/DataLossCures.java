@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -56,7 +56,8 @@ public record DataLossCures(ObservedHost host) {
     /// Whether a recovery or a restore is needed depends on all members, so `QuorumLoss` says that.
     private Finding addCuresWithoutQuorum(Finding finding) {
         if (host.seen().endpoints().size() > 1) {
-            var stop = host.unit().filter(unit -> !unit.stopped()).map(unit -> " (`" + unit.stopCommand() + "`)");
+            var stop =
+                    host.unit().filter(unit -> !unit.stopped()).map(_ -> " (" + BotCommand.stop(host.address()) + ")");
             var risk = finding.code().equals(WipedDataCause.DATA_WIPED)
                     ? "members without data could form a new, empty cluster."
                     : "the cluster could lose writes if a member runs with such data.";
@@ -91,7 +92,7 @@ public record DataLossCures(ObservedHost host) {
     }
 
     private Cure adviseStop(String words) {
-        var stop = host.unit().filter(unit -> !unit.stopped()).map(UnitFacts::stopCommand);
-        return new Cure.ByHand(words, stop.stream().toList());
+        return new StopAdvice(host.address(), host.seen())
+                .unlessStopped(words).stream().findFirst().orElse(new Cure.ByHand(words));
     }
 }

@@ -95,14 +95,10 @@ public final class DataLossDetector implements Detector {
 
     private static List<Cure> adviseSetAside(Address host, Copies copies) {
         var seen = copies.seen();
-        var unit = seen.unit(host).orElseThrow();
-        var data = seen.data(host).orElseThrow();
         var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
-        var words = "On " + host + ", stop etcd and move that data aside. This deletes nothing, so you can read those"
-                + " writes later.";
         var rejoin = isMember ? BotCommand.replace(host) : BotCommand.add(host, seen);
-        return List.of(
-                SetAsideData.adviseMove(words, host, unit, data, "second"),
-                new Cure.Command("Then let the host rejoin with the cluster's data.", rejoin));
+        var cures = new ArrayList<>(SetAsideData.adviseMove("", host, seen, "second"));
+        cures.add(new Cure.Command("Then let the host rejoin with the cluster's data.", rejoin));
+        return cures;
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -110,7 +111,9 @@ public final class ForeignDataCause implements HostCause {
 
     /// Nothing is wrong with a host that was taken out and stays down.
     private static boolean isRetired(ObservedHost host) {
-        return !host.isMember() && !host.hasUnit(unit -> !unit.masked() && (!unit.stopped() || unit.startsAtBoot()));
+        return !host.isMember()
+                && !host.hasUnit(
+                        unit -> !unit.masked() && (!unit.stopped() || (unit.startsAtBoot() && !unit.isStartLocked())));
     }
 
     private static Finding otherClusterFinding(ObservedHost host, HostView.WalIdentity log, ClusterHealth.Clear clear) {
@@ -127,13 +130,13 @@ public final class ForeignDataCause implements HostCause {
     /// A plan gives up only data that the cluster is known to have too. About any other a person decides.
     private static List<Cure> adviseSetAside(ObservedHost host, ClusterHealth.Clear clear) {
         var at = host.address();
-        var unit = host.unit().orElse(null);
-        if (unit == null || Stray.isCovered(host.seen(), clear, at)) {
-            return List.of();
-        }
-        var words =
-                "Find out whose data that is. If nobody needs it on " + at + ", move it aside. This deletes nothing.";
-        return List.of(SetAsideData.adviseMove(words, at, unit, host.data().orElseThrow(), "foreign"));
+        return Stray.isCovered(host.seen(), clear, at)
+                ? List.of()
+                : SetAsideData.adviseMove(
+                        "Find out whose data that is. Go on only if nobody needs it there.",
+                        at,
+                        host.seen(),
+                        "foreign");
     }
 
     private static Finding removedMemberFinding(ObservedHost host, HostView.WalIdentity log) {
@@ -150,13 +153,12 @@ public final class ForeignDataCause implements HostCause {
     }
 
     private static List<Cure> adviseRejoin(ObservedHost host, UnitFacts unit) {
-        var words = "On " + host.address() + ", stop etcd and move that data aside. This deletes nothing.";
         var name = unit.memberName().matches("[\\w.-]{1,64}")
                 ? unit.memberName()
                 : host.address().value();
-        return List.of(
-                SetAsideData.adviseMove(words, host.address(), unit, host.data().orElseThrow(), "removed"),
-                new Cure.Command(
-                        "If the host should be a member again, add it.", BotCommand.add(name, host.address())));
+        var cures = new ArrayList<>(SetAsideData.adviseMove("", host.address(), host.seen(), "removed"));
+        cures.add(new Cure.Command(
+                "If the host should be a member again, add it.", BotCommand.add(name, host.address())));
+        return cures;
     }
 }

@@ -166,17 +166,15 @@ public final class QuotaDetector implements Detector {
                     + ", raise quota-backend-bytes to at least " + 2 * fullest.bytes() + ": "
                     + member.locateSetting("quota-backend-bytes") + "."));
         }
-        var cannotBeSpared = member.health() instanceof ClusterHealth.Clear clear
-                && clear.quorum().failureTolerance() < 1;
-        if (cannotBeSpared && member.unit().isPresent()) {
-            var words = "The cluster has no quorum without " + at
-                    + ", so reads will fail too until it is back. Stop etcd on " + at + ".";
-            cures.add(new Cure.ByHand(words, member.unit().get().stopCommand()));
-            cures.add(new Cure.Command("Then start it with the larger quota.", BotCommand.start(at)));
-        } else {
-            cures.add(
-                    new Cure.Command("Restart the member, so that it reads the larger quota.", BotCommand.restart(at)));
+        // A cluster of one or two can never spare it, and the card of the restart announces the outage.
+        var needsStop = member.health() instanceof ClusterHealth.Clear clear
+                && clear.quorum().failureTolerance() < 1
+                && clear.voters().size() > 2;
+        if (needsStop) {
+            cures.add(new Cure.ByHand(
+                    "The cluster has no quorum without " + at + ", so bring back the members that are down first."));
         }
+        cures.add(new Cure.Command("Restart the member, so that it reads the larger quota.", BotCommand.restart(at)));
         return cures;
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +36,14 @@ public record SetAsideData(ClusterState seen) {
         return usual;
     }
 
-    /// Returns the work by hand that stops etcd and moves its data to a directory with this label.
-    public static Cure adviseMove(
-            String words, Address host, HostView.UnitFacts unit, HostView.DataDirectory data, String label) {
-        return new Cure.ByHand(
-                words, unit.stopCommand(), hostFocus(host, unit, data).moveAside(label));
+    /// Advises to stop etcd, and to move its data to a directory with this label. `why` is whole sentences, or empty.
+    public static List<Cure> adviseMove(String why, Address host, ClusterState seen, String label) {
+        return seen.unit(host)
+                .flatMap(unit ->
+                        seen.data(host).map(data -> hostFocus(host, unit, data).moveAside(label)))
+                .map(move -> new StopAdvice(host, seen)
+                        .before(why, "move that data aside. This deletes nothing.", List.of(move)))
+                .orElse(List.of());
     }
 
     /// Returns what has the commands that set a member's data aside, and that put it back.
@@ -66,15 +70,15 @@ public record SetAsideData(ClusterState seen) {
         var host = aside.host();
         var data = seen.data(host).orElseThrow();
         var focus = hostFocus(host, unit, data);
-        var lines = new ArrayList<>(List.of(unit.stopCommand()));
+        var lines = new ArrayList<String>();
         if (data.hasMember()) {
             lines.add(focus.moveAside("older"));
         }
         lines.add(focus.moveBackCommand(suffixOf(aside)));
-        var putBack = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
-                + ", which is newer than any member or snapshot. On " + host
-                + ", move it back into place, but do not start etcd. This deletes nothing.";
-        var cures = new ArrayList<Cure>(List.of(new Cure.ByHand(putBack, lines)));
+        var why = aside.path() + " on " + host + " is a backup at revision " + aside.revision()
+                + ", which is newer than any member or snapshot.";
+        var cures = new ArrayList<>(new StopAdvice(host, seen)
+                .before(why, "move the backup into place, but do not start etcd. This deletes nothing.", lines));
         if (seen.isRetired(host)) {
             cures.add(new Cure.ByHand(host
                     + " is not a member, so I would ignore its data. Add it to the cluster's"

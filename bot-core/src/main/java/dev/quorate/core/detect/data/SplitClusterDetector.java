@@ -7,9 +7,10 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Stray;
+import dev.quorate.core.cluster.StrayHosts;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -20,6 +21,7 @@ import dev.quorate.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The hosts form more than one cluster.
 public final class SplitClusterDetector implements Detector {
@@ -38,7 +40,8 @@ public final class SplitClusterDetector implements Detector {
             Severity.CRITICAL,
             "Clients get different data from different endpoints.",
             "The cluster has split in two, or an endpoint belongs to another cluster.",
-            "Choose the side to keep, then `recover cluster from X`.");
+            "`stop member X` for a host that is no member. Otherwise choose the side to keep, then `recover cluster"
+                    + " from X`.");
 
     @Override
     public List<Code> codes() {
@@ -53,6 +56,7 @@ public final class SplitClusterDetector implements Detector {
         return SplitBrain.detect(seen)
                 .map(split -> Stray.in(seen)
                         .map(stray -> loneMemberFinding(stray, split, seen))
+                        .or(() -> StrayHosts.in(seen).map(stray -> strayHostsFinding(stray, split, seen)))
                         .orElseGet(() -> splitFinding(split, seen)))
                 .stream()
                 .toList();
@@ -89,6 +93,30 @@ public final class SplitClusterDetector implements Detector {
                 ? " Its data may be the one to keep, so I will not replace it."
                 : " Either side may have writes that the other lacks.";
         return finding.meaning(meaning + ending).curedBy(askWhichToKeep(split, seen));
+    }
+
+    private static Finding strayHostsFinding(StrayHosts stray, SplitBrain split, ClusterState seen) {
+        var hosts = Amounts.list(stray.hosts());
+        var stops = stray.hosts().stream()
+                .map(host -> new StopAdvice(host, seen)
+                        .cure("Stop etcd on " + host + ", and keep it stopped. That deletes nothing."))
+                .toList();
+        var elsewhere = new Cure.ByHand(
+                "Take " + hosts + " out of `endpoints` in my configuration, and run `systemctl reload quorate`.");
+        var cause = stray.wereRetired()
+                ? "A plan has taken " + hosts + " out of the cluster, and something has started etcd there again. "
+                : "";
+        return SPLIT.inCluster("etcd on " + hosts + " is no member, and runs as a separate cluster.")
+                .shownBy(describeSides(split, seen))
+                .meaning(cause + "The cluster itself needs no recovery: "
+                        + stray.health().quorum().tally() + ". What clients write to " + hosts + " does not reach it.")
+                .curedBy(
+                        stray.wereRetired()
+                                ? stops
+                                : List.of(new Cure.Choice(
+                                        "Is it a mistake that etcd runs on " + hosts + "?",
+                                        stops,
+                                        List.of(elsewhere))));
     }
 
     private static Finding splitFinding(SplitBrain split, ClusterState seen) {
@@ -172,13 +200,13 @@ public final class SplitClusterDetector implements Detector {
         return new RebuildSource(seen).recoverCommand(side.source());
     }
 
-    private static Cure adviseStop(List<EndpointView.Answered> side, ClusterState seen) {
+    private static List<Cure> adviseStop(List<EndpointView.Answered> side, ClusterState seen) {
         var stops = side.stream()
-                .flatMap(view -> seen.unit(view.endpoint().address()).stream())
-                .map(HostView.UnitFacts::stopCommand);
-        var words = "Stop etcd on " + listHosts(side) + ", and do not delete anything. Then ask " + BotCommand.DIAGNOSE
-                + ", so that I compare the data.";
-        return new Cure.ByHand(words, stops.distinct().toList());
+                .map(view -> view.endpoint().address())
+                .distinct()
+                .map(host -> new StopAdvice(host, seen).cure("Stop etcd on " + host + ", and do not delete anything."));
+        var compare = new Cure.ByHand("Then ask " + BotCommand.DIAGNOSE + ", so that I compare the data.");
+        return Stream.concat(stops, Stream.of(compare)).toList();
     }
 
     private static String listHosts(List<EndpointView.Answered> side) {

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
@@ -47,10 +48,11 @@ public final class AbsentHostCures {
                         + ". The data on " + host
                         + " is missing or outdated. If etcd runs or restarts with that data, it could help elect a"
                         + " leader that lacks recent writes.";
-                cures.add(new Cure.ByHand(words, unit.stopCommand()));
+                cures.add(new StopAdvice(host, seen).cure(words));
             }
         }
-        cures.add(new Cure.ByHand("Check the power and the network of " + Amounts.list(hosts)
+        cures.add(new Cure.ByHand((cures.isEmpty() ? "Check" : "Only when etcd is stopped, check")
+                + " the power and the network of " + Amounts.list(hosts)
                 + ", for example in your hypervisor or cloud console. If a host's address has changed,"
                 + " update `endpoints` in my configuration."
                 + (areMajority(hosts, seen) ? ONE_AT_A_TIME : "")));

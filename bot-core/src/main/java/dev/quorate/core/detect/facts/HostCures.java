@@ -4,9 +4,11 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Locale;
@@ -22,11 +24,12 @@ public record HostCures(ObservedHost host) {
     /// Returns a repair by hand, and the start that follows it. A unit that restarts by itself would start as soon as
     /// the repair is made, so it is stopped first unless that start is known to be harmless.
     public List<Cure> repairByHand(String what, String... lines) {
-        var stop = host.unit().filter(unit -> !unit.stopped() && !mayStartByItself());
-        var first = stop.isPresent() ? "stop etcd, so that it cannot start before I have checked its data. Then " : "";
-        var commands = Stream.concat(stop.map(UnitFacts::stopCommand).stream(), Stream.of(lines));
-        var repair = new Cure.ByHand("On " + host.address() + ", " + first + what + ".", commands.toList());
-        return Stream.concat(Stream.of(repair), adviseStartAfterRepair(stop.isPresent()).stream())
+        var needsStop = host.hasUnit(unit -> !unit.stopped()) && !mayStartByItself();
+        var repair = needsStop
+                ? new StopAdvice(host.address(), host.seen())
+                        .before("etcd must not start before I have checked its data.", what + ".", List.of(lines))
+                : List.<Cure>of(new Cure.ByHand("On " + host.address() + ", " + what + ".", lines));
+        return Stream.concat(repair.stream(), adviseStartAfterRepair(needsStop).stream())
                 .toList();
     }
 
@@ -80,7 +83,7 @@ public record HostCures(ObservedHost host) {
     public static List<String> listUnitFiles(UnitFacts unit) {
         return Stream.of(
                         unit.environmentFiles().stream(),
-                        unit.dropIns().stream().map(HostView.DropIn::path),
+                        unit.dropIns().stream().map(HostView.DropIn::path).filter(path -> !StartLock.isLockFile(path)),
                         Stream.of(unit.fragmentPath()))
                 .flatMap(files -> files)
                 .toList();

@@ -92,7 +92,7 @@ public final class KubeletCause implements HostCause {
 
     /// A plan parks the manifest too, while it holds a member down, and so does a person who retires one.
     private static Optional<Finding> detectParkedManifest(ObservedHost host) {
-        if (!host.hasUnit(unit -> !unit.startsAtBoot())
+        if (!host.hasUnit(unit -> !unit.startsAtBoot() && !unit.isStartLocked())
                 || !host.hasWal()
                 || host.seen().lineage().heldDown().contains(host.address())) {
             return Optional.empty();

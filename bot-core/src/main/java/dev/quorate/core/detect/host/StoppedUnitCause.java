@@ -39,6 +39,12 @@ public final class StoppedUnitCause implements HostCause {
             "systemctl start says that the unit is masked.",
             "Somebody masked the unit.",
             "Find out why. Then unmask the unit and start the member.");
+    private static final Code START_LOCKED = newCode(
+            "start-locked",
+            "systemctl start does nothing, and systemctl status says \"etcd is locked by Quorate\".",
+            "`stop member` has stopped it, or a plan found that a start was not safe.",
+            "`start member X` checks the data, and lifts the lock.");
+
     private static final Code START_LIMIT = newCode(
             "start-limit-hit",
             "systemd logs \"Start request repeated too quickly\".",
@@ -57,7 +63,7 @@ public final class StoppedUnitCause implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(STOPPED_BY_HAND, MASKED, START_LIMIT, NOT_RESTARTED);
+        return List.of(STOPPED_BY_HAND, MASKED, START_LOCKED, START_LIMIT, NOT_RESTARTED);
     }
 
     @Override
@@ -119,6 +125,9 @@ public final class StoppedUnitCause implements HostCause {
     private static Optional<Finding> explainStop(ObservedHost host, UnitFacts unit, boolean isFixed) {
         var log = host.lastStart();
         var at = host.address();
+        if (unit.isStartLocked()) {
+            return Optional.of(START_LOCKED.on(at, "etcd on " + at + " is stopped, and a plan has locked its start."));
+        }
         if (host.isStopped()) {
             var stop = findStopLines(host);
             var failed = log.findEvidence(DEPENDENCY_LINE);

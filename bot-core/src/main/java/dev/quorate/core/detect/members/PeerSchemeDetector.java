@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -140,10 +142,10 @@ public final class PeerSchemeDetector implements Detector {
                                 ? " That traffic is not encrypted."
                                 : " That needs its peer certificate and key in the settings.")
                         + (alike.isEmpty() ? "" : " Change the scheme on " + Amounts.list(alike) + " too.")
-                        + (unit.isPod() ? " kubelet then restarts etcd." : " Then restart etcd."),
-                unit.isPod()
-                        ? List.of()
-                        : List.of("systemctl daemon-reload", "systemctl restart --no-block " + unit.name()));
+                        + (unit.isPod()
+                                ? " kubelet then restarts etcd."
+                                : " Then restart etcd." + new StopAdvice(host, member.seen()).describeDependents()),
+                unit.isPod() ? List.of() : List.of(UnitCommands.RELOAD, UnitCommands.restart(unit.name())));
         return SCHEME_DIFFERS
                 .on(host, summary)
                 .shownBy(one.evidence())

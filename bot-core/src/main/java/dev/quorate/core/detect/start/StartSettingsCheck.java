@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.StartTrial.Kind;
 import dev.quorate.core.cluster.StartTrial.Lack;
 import dev.quorate.core.cluster.UnitUrls;
@@ -48,6 +49,14 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     private Optional<Lack> checkUnitEnabled() {
         if (unit.masked() && !Mask.isOurs(unit)) {
             return problem(unit.name() + " is masked", "Run `" + Mask.lift(unit) + "` on " + host.address() + ".");
+        }
+        if (unit.isStartLocked()) {
+            return unit.running()
+                    ? problem(
+                            "its start is locked",
+                            "On " + host.address() + ", run `"
+                                    + String.join("`, then `", StartLock.liftCommands(unit.name())) + "`.")
+                    : Optional.empty();
         }
         return unit.isPod() && !unit.startsAtBoot()
                 ? problem(

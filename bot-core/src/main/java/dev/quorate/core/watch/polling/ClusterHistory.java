@@ -231,7 +231,8 @@ public final class ClusterHistory {
 
     synchronized void noteLeaderAndAlarms(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
-            if (!lostQuorum && leader.isPresent() && !seen.answered().isEmpty()) {
+            var isAnyServing = seen.answered().stream().anyMatch(EndpointView.Answered::isServing);
+            if (!lostQuorum && leader.isPresent() && !seen.answered().isEmpty() && !isAnyServing) {
                 addEvent(seen.at(), "The quorum was lost: no member could serve a read.");
                 lostQuorum = true;
             }

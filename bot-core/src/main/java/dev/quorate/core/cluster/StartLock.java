@@ -1,0 +1,97 @@
+package dev.quorate.core.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// What keeps etcd from starting on a host until a plan starts it: a drop-in with a condition that is never met.
+///
+/// Unlike a mask, it outlives a boot, `enable` and `unmask`. The unit still shows its settings, and a unit that
+/// requires etcd can still start. It lies in `system.control`, because Puppet purges the drop-ins of a unit that it
+/// manages.
+///
+/// kubelet has to run for the node's other pods, so its drop-in only explains. The manifest is moved aside, and a
+/// directory takes its name, which no playbook replaces with a file.
+public record StartLock(Address host, String unit, Reason reason) {
+    public static final String FILE_NAME = "zz-locked-by-quorate.conf";
+
+    private static final String PARENT = "/etc/systemd/system.control";
+
+    public enum Reason {
+        /// The host has no member any more.
+        RETIRED,
+        /// Somebody has asked for `stop member`.
+        REQUESTED,
+        /// A start is not known to be safe.
+        UNSAFE
+    }
+
+    public static String path(String unit) {
+        return directory(unit) + "/" + FILE_NAME;
+    }
+
+    public static String directory(String unit) {
+        return PARENT + "/" + unit + ".d";
+    }
+
+    public static boolean isLockFile(String path) {
+        return path.startsWith(PARENT + "/") && path.endsWith(".d/" + FILE_NAME);
+    }
+
+    /// Returns the text of the drop-in.
+    public String dropIn() {
+        return String.join("\n", lines()) + "\n";
+    }
+
+    /// Returns the commands that set the lock on a stopped etcd.
+    public List<String> commands() {
+        var commands = new ArrayList<String>();
+        if (Container.isKubelet(unit)) {
+            commands.add(UnitCommands.PARK_MANIFEST);
+            commands.add("mkdir -p " + Container.MANIFEST);
+        }
+        commands.add("mkdir -p " + directory(unit));
+        commands.add(lines().stream().collect(Collectors.joining("' '", "printf '%s\\n' '", "' >" + path(unit))));
+        commands.add(UnitCommands.RELOAD);
+        return commands;
+    }
+
+    /// Returns the commands that lift the lock. They start no unit, but a running kubelet then starts the pod.
+    public static List<String> liftCommands(String unit) {
+        var commands = new ArrayList<>(List.of("rm -f " + path(unit), UnitCommands.RELOAD));
+        if (Container.isKubelet(unit)) {
+            commands.add("rmdir " + Container.MANIFEST);
+            commands.add("mv -nT " + Container.PARKED + " " + Container.MANIFEST);
+        }
+        return commands;
+    }
+
+    /// `systemctl status` begins with the description. No line has an apostrophe, so a shell can quote it.
+    private List<String> lines() {
+        var why = "etcd is locked by Quorate, because " + describeReason() + ". To lift the lock, ask Quorate to "
+                + nextCommand().typed() + ". By hand: delete " + FILE_NAME + " and run " + UnitCommands.RELOAD;
+        return Container.isKubelet(unit)
+                ? List.of(
+                        "[Unit]",
+                        "Description=kubelet. " + why + ", then replace the directory " + Container.MANIFEST + " with "
+                                + Container.PARKED)
+                : List.of("[Unit]", "Description=" + why, "ConditionPathExists=!" + path(unit));
+    }
+
+    private String describeReason() {
+        return switch (reason) {
+            case RETIRED -> "this host has left the cluster";
+            case REQUESTED -> "somebody asked to keep it stopped";
+            case UNSAFE -> "a start could lose data";
+        };
+    }
+
+    /// Returns what to ask for when etcd is to run there again.
+    public BotCommand nextCommand() {
+        return switch (reason) {
+            case RETIRED -> BotCommand.add(host.value(), host);
+            case REQUESTED -> BotCommand.start(host);
+            case UNSAFE -> BotCommand.diagnose(host);
+        };
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.finding.Cure;
+import java.util.List;
+
+/// The one way in which advice says "stop etcd on this host".
+public record StopAdvice(Address host, ClusterState seen) {
+    /// Offers `stop member`. No plan can run beside an open one, so it then prints the same work as commands.
+    public Cure cure(String words) {
+        return seen.unit(host)
+                .filter(_ -> seen.exam().underWay().isPresent())
+                .<Cure>map(unit -> new Cure.ByHand(
+                        words + " My open plan keeps me from that, so do it on " + host + " yourself."
+                                + describeDependents(),
+                        UnitCommands.stopAndLock(new StartLock(host, unit.name(), StartLock.Reason.UNSAFE))))
+                .orElseGet(() -> new Cure.Command(words, BotCommand.stop(host)));
+    }
+
+    /// Like `cure`, and empty if etcd is stopped already.
+    public List<Cure> unlessStopped(String words) {
+        return seen.unit(host).filter(unit -> !unit.stopped()).isPresent() ? List.of(cure(words)) : List.of();
+    }
+
+    /// Returns work by hand that needs a stopped etcd, after the stop if that is still to come.
+    public List<Cure> before(String why, String work, List<String> lines) {
+        var stop = unlessStopped((why + " First stop etcd on " + host + ".").strip());
+        return stop.isEmpty()
+                ? List.of(new Cure.ByHand((why + " On " + host + ", " + work).strip(), lines))
+                : List.of(
+                        stop.getFirst(),
+                        new Cure.ByHand("Wait until etcd has stopped. On " + host + ", " + work, lines));
+    }
+
+    public Remedy remedy(String words) {
+        return Remedy.of(List.of(cure(words)));
+    }
+
+    /// Says what the commands of [UnitCommands] do to the units that depend on etcd, with a leading space.
+    public String describeDependents() {
+        var dependents = DependentUnits.findOnHost(host, seen);
+        var kept = dependents.listNames(unit -> unit.isUp() && !unit.bound());
+        var bound = dependents.listNames(unit -> unit.isUp() && unit.bound());
+        var keptText = " " + Amounts.list(kept) + Amounts.plural(kept.size(), " depends", " depend")
+                + " on etcd, and will keep running if you type the commands as they are.";
+        var boundText = " " + Amounts.list(bound) + " will stop with etcd. Start "
+                + Amounts.plural(bound.size(), "it", "them") + " again once etcd runs.";
+        return (kept.isEmpty() ? "" : keptText) + (bound.isEmpty() ? "" : boundText);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quorate.core.run;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.CertificateValidator;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Undo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// The one answer to "would this undo take away service or data that the cluster has now?". The runner asks before
+/// each undo, and skips a harmful one. A halt and `diagnose` ask in advance.
+///
+/// Two kinds of undo have another judge, as their steps have: the start gate decides on a start, and the guard on the
+/// removal of a member. `left` are the steps whose undo was skipped.
+public record UndoReview(Plan plan, List<Integer> left, ClusterState seen) {
+    public UndoReview {
+        left = List.copyOf(left);
+    }
+
+    public sealed interface Result {}
+
+    public record Harmless() implements Result {}
+
+    /// `why` is a clause.
+    public record Harmful(String why) implements Result {}
+
+    /// A fact is missing. `why` is a clause.
+    public record Unknown(String why) implements Result {}
+
+    /// Returns the steps that a rollback would still undo, in its order.
+    public static IntStream pendingSteps(RunProgress progress) {
+        return IntStream.iterate(
+                        Math.min(progress.firstStepToUndo(), progress.stepCount()),
+                        number -> number > 0 && !progress.isRollbackLimit(number),
+                        number -> number - 1)
+                .filter(number -> progress.plan().step(number).undo() instanceof Undo.By);
+    }
+
+    /// Returns the steps whose undo a rollback would skip now, each with the reason.
+    public static SortedMap<Integer, String> forecast(RunProgress progress, ClusterState seen) {
+        var skipped = new TreeMap<Integer, String>();
+        var left = new ArrayList<>(progress.left());
+        pendingSteps(progress).forEach(number -> {
+            if (new UndoReview(progress.plan(), left, seen).judge(number) instanceof Harmful(var why)) {
+                skipped.put(number, why);
+                left.add(number);
+            }
+        });
+        return skipped;
+    }
+
+    /// Whether a rollback would put certificates back, so that an observation has to read them to judge it.
+    public static boolean restoresCertificates(RunProgress progress) {
+        return pendingSteps(progress)
+                .mapToObj(number -> actionsOf(progress.plan(), number))
+                .flatMap(List::stream)
+                .anyMatch(action -> action.as(Action.RestoreCertificates.class).isPresent());
+    }
+
+    public Result judge(int number) {
+        return actionsOf(plan, number).stream()
+                .map(action -> judge(number, action))
+                .filter(result -> !(result instanceof Harmless))
+                .findFirst()
+                .orElseGet(Harmless::new);
+    }
+
+    private Result judge(int number, Action action) {
+        return switch (action) {
+            case Action.Fence(var host, _) -> judgeStop(number, host);
+            case Action.StopMember(var host, _, _) -> judgeStop(number, host);
+            case Action.SetAside(var host, _, _) -> judgeStop(number, host);
+            case Action.PutBack(var host, _, _) -> judgeStop(number, host);
+            case Action.Disable(var host, _) -> judgeStop(number, host);
+            case Action.MoveManifest(var host, _, _) -> judgeStop(number, host);
+            case Action.LockStart(var host, _, _) -> judgeStop(number, host);
+            case Action.UpdatePeerUrl(var member, var url) -> judgePeerUrl(member, url);
+            case Action.RestoreCertificates restore -> judgeCertificates(restore);
+            // The gate or the guard decides.
+            case Action.UnmaskAndStart _, Action.Enable _, Action.RemoveAdded _ -> new Harmless();
+            // A running etcd uses none of these. The end of an abort locks a stopped one that must not start.
+            case Action.UnmaskAndReload _,
+                    Action.Reload _,
+                    Action.RemoveDropIn _,
+                    Action.RemoveSettings _,
+                    Action.DiscardCertificates _ -> new Harmless();
+            // No built-in runbook has these as an undo. The guards of a step apply to them.
+            case Action.Look _, Action.OnCluster _, Action.OnHost _ -> new Harmless();
+        };
+    }
+
+    /// Judges an action that stops etcd on the host, now or at its next boot, or that takes its data away.
+    private Result judgeStop(int number, Address host) {
+        var restarts = plan.step(number).undo().restarts().contains(host);
+        if (restarts || !seen.isServingAt(host)) {
+            return new Harmless();
+        }
+        if (left.stream().anyMatch(skipped -> keepsMemberOn(host, skipped))) {
+            return new Harmful("the member on " + host + " stays in the cluster, and serves clients");
+        }
+        // The guard protects the quorum from the undo of any other step, and lets a person decide.
+        return plan.step(number).risk() == Risk.DISASTER && !plan.makesItAnew() && isNeededForQuorum(host)
+                ? new Harmful("etcd on " + host + " serves clients, and the cluster has no quorum without it")
+                : new Harmless();
+    }
+
+    /// Whether the undo that was skipped would have removed or stopped the member on this host.
+    private boolean keepsMemberOn(Address host, int skipped) {
+        return actionsOf(plan, skipped).stream()
+                .anyMatch(action -> action.as(Action.RemoveAdded.class)
+                        .map(removal -> removal.peerUrl().address().equals(host))
+                        .orElseGet(() -> action.effects().stops()
+                                && action.effects().host().equals(Optional.of(host))));
+    }
+
+    private boolean isNeededForQuorum(Address host) {
+        return !(seen.health() instanceof ClusterHealth.Clear health)
+                || health.healthyVoters().stream()
+                        .filter(voter -> voter.isAt(host))
+                        .anyMatch(voter -> !Arithmetic.of(health)
+                                .after(new Change.Stop(voter.id()))
+                                .quorum()
+                                .holds());
+    }
+
+    private Result judgePeerUrl(MemberId id, Url old) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? health.member(id)
+                        .filter(member -> health.healthy(member) && !member.hasPeerUrl(old))
+                        .<Result>map(member -> new Harmful(
+                                member.where() + " is healthy with its new peer URL, and the old one would cut it off"))
+                        .orElseGet(Harmless::new)
+                : new Harmless();
+    }
+
+    private Result judgeCertificates(Action.RestoreCertificates restore) {
+        var host = restore.host();
+        return seen.exam()
+                .certificates()
+                .findOnHost(host)
+                .map(found -> new CertificateValidator(seen, host, found)
+                        .checkKeptFiles(restore.suffix())
+                        .<Result>map(fault -> new Harmful("the old certificate " + fault.why()))
+                        .orElseGet(Harmless::new))
+                .orElseGet(() -> new Unknown("I cannot read the certificates on " + host));
+    }
+
+    private static List<Action> actionsOf(Plan plan, int number) {
+        return plan.step(number).undo() instanceof Undo.By undo ? undo.actions() : List.of();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostSteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Makes a plan lock the start of etcd on each host that it retires, and say which locks it sets and lifts.
+final class StartLockSteps {
+    private StartLockSteps() {}
+
+    static Plan addTo(ClusterState seen, Plan plan) {
+        var steps = new ArrayList<Step>();
+        for (var number = 1; number <= plan.steps().size(); number++) {
+            var step = plan.step(number);
+            steps.add(step);
+            findRetiredHost(plan, number)
+                    .flatMap(seen::host)
+                    .flatMap(EtcdHost::of)
+                    .ifPresent(place -> steps.add(HostSteps.lockStart(place, StartLock.Reason.RETIRED, step.risk())));
+        }
+        var locking = plan.with(steps);
+        var remarks = Stream.concat(
+                locking.actions(Action.LockStart.class).map(lock -> describeLock(lock.lock())),
+                describeLifts(seen, plan));
+        return locking.withMoreRemarks(remarks.toList());
+    }
+
+    /// Returns the host that this step stops for good, and whose data a later step sets aside.
+    private static Optional<Address> findRetiredHost(Plan plan, int number) {
+        var effects = plan.step(number).effects();
+        List<Step> later = plan.steps().stream()
+                .skip(number)
+                .filter(step -> step.effects().host().equals(effects.host()))
+                .toList();
+        var isLastStop = effects.stops()
+                && later.stream()
+                        .noneMatch(step -> step.effects().stops()
+                                || step.effects().starts().isPresent());
+        var losesData = later.stream()
+                .anyMatch(step -> step.action().as(Action.SetAside.class).isPresent());
+        return isLastStop && losesData ? effects.host() : Optional.empty();
+    }
+
+    private static Remark describeLock(StartLock lock) {
+        var files = Container.isKubelet(lock.unit())
+                ? "A directory stays in the place of " + Container.MANIFEST + ", and " + StartLock.path(lock.unit())
+                        + " says why."
+                : "The drop-in " + StartLock.path(lock.unit()) + " stays on that host.";
+        var lift = lock.reason() == StartLock.Reason.RETIRED
+                ? "`add member`"
+                : lock.nextCommand().toString();
+        return Remark.of(
+                Remark.Kind.AFTERWARDS,
+                "etcd on " + lock.host() + " stays locked, so no reboot or playbook starts it. " + files + " " + lift
+                        + " lifts the lock.");
+    }
+
+    private static Stream<Remark> describeLifts(ClusterState seen, Plan plan) {
+        return plan.actions(Action.Starts.class)
+                .map(Action.Starts::host)
+                .distinct()
+                .filter(host -> seen.unit(host)
+                        .filter(HostView.UnitFacts::isStartLocked)
+                        .isPresent())
+                .map(host -> Remark.of(
+                        Remark.Kind.NOTE,
+                        "An earlier plan has locked the start of etcd on " + host + ". This plan lifts that lock."));
+    }
+}
