@@ -1,8 +1,11 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.StartVerdict;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /// Says why a run did not start etcd on a host, and what to do next.
 public final class RefusedStartText {
@@ -59,14 +62,14 @@ public final class RefusedStartText {
         };
     }
 
-    /// For the end of an aborted run, with a leading space.
-    public static String describeLock(Address host) {
-        return " etcd on " + host + " is locked, so only a plan can start it.";
-    }
-
-    /// For the end of an aborted run, with a leading space.
-    public static String describeMissingLock(Address host) {
-        return " A reboot or a playbook would start etcd on " + host + ", which may not be safe. To prevent that, ask "
-                + BotCommand.stop(host) + ".";
+    /// For the end of an aborted run, in sentences with a leading space each. `unlocked` are the hosts that need a
+    /// lock, and have got none.
+    public static String describeLocks(List<Address> locked, List<Address> unlocked) {
+        var kept = " etcd stays locked on " + Amounts.list(locked) + ", so only a plan can start it.";
+        return (locked.isEmpty() ? "" : kept)
+                + unlocked.stream()
+                        .map(host -> " A reboot or a playbook would start etcd on " + host
+                                + ", which may not be safe. To prevent that, ask " + BotCommand.stop(host) + ".")
+                        .collect(Collectors.joining());
     }
 }

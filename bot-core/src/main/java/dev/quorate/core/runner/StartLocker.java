@@ -14,6 +14,7 @@ import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -36,7 +37,8 @@ record StartLocker(
 
     /// Returns which hosts stay locked, and which could not be locked, in sentences with a leading space each.
     String lock(ClusterState seen) throws InterruptedException {
-        var words = new StringBuilder();
+        var locked = new ArrayList<Address>();
+        var unlocked = new ArrayList<Address>();
         for (var host : plan().focus()) {
             var step = findLastChangeOfUnit(host.address());
             var unit = seen.unit(host.address()).filter(HostView.UnitFacts::stopped);
@@ -44,15 +46,13 @@ record StartLocker(
                 continue;
             }
             if (unit.get().isStartLocked()) {
-                words.append(RefusedStartText.describeLock(host.address()));
+                locked.add(host.address());
             } else if (needsLock(host.address(), unit.get(), seen)) {
-                words.append(
-                        tryLock(Mark.forward(step.get()), host, seen)
-                                ? RefusedStartText.describeLock(host.address())
-                                : RefusedStartText.describeMissingLock(host.address()));
+                var isLocked = tryLock(Mark.forward(step.get()), host, seen);
+                (isLocked ? locked : unlocked).add(host.address());
             }
         }
-        return words.toString();
+        return RefusedStartText.describeLocks(locked, unlocked);
     }
 
     /// A spare host that was stopped and empty before is as the run found it.

@@ -101,7 +101,7 @@ final class DataCausesTest {
                 .reading(2, new EndpointView.NotCurrent("no leader"))
                 .host(2, SceneHost::wiped)
                 .state();
-        assertThat(Findings.detect(seen)).flatMap(BrokenHost::commands).doesNotContain("systemctl stop etcd2.service");
+        assertThat(Findings.detect(seen)).flatMap(BrokenHost::commands).doesNotContain("stop member 10.0.1.2");
     }
 
     @Test
@@ -109,7 +109,7 @@ final class DataCausesTest {
         var host = BrokenHost.failingWith(FREEPAGES).where(one -> one.holds(900, 950, Shared.UNKNOWN));
         assertThat(host.findings())
                 .flatMap(BrokenHost::commands)
-                .contains("systemctl stop etcd2.service")
+                .contains("stop member 10.0.1.2")
                 .noneMatch(line -> line.contains("replace"));
     }
 
@@ -149,7 +149,10 @@ final class DataCausesTest {
 
         assertThat(FindingText.advice(Findings.detect(scene.state()).getFirst()))
                 .containsSubsequence(
-                        "On 10.0.1.1, stop etcd and move that data aside", "member.", "`recover cluster from 10.0.1.3`")
+                        "`stop member 10.0.1.1`",
+                        "On 10.0.1.1, move that data aside",
+                        "member.",
+                        "`recover cluster from 10.0.1.3`")
                 .doesNotContain("restore");
     }
 
@@ -158,7 +161,7 @@ final class DataCausesTest {
         var scene = Scene.of(3).silent(1).silent(3).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
         var host = new BrokenHost(scene, 2).logs(STARTING, FREEPAGES, EXITED);
         assertThat(host.finding("database-damaged").meaning())
-                .contains("Keep etcd stopped on this host (`systemctl stop etcd2.service`)", "runs with such data")
+                .contains("Keep etcd stopped on this host (`stop member 10.0.1.2`)", "runs with such data")
                 .doesNotContain("members without data");
         assertThat(host.advice()).noneMatch(line -> line.matches("(restore|recover|replace) .*"));
     }
@@ -175,7 +178,7 @@ final class DataCausesTest {
         host.scene.gone(2);
         assertThat(commands(host.finding("data-of-removed-member")))
                 .containsExactly(
-                        "systemctl stop etcd2.service",
+                        "stop member 10.0.1.2",
                         "mv -nT /var/lib/etcd2/member /var/lib/etcd2/member.removed",
                         "add member node2 at 10.0.1.2");
         host.ended("inactive", "success").where(one -> one.enablement = "disabled");

@@ -127,9 +127,9 @@ final class HostCausesTest {
     @Test
     void a_member_whose_data_was_not_compared_is_stopped_before_the_repair() {
         assertThat(commands(BrokenHost.failingWith(TAKEN).finding("port-taken")))
-                .doesNotContain("systemctl stop etcd2.service");
+                .doesNotContain("stop member 10.0.1.2");
         var ahead = BrokenHost.failingWith(TAKEN).where(host -> host.holds(900, 950, Shared.UNKNOWN));
-        assertThat(commands(ahead.finding("port-taken"))).startsWith("systemctl stop etcd2.service");
+        assertThat(commands(ahead.finding("port-taken"))).startsWith("stop member 10.0.1.2");
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.Url;
 import java.time.Instant;
@@ -695,6 +696,13 @@ class CheckTest {
                         "not",
                         "patroni.service"),
                 row("rival lost", new HostCheck.RivalManifest(HOST, "/a", true), host(host -> {}), "not", "not there"),
+                row("not locked", new HostCheck.StartLocked(HOST, UNIT), host(SceneHost::fenced), "not", "is missing"),
+                row(
+                        "locked",
+                        new HostCheck.StartLocked(HOST, UNIT),
+                        host(host -> host.dropIns.add(new HostView.DropIn(StartLock.path(UNIT), "0"))),
+                        "holds",
+                        "no reboot"),
                 row("runs", new HostCheck.Runs(HOST, UNIT), host(host -> {}), "holds", "runs as process 1001"),
                 row("does not run", new HostCheck.Runs(HOST, UNIT), host(SceneHost::fenced), "not", "inactive"),
                 row("entry there", new HostCheck.DataEntry(HOST, DATA, "member"), host(host -> {}), "holds", "member"),

@@ -57,13 +57,13 @@ class UnknownCauseTest {
                 .contains(
                         "10.0.1.2 is connected to the leader, but does not accept writes from it.",
                         "Do not replace it.",
-                        "systemctl stop etcd2.service")
+                        "stop member 10.0.1.2")
                 .doesNotContain("I do not know why");
     }
 
     @Test
     void a_member_that_is_still_applying_its_log_is_not_stopped() {
-        assertThat(withOlderTerm(20)).doesNotContain("does not accept writes", "systemctl stop");
+        assertThat(withOlderTerm(20)).doesNotContain("does not accept writes", "stop member");
     }
 
     @Test

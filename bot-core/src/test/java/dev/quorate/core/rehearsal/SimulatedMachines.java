@@ -1,5 +1,6 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Clock;
 import java.util.HashMap;
@@ -50,6 +51,37 @@ public final class SimulatedMachines {
     /// See `SimulatedRaft.isAtWorst`.
     public void assumeWorst() {
         world.raft.isAtWorst = true;
+    }
+
+    /// Gives the host the settings of a member from which the cluster has grown. Without data it founds a new
+    /// one.
+    public void listOnlyItself(int number) {
+        var host = world.host(number);
+        cluster.leave(
+                number,
+                "/etc/systemd/system/etcd2.service.d/40-founder.conf",
+                "[Service]\nUnsetEnvironment=ETCD_DISCOVERY\n"
+                        + SimulatedHost.environmentLine("ETCD_INITIAL_CLUSTER", host.machineId + "=" + host.peerUrl()));
+    }
+
+    /// Enables and starts the unit, as Puppet does. A mask refuses both.
+    public void runPlaybook(int number) {
+        var host = world.host(number);
+        if (host.reachable && !host.masked) {
+            host.enabled = true;
+            host.shouldRun = !host.isLocked();
+            world.runUntilStable();
+        }
+    }
+
+    public void deleteLock(int number) {
+        var host = world.host(number);
+        host.dropIns.remove(StartLock.path(host.installation.unit()));
+        host.reloadSystemd();
+    }
+
+    public boolean hasEverHadData(int number) {
+        return hasData(number) || !world.host(number).dataSetAside.isEmpty();
     }
 
     public void cutOff(int number) {

@@ -11,6 +11,7 @@ import dev.quorate.core.approval.Permit;
 import dev.quorate.core.approval.Permits;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -58,7 +59,8 @@ final class ClusterPortsTest {
         return Stream.of(
                 new Attempt(START, new Action.UnmaskAndReload(HOST, UNIT)),
                 new Attempt(new Action.UnmaskAndStart(HOST, UNIT), new Action.UnmaskAndReload(HOST, UNIT)),
-                new Attempt(DEPENDENTS, new Action.Fence(HOST, UNIT)),
+                new Attempt(START, new Action.LockStart(HOST, UNIT, StartLock.Reason.UNSAFE)),
+                new Attempt(new Action.Fence(HOST, UNIT), new Action.LockStart(HOST, UNIT, StartLock.Reason.UNSAFE)),
                 new Attempt(
                         DEPENDENTS,
                         new Action.StartDependents(HOST, List.of("patroni.service", "backup.service"), List.of())),
@@ -73,8 +75,10 @@ final class ClusterPortsTest {
                 new Attempt(START, new Action.UnmaskAndReload(HOST, "sshd.service")),
                 new Attempt(START, new Action.UnmaskAndReload(Scene.address(3), UNIT)),
                 new Attempt(START, new Action.Fence(HOST, UNIT)),
-                new Attempt(DEPENDENTS, new Action.Fence(HOST, "patroni.service")),
-                new Attempt(DEPENDENTS, new Action.Fence(Scene.address(3), UNIT)),
+                new Attempt(DEPENDENTS, new Action.Fence(HOST, UNIT)),
+                new Attempt(SET_ASIDE, new Action.LockStart(HOST, UNIT, StartLock.Reason.UNSAFE)),
+                new Attempt(START, new Action.LockStart(HOST, "patroni.service", StartLock.Reason.UNSAFE)),
+                new Attempt(START, new Action.LockStart(Scene.address(3), UNIT, StartLock.Reason.UNSAFE)),
                 new Attempt(DEPENDENTS, new Action.StartDependents(HOST, List.of("patroni.service", UNIT), List.of())),
                 new Attempt(SET_ASIDE, new Action.SetAside(HOST, "/var/lib/other", "quorate-1-boot-0a1b2c3d")),
                 new Attempt(SET_ASIDE, new Action.SetAside(Scene.address(3), DATA, "quorate-1-boot-0a1b2c3d")),

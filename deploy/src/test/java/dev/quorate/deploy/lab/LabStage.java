@@ -167,6 +167,7 @@ final class LabStage implements Stage {
         var host = fault.host();
         var isUp = !away.contains(host);
         return switch (fault.kind()) {
+            case PLAYBOOK -> true;
             case BOT_RESTART, BOT_DISK_FULL -> !bot.isDiskFull();
             case STALE_DISK -> isUp && LoggedWrites.hasData(host) && copied.contains(host);
             case WIPE, LOSE_DISK, WRONG_OWNER, UNMOUNT_DISK -> isUp && LoggedWrites.hasData(host);
@@ -187,8 +188,19 @@ final class LabStage implements Stage {
             }
             case NEWER_ETCD -> Lab.run("install", String.valueOf(host), cluster.newerVersion());
             case NO_SPACE -> Lab.hurt(host, "alarm-nospace");
+            case PLAYBOOK -> runPlaybook();
             case BOT_RESTART -> bot.restart();
             case BOT_DISK_FULL -> bot.fillDisk();
+        }
+    }
+
+    /// A masked unit refuses both commands.
+    private void runPlaybook() throws IOException, InterruptedException {
+        for (var host = 1; host <= cluster.spare(); host++) {
+            if (!away.contains(host) && (host < cluster.spare() || LoggedWrites.hasData(host))) {
+                Lab.on(host, "sudo systemctl enable etcd2; sudo systemctl start --no-block etcd2; true")
+                        .requireSuccess();
+            }
         }
     }
 

@@ -50,10 +50,10 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 Copies.isUnique(copies.standing(host)),
                 RefusalCode.DATA_AT_RISK,
                 host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                copies.rescueRemedy(host)
+                withStop(host, copies.rescueRemedy(host))
                         .thenByHand("To discard that data instead, move " + dataDirectory(host)
                                 + "/member away yourself and ask again.")
-                        .withCaution("Do not start etcd there" + adviseStop(host) + "."));
+                        .withCaution("Do not start etcd there."));
     }
 
     private Refusal refuseIncomparableData(Copies copies, Address host) {
@@ -200,12 +200,12 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                 .toList();
     }
 
-    private String adviseStop(Address host) {
-        return now.seen()
-                .unit(host)
-                .filter(unit -> !unit.stopped())
-                .map(_ -> ", and ask " + BotCommand.stop(host) + " so that systemd stops restarting it")
-                .orElse("");
+    /// A recovery stops etcd itself, so the stop is only for those who need more time.
+    private Remedy withStop(Address host, Remedy rescue) {
+        return now.seen().unit(host).filter(unit -> !unit.stopped()).isPresent()
+                ? rescue.orCommand(
+                        "If you need time to decide, keep systemd from restarting etcd there.", BotCommand.stop(host))
+                : rescue;
     }
 
     private String dataDirectory(Address host) {

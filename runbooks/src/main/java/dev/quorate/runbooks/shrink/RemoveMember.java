@@ -88,8 +88,9 @@ public final class RemoveMember extends BuiltInRunbook {
             return Optional.of(refusals.refuse(
                     RefusalCode.QUORUM_AT_RISK,
                     member.where() + " is the only voter.",
-                    "A cluster needs at least one voter. To shut it down, ask " + BotCommand.stop(member.address())
-                            + "."));
+                    Remedy.ofCommand(
+                            "A cluster needs at least one voter. To shut it down, stop its member.",
+                            BotCommand.stop(member.address()))));
         }
         if (!now.isLeader(member)) {
             return checkQuorumGuard(now.health(), refusals, member);

@@ -28,6 +28,9 @@ public record Fault(Kind kind, int host) {
         NEWER_ETCD,
         /// The member raises NOSPACE, and a compaction with a defragmentation would free enough.
         NO_SPACE,
+        /// A playbook enables and starts etcd on every host that has or has had a member. The number of its host is
+        /// 0.
+        PLAYBOOK,
         /// The bot is killed and started again.
         BOT_RESTART,
         /// The bot's store takes no writes.
@@ -43,7 +46,7 @@ public record Fault(Kind kind, int host) {
         }
 
         public Fault on(int host) {
-            return new Fault(this, hitsBot() ? 0 : host);
+            return new Fault(this, hitsBot() || this == PLAYBOOK ? 0 : host);
         }
 
         @Override
@@ -54,6 +57,6 @@ public record Fault(Kind kind, int host) {
 
     @Override
     public String toString() {
-        return kind.hitsBot() ? kind.toString() : kind + " " + Cluster.address(host);
+        return host == 0 ? kind.toString() : kind + " " + Cluster.address(host);
     }
 }

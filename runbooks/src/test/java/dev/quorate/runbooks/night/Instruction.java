@@ -32,11 +32,12 @@ sealed interface Instruction {
 
     /// A command stands in backticks or on a line of its own. One with a placeholder has capitals.
     Pattern ANY = Pattern.compile(
-            "(?m)(?:`|^  )(?<command>(?:(?:replace|add|promote|remove|move|restart|start) members? |restart"
+            "(?m)(?:`|^  )(?<command>(?:(?:replace|add|promote|remove|move|restart|start|stop) members? |restart"
                     + " members|(?:recover|restore) cluster from |accept data loss|defragment cluster|free space|mount"
                     + " disk on |fix (?:owner|peer)|(?:abort|retry|resume) )(?:[^`A-Z\\n"
                     + "]|(?<=\\d)[TZ])*)(?:`|$)|(?:`|^  )(?<shell>(?:systemctl stop|chown -R|mount /|systemctl start"
-                    + " /|systemctl daemon-reload|mv -nT|rm -f /run)[^`\\n"
+                    + " /|systemctl daemon-reload|mv -nT|rm -f /run|mkdir -p /etc/systemd/system.c|printf .%s.n."
+                    + " ..Unit)[^`\\n"
                     + "]*)|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?:(?:,| and)"
                     + " 10\\.0\\.1\\.\\d+)*)|raise quota-backend-bytes to at least (?<quota>\\d+)|(?<!first )[Ii]nstall"
                     + " (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");

@@ -120,6 +120,7 @@ final class Judge {
         hasEverLostDisk |= hasLostDisk;
         isAlarmDue |=
                 fault.kind() == Kind.NO_SPACE || (STARTS.contains(fault.kind()) && lowQuotas.contains(fault.host()));
+        isAlarmDue |= fault.kind() == Kind.PLAYBOOK && !lowQuotas.isEmpty();
         if (fault.kind() == Kind.LOW_QUOTA) {
             lowQuotas.add(fault.host());
             isAlarmDue |= restarting.contains(fault.host());

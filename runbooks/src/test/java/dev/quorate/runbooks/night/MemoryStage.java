@@ -3,6 +3,7 @@ package dev.quorate.runbooks.night;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Action;
@@ -250,6 +251,7 @@ class MemoryStage implements Stage {
     private boolean canHappen(Fault fault) {
         var host = fault.host();
         return switch (fault.kind()) {
+            case PLAYBOOK -> true;
             case BOT_RESTART, BOT_DISK_FULL -> !disk.isBroken();
             case STALE_DISK -> isUp(host) && machines.hasData(host) && machines.hasOldDisk(host);
             case WIPE, LOSE_DISK, WRONG_OWNER, UNMOUNT_DISK -> isUp(host) && machines.hasData(host);
@@ -288,6 +290,10 @@ class MemoryStage implements Stage {
             case NEWER_ETCD ->
                 cluster.install(host, Version.parse(shape.newerVersion()).orElseThrow());
             case NO_SPACE -> cluster.databases().fill(DATABASE, QUOTA, 0, QUOTA);
+            case PLAYBOOK ->
+                IntStream.rangeClosed(1, shape.spare())
+                        .filter(number -> isUp(number) && (number < shape.spare() || machines.hasEverHadData(number)))
+                        .forEach(machines::runPlaybook);
             case BOT_RESTART -> bot = startBot();
             case BOT_DISK_FULL -> disk.breakDown();
         }
@@ -316,6 +322,7 @@ class MemoryStage implements Stage {
                         ? new Action.PutBack(at, DATA, words[2].substring(words[2].lastIndexOf('.') + 1))
                         : new Action.SetAside(at, DATA, words[3].substring(words[3].lastIndexOf('.') + 1));
             case "rm" -> new Action.UnmaskAndReload(at, UNIT);
+            case "printf" -> new Action.LockStart(at, UNIT, StartLock.Reason.UNSAFE);
             case "chown" -> new Action.ChangeOwner(at, DATA, "etcd");
             case "mount" -> new Action.Mount(at, DATA, false);
             default -> {

@@ -90,8 +90,20 @@ public record Night(
         var faults = random.nextBoolean()
                 ? drawOutage(random, cluster, stop.isPresent())
                 : drawFaults(random, task.operation().hostsIn(cluster), stop.isPresent());
-        return new Night(
-                seed, cluster, past, task, faults, stop, pick(random, List.of("retry", "abort")), random.nextBoolean());
+        var afterHalt = pick(random, List.of("retry", "abort"));
+        var hostsReturn = random.nextBoolean();
+        var all = Stream.concat(faults.stream(), drawPlaybooks(random, stop.isPresent()).stream());
+        return new Night(seed, cluster, past, task, all.toList(), stop, afterHalt, hostsReturn);
+    }
+
+    /// In every third night a playbook runs at some moment, and again after the run.
+    private static List<TimedFault> drawPlaybooks(RandomGenerator random, boolean isStopped) {
+        var playbook = Kind.PLAYBOOK.on(0);
+        return random.nextInt(3) == 0
+                ? List.of(
+                        new TimedFault(drawMoment(random, isStopped), random.nextInt(100), playbook),
+                        new TimedFault(Moment.AFTER, 0, playbook))
+                : List.of();
     }
 
     /// Faults that have nothing to do with each other.

@@ -48,7 +48,7 @@ class ForceNewClusterStepsTest {
                     .doesNotContain("everything");
             assertThat(bot.kinds())
                     .doesNotContain("PutBack")
-                    .endsWith("Fence RemoveDropIn UnmaskAndReload UnmaskAndStart");
+                    .endsWith("Fence RemoveDropIn UnmaskAndReload UnmaskAndStart LockStart LockStart");
             assertThat(bot.answer("bob", "health")).contains("1 of 1 member", revision);
         }
     }

@@ -155,9 +155,7 @@ class FurthestCopyTest {
     void an_unread_copy_beside_a_healthy_majority_is_stopped_to_be_compared() {
         var scene = SceneFactory.OLD.of(3).leads(2).silent(1).host(1, SceneHost::crashLoops);
         assertThat(asking("10.0.1.1", scene).refusal().text())
-                .contains(
-                        "I could not read the data on 10.0.1.1.",
-                        "run `systemctl stop etcd2.service` there. Then ask again");
+                .contains("I could not read the data on 10.0.1.1.", "`stop member 10.0.1.1`\nThen ask again");
     }
 
     @Test

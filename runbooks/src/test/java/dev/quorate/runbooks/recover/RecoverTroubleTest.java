@@ -83,9 +83,9 @@ class RecoverTroubleTest {
         try (var bot = new TestBot(new Size(3, 0, 0))) {
             bot.cluster.corrupt(1);
 
-            assertThat(bot.refusal("alice", ASK + WHY)).contains("run `systemctl stop etcd2.service` on 10.0.1.1");
+            assertThat(bot.refusal("alice", ASK + WHY)).contains("`stop member 10.0.1.1`");
             assertThat(bot.refusal("alice", "recover cluster from 10.0.1.2" + WHY))
-                    .doesNotContain("systemctl stop");
+                    .doesNotContain("stop member");
         }
     }
 
@@ -169,7 +169,7 @@ class RecoverTroubleTest {
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
-            assertThat(bot.kinds()).doesNotContain("Start");
+            assertThat(bot.kinds()).doesNotContain(" Start", "AndStart");
             assertThat(bot.plan(ASK + WHY)).isNotEmpty();
         }
     }
@@ -195,7 +195,7 @@ class RecoverTroubleTest {
         assertThat(bot.kinds())
                 .contains("Fence SetAside PutBack")
                 .containsOnlyOnce("RemoveDropIn")
-                .endsWith("UnmaskAndReload UnmaskAndReload UnmaskAndReload");
+                .endsWith("UnmaskAndReload UnmaskAndReload UnmaskAndReload LockStart LockStart");
         bot.cluster.repairEtcd(1);
         told = bot.told();
         bot.runs(ASK);

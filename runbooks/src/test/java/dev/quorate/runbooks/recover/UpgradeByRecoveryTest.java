@@ -63,7 +63,7 @@ final class UpgradeByRecoveryTest {
             bot.runs(RESTORE);
 
             assertThat(bot.outcomeAfter(told).text()).contains("makes the upgrade to 3.5 final");
-            assertThat(bot.kinds()).doesNotContain("Start");
+            assertThat(bot.kinds()).doesNotContain(" Start").endsWith("LockStart");
         }
     }
 

@@ -326,7 +326,7 @@ final class RenewCertificatesTest {
     void a_member_without_its_data_is_not_let_into_an_election() {
         tooLate();
         scene.host(2, host -> host.holds(1, 3, Shared.UNKNOWN));
-        assertThat(refusal()).contains("10.0.1.2 would take part in that election", "systemctl stop etcd.service");
+        assertThat(refusal()).contains("10.0.1.2 would take part in that election", "`stop member 10.0.1.2`");
 
         scene.host(2, Flavor::idle);
         var plan = plan();

@@ -105,7 +105,7 @@ class StopAndDriftTest {
         try (var bot = new TestBot(3)) {
             bot.cluster.wipeMemberData(2);
             isGivenUp(bot);
-            assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload");
+            assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload LockStart");
         }
     }
 
@@ -121,7 +121,7 @@ class StopAndDriftTest {
             bot.says("bob", "abort");
             assertThat(bot.awaitsAfter(told, AT_REST).text())
                     .contains("The other steps were undone.", "3 (Remove member 10.0.1.2). Step 3 cannot be undone");
-            assertThat(acts(bot)).isEqualTo("Fence RemoveMember SetAside UnmaskAndReload");
+            assertThat(acts(bot)).isEqualTo("Fence RemoveMember SetAside UnmaskAndReload LockStart");
         }
     }
 

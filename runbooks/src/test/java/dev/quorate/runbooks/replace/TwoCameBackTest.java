@@ -71,7 +71,7 @@ class TwoCameBackTest {
                             "10.0.1.1 has data that the cluster lacks: the running cluster has revision 20, while"
                                     + " 10.0.1.1 has revision 41",
                             "Keep etcd stopped there, and ask `recover cluster from 10.0.1.1`.");
-            assertThat(bot.kinds()).isEqualTo("Fence UnmaskAndReload");
+            assertThat(bot.kinds()).isEqualTo("Fence UnmaskAndReload LockStart");
         }
     }
 }

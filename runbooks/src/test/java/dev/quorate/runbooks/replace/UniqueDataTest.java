@@ -21,11 +21,12 @@ class UniqueDataTest {
     private static final String WHY =
             "10.0.1.1 has data that the cluster lacks: the running cluster has revision 1, while 10.0.1.1 has"
                     + " revision 298 (last written 01:32 UTC).";
-    private static final String INSTEAD =
-            "Do not start etcd there, and run `systemctl stop etcd2.service` there so that systemd stops"
-                    + " restarting it. A recovery rebuilds the cluster from that data."
-                    + " Ask me:\n`recover cluster from 10.0.1.1`\nTo discard that data instead, move"
-                    + " /var/lib/etcd2/member away yourself and ask again.";
+    private static final String INSTEAD = "Do not start etcd there. A recovery rebuilds the cluster from that data."
+            + " Ask me:\n"
+            + "`recover cluster from 10.0.1.1`\n"
+            + "If you need time to decide, keep systemd from restarting etcd there. Ask me:\n"
+            + "`stop member 10.0.1.1`\n"
+            + "To discard that data instead, move /var/lib/etcd2/member away yourself and ask again.";
 
     private static Scene twoCameBackEmpty() {
         return Scene.of(3)
@@ -96,7 +97,7 @@ class UniqueDataTest {
                         .plan()
                         .remarks())
                 .contains("The write-ahead log on 10.0.1.2 is intact, and the cluster has all of its writes."
-                        + " If etcd was only stopped, `systemctl restart etcd2.service` on that host may be"
+                        + " If etcd was only stopped, `restart member 10.0.1.2` may be"
                         + " enough, and loses no data.");
     }
 
@@ -166,7 +167,7 @@ class UniqueDataTest {
                             "I cannot tell whether the cluster has all of this member's data: the running cluster has"
                                     + " revision 700, while 10.0.1.1 has revision 298 (last written 01:32 UTC). The"
                                     + " cluster has compacted that revision",
-                            "`mv -nT /var/lib/etcd2/member /var/lib/etcd2/member.old`, which deletes nothing");
+                            "`mv -nT /var/lib/etcd2/member /var/lib/etcd2/member.old`");
         }
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class FollowedAdviceTest {
     private static final Pattern PROPOSED =
             Pattern.compile("`((?:recover cluster from|replace member) 10\\.0\\.1\\.\\d)`");
-    private static final Pattern STOPPED = Pattern.compile("`systemctl stop \\S+`(?: on 10\\.0\\.1\\.(\\d))");
+    private static final Pattern STOPPED = Pattern.compile("`stop member 10\\.0\\.1\\.(\\d)`");
 
     private static final Pattern STARTED = Pattern.compile("`(?:sudo )?systemctl (?:re)?start \\S+`");
 

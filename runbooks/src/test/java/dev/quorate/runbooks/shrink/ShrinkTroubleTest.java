@@ -87,7 +87,7 @@ class ShrinkTroubleTest {
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text())
                     .contains("aborted: ", "a removed member can only rejoin as a new member");
-            assertThat(acts(bot)).isEqualTo("RemoveMember Disable Fence SetAside");
+            assertThat(acts(bot)).isEqualTo("RemoveMember Disable Fence LockStart SetAside");
         }
     }
 

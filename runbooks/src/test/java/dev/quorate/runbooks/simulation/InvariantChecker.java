@@ -2,6 +2,8 @@ package dev.quorate.runbooks.simulation;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Risk;
@@ -129,6 +131,10 @@ final class InvariantChecker {
             repeats(run, step, last.sequence(), what, onHost);
             return;
         }
+        if (onHost.orElse(null) instanceof Action.LockStart lock && lock.reason() == StartLock.Reason.UNSAFE) {
+            locks(run, last.event(), lock);
+            return;
+        }
         var intended = intention(run)
                 .orElseThrow(
                         () -> new InvariantViolation(what + " without an intention on record; phase " + run.phase()));
@@ -148,6 +154,17 @@ final class InvariantChecker {
                 isAll,
                 world.cluster.acts().size(),
                 world.faults));
+    }
+
+    /// A run locks only an etcd that is stopped, in the place of a start or after it has recorded that it will.
+    private void locks(RunProgress run, RunEvent last, Action.LockStart lock) {
+        approved(run, lock.toString());
+        var isAnnounced = intention(run).isPresent() || last instanceof RunEvent.Advanced;
+        var view = world.cluster.observe(lock.host(), Optional.empty(), Duration.ZERO);
+        if (!isAnnounced || view.unit().filter(HostView.UnitFacts::running).isPresent()) {
+            throw new InvariantViolation(lock + " was not announced, or etcd runs there");
+        }
+        sent = Optional.empty();
     }
 
     /// Only a step that was begun before runs again, once for each time that the record says so.

@@ -56,14 +56,15 @@ public record DataLossCures(ObservedHost host) {
     /// Whether a recovery or a restore is needed depends on all members, so `QuorumLoss` says that.
     private Finding addCuresWithoutQuorum(Finding finding) {
         if (host.seen().endpoints().size() > 1) {
-            var stop =
-                    host.unit().filter(unit -> !unit.stopped()).map(_ -> " (" + BotCommand.stop(host.address()) + ")");
             var risk = finding.code().equals(WipedDataCause.DATA_WIPED)
                     ? "members without data could form a new, empty cluster."
                     : "the cluster could lose writes if a member runs with such data.";
             return finding.meaning(
                     "Starting this member would not restore the quorum safely. Keep etcd stopped on this host"
-                            + stop.orElse("") + ", because " + risk);
+                            + (host.hasUnit(unit -> !unit.stopped())
+                                    ? " (" + BotCommand.stop(host.address()) + ")"
+                                    : "")
+                            + ", because " + risk);
         }
         var snapshot = host.seen().catalog().latest();
         return finding.meaning("I know of no other member that has the data, and a restart will not help."
