@@ -6,9 +6,11 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Card;
@@ -157,7 +159,11 @@ public abstract class RenderingContract<M> {
                 new Notice.Timed(
                         new Notice.Answered(line + "\nobserved 02:11:40 UTC " + line + "\n" + line), List.of(POSTED)),
                 lines(Mark.back(3), line, List.of(line)),
-                new Notice.Broken("", line));
+                new Notice.Broken("", line),
+                new Notice.Refused(new Refusal(
+                        line,
+                        line,
+                        Remedy.of(List.of(new Cure.ByHand(line, line, line), new Cure.ByHand(line, line))))));
     }
 
     private void isSafe(RenderedNotice<M> rendered) {

@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -16,6 +17,7 @@ import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -37,6 +39,7 @@ record EndpointVitalsReader(
         var keys =
                 startIfWanted(counts, () -> contents.readKeyHistory(endpoint, awaitMetrics(metrics, within), deadline));
         var gateway = startIfWanted(parts.contains(Vitals.Part.GATEWAY), () -> hasGateway(endpoint, within));
+        var launch = startIfWanted(parts.contains(Vitals.Part.LAUNCH), () -> readLaunch(endpoint, within));
         var denial = startIfWanted(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.findDenial(endpoint, within));
         var kubernetes =
                 startIfWanted(parts.contains(Vitals.Part.KUBERNETES), () -> contents.hasKubernetes(endpoint, within));
@@ -57,7 +60,8 @@ record EndpointVitalsReader(
                         awaitPart(denial, deadline),
                         awaitPart(metrics, deadline).stream().toList())
                 .holding(new Contents(awaitPart(kubernetes, deadline), awaitPart(usage, deadline), history))
-                .withGateway(awaitPart(gateway, deadline));
+                .withGateway(awaitPart(gateway, deadline))
+                .withLaunch(awaitPart(launch, deadline));
     }
 
     /// Waits at most half of the time for the metrics, and leaves the rest to the key search.
@@ -84,6 +88,17 @@ record EndpointVitalsReader(
         try (var http = connect(endpoint, within)) {
             var answer = http.send("POST", "/v3/cluster/member/list", "{}");
             return Optional.of(answer.status() != 404);
+        } catch (IOException | TlsContextCache.UnusableFilesException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// etcd shows its command line without a login.
+    private Optional<Launch> readLaunch(Url endpoint, Duration within) throws InterruptedException {
+        try (var http = connect(endpoint, within)) {
+            var words = new ArrayList<String>();
+            http.get("/debug/vars").json().path("cmdline").forEach(word -> words.add(word.asText()));
+            return Launch.of(words);
         } catch (IOException | TlsContextCache.UnusableFilesException _) {
             return Optional.empty();
         }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Launch;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Detectors;
@@ -187,6 +188,7 @@ final class TlsTest {
                 assertThat(tls.refusesUs()).isFalse();
             });
             assertThat(vitals.quota()).contains(2L << 30);
+            assertThat(vitals.launch().map(Launch::kind)).contains(Launch.Kind.UNIT);
             assertThat(vitals.denial()).isEmpty();
         }
     }

@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +21,21 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
         BEFORE_ASKING_AGAIN,
         /// They only point to the diagnosis, whose next step takes their place if there is one.
         UNLESS_DIAGNOSED
+    }
+
+    /// A cure as it is printed: prose with the commands of the chat in backticks, and then the lines for a shell.
+    public record Paragraph(String prose, List<String> shellLines) {
+        public Paragraph {
+            shellLines = List.copyOf(shellLines);
+        }
+
+        public String withBlock() {
+            return prose + shellLines.stream().map("\n  "::concat).collect(Collectors.joining());
+        }
+
+        private String withBackticks() {
+            return prose + shellLines.stream().map(line -> "\n`" + line + "`").collect(Collectors.joining());
+        }
     }
 
     public Remedy {
@@ -101,20 +117,36 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
                 .toList();
     }
 
-    /// Prints each cure, and each of its commands in backticks, on a line of its own.
-    public String text() {
-        var steps = curesWithRetry().stream()
+    /// Returns one paragraph for each cure. The first begins with the caution.
+    public List<Paragraph> paragraphs() {
+        var all = curesWithRetry().stream()
                 .flatMap(cure -> cure.spelledOut().stream())
-                .map(Remedy::formatCure)
-                .collect(Collectors.joining("\n"));
-        return caution.isEmpty() ? steps : caution + " " + steps;
+                .map(Remedy::toParagraph)
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (!caution.isEmpty()) {
+            var first = all.isEmpty() ? new Paragraph("", List.of()) : all.removeFirst();
+            all.addFirst(new Paragraph(caution + " " + first.prose(), first.shellLines()));
+        }
+        return List.copyOf(all);
     }
 
-    private static String formatCure(Cure cure) {
-        return cure instanceof Cure.Command(var words, var request, _) && words.isEmpty()
-                ? "Ask " + request + "."
-                : cure.introduction()
-                        + cure.lines().stream().map(line -> "\n`" + line + "`").collect(Collectors.joining());
+    /// Prints each cure, and each of its commands in backticks, on a line of its own.
+    public String text() {
+        return paragraphs().stream().map(Paragraph::withBackticks).collect(Collectors.joining("\n"));
+    }
+
+    /// Like `text`, with the lines for a shell as indented blocks, which can be copied from a terminal as a whole.
+    public String textWithBlocks() {
+        return paragraphs().stream().map(Paragraph::withBlock).collect(Collectors.joining("\n"));
+    }
+
+    private static Paragraph toParagraph(Cure cure) {
+        if (cure instanceof Cure.Command(var words, var request, _)) {
+            return new Paragraph(
+                    words.isEmpty() ? "Ask " + request + "." : cure.introduction() + "\n`" + request.typed() + "`",
+                    List.of());
+        }
+        return new Paragraph(cure.introduction(), cure.lines());
     }
 
     /// Prints it as whole sentences, to be part of a longer text.
@@ -123,7 +155,7 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
                 .flatMap(cure -> cure.spelledOut().stream())
                 .map(cure -> cure instanceof Cure.Command(var words, var request, _)
                         ? (words + " Ask " + request + ".").strip()
-                        : formatCure(cure).replace('\n', ' '))
+                        : toParagraph(cure).withBackticks().replace('\n', ' '))
                 .collect(Collectors.joining(" "));
         return caution.isEmpty() ? steps : caution + " " + steps;
     }

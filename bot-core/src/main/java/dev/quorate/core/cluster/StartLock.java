@@ -16,6 +16,8 @@ public record StartLock(Address host, String unit, Reason reason) {
     public static final String FILE_NAME = "zz-locked-by-quorate.conf";
 
     private static final String PARENT = "/etc/systemd/system.control";
+    private static final String REMOVE_DIRECTORY = "rmdir " + Container.MANIFEST;
+    private static final String UNPARK_MANIFEST = "mv -nT " + Container.PARKED + " " + Container.MANIFEST;
 
     public enum Reason {
         /// The host has no member any more.
@@ -43,7 +45,7 @@ public record StartLock(Address host, String unit, Reason reason) {
         return String.join("\n", lines()) + "\n";
     }
 
-    /// Returns the commands that set the lock on a stopped etcd.
+    /// Returns the commands that set the lock on a stopped etcd. The unit may be a shell variable, such as `$UNIT`.
     public List<String> commands() {
         var commands = new ArrayList<String>();
         if (Container.isKubelet(unit)) {
@@ -51,19 +53,37 @@ public record StartLock(Address host, String unit, Reason reason) {
             commands.add("mkdir -p " + Container.MANIFEST);
         }
         commands.add("mkdir -p " + directory(unit));
-        commands.add(lines().stream().collect(Collectors.joining("' '", "printf '%s\\n' '", "' >" + path(unit))));
+        commands.add(lines().stream()
+                .map(this::quote)
+                .collect(Collectors.joining(" ", "printf '%s\\n' ", " >" + path(unit))));
         commands.add(UnitCommands.RELOAD);
         return commands;
     }
 
     /// Returns the commands that lift the lock. They start no unit, but a running kubelet then starts the pod.
     public static List<String> liftCommands(String unit) {
+        return liftCommands(unit, REMOVE_DIRECTORY, UNPARK_MANIFEST);
+    }
+
+    /// Like `liftCommands`, for a host that may have no lock. Each command succeeds there too.
+    public static List<String> liftCommandsIfLocked(String unit) {
+        return liftCommands(
+                unit,
+                "{ test ! -d " + Container.MANIFEST + " || " + REMOVE_DIRECTORY + "; }",
+                "{ test -e " + Container.MANIFEST + " || " + UNPARK_MANIFEST + "; }");
+    }
+
+    private static List<String> liftCommands(String unit, String... forPod) {
         var commands = new ArrayList<>(List.of("rm -f " + path(unit), UnitCommands.RELOAD));
         if (Container.isKubelet(unit)) {
-            commands.add("rmdir " + Container.MANIFEST);
-            commands.add("mv -nT " + Container.PARKED + " " + Container.MANIFEST);
+            commands.addAll(List.of(forPod));
         }
         return commands;
+    }
+
+    /// Only a variable stands in double quotes, because an interactive shell would expand a `!` there.
+    private String quote(String line) {
+        return "'" + (unit.startsWith("$") ? line.replace(unit, "'\"" + unit + "\"'") : line) + "'";
     }
 
     /// `systemctl status` begins with the description. No line has an apostrophe, so a shell can quote it.

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /// - `peerPort`: what the member's peer port shows
 /// - `resampled`: whether a second sample was tried, so that missing metrics are no accident
 /// - `gateway`: whether the member serves its JSON gateway, if that was tried
+/// - `launch`: how the member was started, if that was read
 public record Vitals(
         Credentials credentials,
         Contact clientPort,
@@ -20,7 +21,8 @@ public record Vitals(
         Contact peerPort,
         boolean resampled,
         Contents contents,
-        Optional<Boolean> gateway) {
+        Optional<Boolean> gateway,
+        Optional<Launch> launch) {
 
     public static final Vitals NONE = new Vitals(Credentials.NONE, new Contact.Untried(), Optional.empty(), List.of());
 
@@ -38,7 +40,9 @@ public record Vitals(
         /// What fills the database. The member sends all of it for that.
         USAGE,
         /// The number of keys, now and at some earlier revisions.
-        KEY_HISTORY
+        KEY_HISTORY,
+        /// What the member's command line tells of its installation.
+        LAUNCH
     }
 
     public enum Denial {
@@ -77,17 +81,33 @@ public record Vitals(
         this(credentials, clientPort, denial, samples, peerPort, resampled, contents, Optional.empty());
     }
 
+    public Vitals(
+            Credentials credentials,
+            Contact clientPort,
+            Optional<Denial> denial,
+            List<Metrics> samples,
+            Contact peerPort,
+            boolean resampled,
+            Contents contents,
+            Optional<Boolean> gateway) {
+        this(credentials, clientPort, denial, samples, peerPort, resampled, contents, gateway, Optional.empty());
+    }
+
+    public Vitals withLaunch(Optional<Launch> read) {
+        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, contents, gateway, read);
+    }
+
     public Vitals holding(Contents found) {
-        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, found, gateway);
+        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, found, gateway, launch);
     }
 
     public Vitals withGateway(Optional<Boolean> served) {
-        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, contents, served);
+        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, contents, served, launch);
     }
 
     /// Replaces the samples, for a decision that must rest on the newest.
     public Vitals sampled(List<Metrics> now) {
-        return new Vitals(credentials, clientPort, denial, now, peerPort, resampled, contents, gateway);
+        return new Vitals(credentials, clientPort, denial, now, peerPort, resampled, contents, gateway, launch);
     }
 
     public Optional<Metrics> latest() {
@@ -110,7 +130,7 @@ public record Vitals(
     public Vitals completedBy(Vitals later) {
         var port = later.clientPort instanceof Contact.Untried ? clientPort : later.clientPort;
         var denied = later.denial.or(() -> denial);
-        return new Vitals(later.credentials, port, denied, samples, peerPort, resampled, contents, gateway);
+        return new Vitals(later.credentials, port, denied, samples, peerPort, resampled, contents, gateway, launch);
     }
 
     public Vitals showingPeers(Contact peer) {
@@ -128,6 +148,6 @@ public record Vitals(
     }
 
     public Vitals sampledAgain(List<Metrics> all, Contact peer) {
-        return new Vitals(credentials, clientPort, denial, all, peer, true, contents, gateway);
+        return new Vitals(credentials, clientPort, denial, all, peer, true, contents, gateway, launch);
     }
 }

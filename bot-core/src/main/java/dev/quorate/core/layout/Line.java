@@ -14,6 +14,8 @@ public record Line(List<Span> spans) {
         PLAIN,
         BOLD,
         CODE,
+        /// A whole line of a code block, which it shares with its neighbors of this style.
+        BLOCK,
         /// A chat shows it in the reader's own time zone, as the time of day or as "in 15 minutes".
         TIME,
         RELATIVE
@@ -36,6 +38,26 @@ public record Line(List<Span> spans) {
 
     public static Line bold(String text) {
         return new Line(List.of()).appendSpan(text, Style.BOLD);
+    }
+
+    public static Line inBlock(String text) {
+        return new Line(List.of()).appendSpan(text, Style.BLOCK);
+    }
+
+    public boolean isInBlock() {
+        return spans.size() == 1 && spans.getFirst().style() == Style.BLOCK;
+    }
+
+    /// Splits the lines wherever a code block begins or ends.
+    public static List<List<Line>> splitAtBlocks(List<Line> lines) {
+        var parts = new ArrayList<List<Line>>();
+        for (var line : lines) {
+            if (parts.isEmpty() || parts.getLast().getFirst().isInBlock() != line.isInBlock()) {
+                parts.add(new ArrayList<>());
+            }
+            parts.getLast().add(line);
+        }
+        return parts;
     }
 
     /// Returns sentences of ours as one line, with their commands as code.
@@ -134,7 +156,8 @@ public record Line(List<Span> spans) {
         var kept = new ArrayList<Span>();
         var remaining = most;
         for (var span : spans) {
-            if (span.style() == Style.CODE && span.text().length() > remaining - 6) {
+            if ((span.style() == Style.CODE || span.style() == Style.BLOCK)
+                    && span.text().length() > remaining - 6) {
                 kept.add(new Span(" [cut]", Style.PLAIN));
                 break;
             }

@@ -100,8 +100,10 @@ public final class Observer {
                 details.addAll(withoutHashes(runbook.details()));
                 yield observe(cluster, Purpose.DECISION, details);
             }
-            case Purpose.PlanCompletion(var seen, var runbook) ->
-                addHashesForPlan(cluster, runbook, addDataForPlan(cluster, runbook, seen, true));
+            case Purpose.PlanCompletion(var seen, var runbook) -> {
+                var read = addHashesForPlan(cluster, runbook, addDataForPlan(cluster, runbook, seen, true));
+                yield runbook.touchesMembers() ? new VitalsReader(cluster, clock).withLaunches(read) : read;
+            }
             case Purpose.PlanForAdvice(var seen, var runbook, var effort) ->
                 addForAdvice(cluster, runbook, seen, effort);
             case Purpose.MoreDetails(var seen) -> seen;

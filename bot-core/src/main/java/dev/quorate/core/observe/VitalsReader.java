@@ -87,6 +87,23 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
         return seen.with(new Examination(diagnostics.hosts(), shaken, diagnostics.runs()));
     }
 
+    /// Adds how the members that answer were started, where no login can show it.
+    ClusterState withLaunches(ClusterState seen) throws InterruptedException {
+        var views = seen.endpoints().stream()
+                .filter(view -> view instanceof EndpointView.Answered && !isV2(view))
+                .filter(view -> seen.host(view.endpoint().address()).isPresent() && hasNoLogin(view, seen))
+                .toList();
+        if (views.isEmpty()) {
+            return seen;
+        }
+        var all = new HashMap<>(seen.exam().endpoints());
+        all.putAll(readEach(views, view -> {
+            var read = cluster.etcd().readVitals(view.endpoint(), Set.of(Part.LAUNCH), RETRY_DEADLINE);
+            return seen.exam().of(view.endpoint()).orElse(read).withLaunch(read.launch());
+        }));
+        return seen.with(seen.exam().withEndpoints(all));
+    }
+
     private static Set<Part> chooseParts(EndpointView view, boolean sampled, ClusterState seen) {
         var parts = EnumSet.noneOf(Part.class);
         switch (view) {

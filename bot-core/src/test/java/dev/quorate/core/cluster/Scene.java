@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,6 +28,7 @@ public final class Scene {
     private final List<Alarm> alarms = new ArrayList<>();
     private final Map<Integer, Version> versions = new HashMap<>();
     private List<Snapshot> snapshots = List.of();
+    private Examination exam = Examination.NONE;
     private boolean secure;
     private int leader = 1;
     private long term = 7;
@@ -181,16 +183,24 @@ public final class Scene {
         return this;
     }
 
+    /// The first member has shown this command line.
+    public Scene launched(Launch.Kind kind) {
+        var vitals = Vitals.NONE.withLaunch(Optional.of(new Launch(kind, Optional.empty())));
+        exam = exam.withEndpoints(Map.of(client(1), vitals));
+        return this;
+    }
+
     public ClusterState state() {
         var numbers = new TreeSet<>(members.keySet());
         numbers.addAll(bent.keySet());
         numbers.removeAll(unconfigured);
         return new ClusterState(
-                NAME,
-                AT,
-                numbers.stream().map(this::view).toList(),
-                hosts.values().stream().map(SceneHost::view).toList(),
-                snapshots);
+                        NAME,
+                        AT,
+                        numbers.stream().map(this::view).toList(),
+                        hosts.values().stream().map(SceneHost::view).toList(),
+                        snapshots)
+                .with(exam);
     }
 
     /// Returns the health, for tests that know that it is clear.

@@ -2,17 +2,38 @@ package dev.quorate.core.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class NoticeLayoutTest {
     private static final String COMMAND = "rm -rf /var/lib/etcd2/member.quorate-20261122T021140Z";
+
+    @Test
+    void a_block_of_a_refusal_is_shown_whole_or_comes_as_a_file() {
+        var work = Remedy.of(Collections.nCopies(30, new Cure.ByHand("Make room:", "down &&", COMMAND)));
+        var refused = new Notice.Refused(new Refusal("No.", "Why.", work));
+
+        for (var most = 500; most < 9_000; most += 37) {
+            var layout = NoticeLayout.of(refused, new MessageSizeLimits(most, 400, 400));
+            assertThat(Line.splitAtBlocks(layout.lines()))
+                    .hasSizeLessThan(40)
+                    .filteredOn(part -> part.getFirst().isInBlock())
+                    .containsOnly(List.of(Line.inBlock("down &&"), Line.inBlock(COMMAND)));
+            assertThat(layout.file().orElseThrow().text().lines())
+                    .filteredOn(("  " + COMMAND)::equals)
+                    .hasSize(30);
+        }
+    }
 
     @Test
     void a_command_is_never_cut_in_the_middle() {

@@ -73,6 +73,16 @@ final class VitalsReaderTest {
     }
 
     @Test
+    void a_command_line_is_read_only_from_a_member_that_answers_and_has_no_login() throws InterruptedException {
+        scene.silent(2)
+                .host(2, host -> host.isUnreached(HostView.Obstacle.NOT_CONFIGURED, "", ""))
+                .host(3, host -> host.isUnreached(HostView.Obstacle.NOT_CONFIGURED, "", ""));
+        exams.withLaunches(scene.state());
+
+        assertThat(asked).containsExactly("http://10.0.1.3:2379 LAUNCH");
+    }
+
+    @Test
     void a_peer_port_is_tried_only_without_ssh_and_only_later() throws InterruptedException {
         scene.secure().host(3, host -> host.isUnreached(HostView.Obstacle.NOT_CONFIGURED, "", ""));
         var seen = first();

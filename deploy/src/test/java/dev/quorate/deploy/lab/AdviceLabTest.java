@@ -195,7 +195,7 @@ final class AdviceLabTest {
         if (ended.code() == 0) {
             return "";
         }
-        var refusal = ended.only("refusal").path("text").asText();
+        var refusal = ended.only("refusal").path("text").asText().replaceAll("(?m)^  (.+)$", "`$1`");
         assertThat(refusal).containsPattern(ADVICE);
         var refused = new StringBuilder(refusal);
         var host = "1";

@@ -6,6 +6,8 @@ import static dev.quorate.deploy.lab.AdviceLabTest.outcome;
 import static dev.quorate.deploy.lab.ProceduresLabTest.losesDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +32,7 @@ final class ByHandLabTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"kubeadm", "patroni"})
-    void the_printed_commands_replace_recover_restore_restart_and_remove(String flavor)
+    void the_printed_commands_replace_recover_restore_stop_restart_and_remove(String flavor)
             throws InterruptedException, IOException {
         AdviceLabTest.boot("--flavor", flavor, "--tls", "--static", "--suite", "trixie", "--etcd", "3.6.17");
         var config = Lab.STATE.resolve("quorate.yaml");
@@ -51,8 +53,16 @@ final class ByHandLabTest {
             assertThat(AdviceLabTest.types(1, settings)).isEqualTo(before);
 
             var follower = Gateway.of(new Kind(flavor, "trixie", true)).leads(3) ? "10.0.1.2" : "10.0.1.3";
+            var number = Integer.parseInt(follower.substring("10.0.1.".length()));
+            var unit = person.kubeadm() ? Container.KUBELET : "etcd.service";
+            person.follows("stop member " + follower);
+            assertThat(AdviceLabTest.types(
+                            number, "systemctl start " + unit + "; sleep 5; pgrep -x etcd || echo locked"))
+                    .contains("locked");
+            awaits(bot, "2 of 3 members are up");
             person.follows("restart member " + follower);
             isWhole(bot);
+            assertThat(hasLock(number, unit)).isFalse();
 
             for (var host = 1; host <= 3; host++) {
                 losesDisk(host);
@@ -61,7 +71,13 @@ final class ByHandLabTest {
             isWhole(bot);
             person.follows("remove member 10.0.1.3");
             awaits(bot, "2 of 2 members");
+            assertThat(hasLock(3, unit)).isTrue();
         }
+    }
+
+    private static boolean hasLock(int host, String unit) throws InterruptedException {
+        return AdviceLabTest.types(host, "if test -e " + StartLock.path(unit) + "; then echo locked; fi")
+                .contains("locked");
     }
 
     private record Person(LabBot bot, boolean kubeadm) {
@@ -71,11 +87,15 @@ final class ByHandLabTest {
             if (ended.code() == 0) {
                 return "";
             }
-            var steps =
-                    all("(?m)^\\d+\\. (.*)", ended.only("refusal").path("text").asText());
+            var text = ended.only("refusal").path("instead").asText();
+            // Only a restore is asked for while no member answers.
+            assertThat(ask.startsWith("restore") || !text.contains("\n1a. "))
+                    .as(text)
+                    .isTrue();
+            var steps = all("(?m)^\\d+" + (kubeadm ? "b" : "a") + "?\\. (.*(?:\\n(?!\\d+[ab]?\\. ).*)*)", text);
             assertThat(steps).as("%s", ended).isNotEmpty();
-            var definitions = all("`([^`]+)`", steps.getFirst())
-                    .get(kubeadm ? 0 : 1)
+            var definitions = blocks(steps.getFirst())
+                    .getFirst()
                     .replace("CACERT=FILE", "CACERT=/etc/ssl/etcd/ca.pem")
                     .replace("CERT=FILE", "CERT=/etc/ssl/etcd/etcd.pem")
                     .replace("KEY=FILE", "KEY=/etc/ssl/etcd/etcd.key");
@@ -88,7 +108,7 @@ final class ByHandLabTest {
 
         private String does(String step, String definitions) throws InterruptedException, IOException {
             var printed = new StringBuilder();
-            for (var hosts : all("^(?:On|Once .*, on) ((?:10[\\d.]+(?:, )?)+)", step)) {
+            for (var hosts : all("^(?:On|Once .* on) ((?:10[\\d.]+(?:, )?)+)", step)) {
                 for (var host : all("\\.1\\.(\\d)", hosts)) {
                     printed.append(AdviceLabTest.types(Integer.parseInt(host), definitions + "\n" + command(step)));
                 }
@@ -113,7 +133,7 @@ final class ByHandLabTest {
             if (step.startsWith("Wait until")) {
                 awaits(bot, "1 of 1 member");
             }
-            for (var ask : all("^Ask me `([^`]+)`", step)) {
+            for (var ask : all("^Ask me `(?!health)([^`]+)`", step)) {
                 Await.until(
                         "a quorum", () -> !bot.says("alice", "health").text().contains("without quorum"));
                 if (ask.startsWith("promote")) {
@@ -125,19 +145,26 @@ final class ByHandLabTest {
             return printed.toString();
         }
 
-        /// A command that edits settings is typed twice, as by somebody who is not sure that it has worked.
-        private String command(String step) {
-            var first = all("`([^`]+)`", step).getFirst();
+        /// A block that edits settings is pasted twice, as by somebody who is not sure that it has worked.
+        private static String command(String step) {
+            var blocks = blocks(step);
+            var first = blocks.getFirst();
             if (step.contains("run it again")) {
                 return "for try in $(seq 20); do " + first + " && exit; sleep 1; done; false";
             }
-            if (kubeadm || !step.contains("With a unit")) {
-                return first.contains("#once|") ? first + " && " + first : first;
+            if (step.contains("remove both settings again")) {
+                return "sed -i '/^ETCD_FORCE_NEW_CLUSTER=\\|^ETCD_SNAPSHOT_COUNT=/d' " + SETTINGS + " && " + first;
             }
-            var edit = step.contains("remove both settings again")
-                    ? "sed -i '/^ETCD_FORCE_NEW_CLUSTER=\\|^ETCD_SNAPSHOT_COUNT=/d' " + SETTINGS
-                    : "printf '%s\\n' " + String.join(" ", all("`(ETCD_[^`]+)`", step)) + " >>" + SETTINGS;
-            return edit + " && " + all("`([^`]+)`", step).getLast();
+            if (first.startsWith("ETCD_")) {
+                return "printf '%s\\n' " + first.replace('\n', ' ') + " >>" + SETTINGS + " && " + blocks.get(1);
+            }
+            return first.contains("#once|") ? first + " && " + first : first;
+        }
+
+        private static List<String> blocks(String step) {
+            return all("((?:\\n  .*)+)", step).stream()
+                    .map(block -> block.replace("\n  ", "\n").strip())
+                    .toList();
         }
 
         private static List<String> all(String pattern, String text) {

@@ -8,9 +8,9 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -47,8 +47,23 @@ import java.util.Optional;
 record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address host) {
     Planned plan() {
         var refusal = refuseByQuorum()
-                .or(() -> ManualProcedure.ifNoSshLogin(seen, refusals).map(hands -> hands.stopMember(host)));
+                .or(() -> ManualProcedure.ifNoSshLogin(seen, refusals).map(this::printCommands));
         return refusal.isPresent() ? refusal.get() : EtcdHost.planOnHost(host, seen, refusals, this::planOnHost);
+    }
+
+    private Refusal printCommands(ManualProcedure hands) {
+        if (seen.host(host).isEmpty()) {
+            return refusals.hostUnknown(host);
+        }
+        var mayRun = seen.endpoints().stream()
+                .noneMatch(view -> view.endpoint().address().equals(host)
+                        && view instanceof EndpointView.Silent silent
+                        && silent.kind() == EndpointView.Silence.REFUSED);
+        return refuseUnseenQuorum(mayRun).orElseGet(() -> {
+            var effect = new Remarks.Builder();
+            describeEffect(effect);
+            return hands.stopMember(host, lockReason(), effect.build());
+        });
     }
 
     private Planned planOnHost(EtcdHost place) {
@@ -66,7 +81,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         return cleanup.or(guards::checkUnitCanBeStopped)
                 .or(guards::checkDataDirectory)
                 .or(() -> guards.checkClientPort(seen.endpoints()))
-                .or(() -> refuseUnseenQuorum(unit))
+                .or(() -> refuseUnseenQuorum(unit.running()))
                 .orElseGet(() -> plan(place));
     }
 
@@ -89,14 +104,14 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
     }
 
     /// A member that does not answer me may still vote.
-    private Optional<Refusal> refuseUnseenQuorum(HostView.UnitFacts unit) {
+    private Optional<Refusal> refuseUnseenQuorum(boolean mayRun) {
         var mayVote = switch (seen.health()) {
             case ClusterHealth.Clear health -> !health.quorum().holds();
             case ClusterHealth.NoQuorum _ -> !Copies.growing(seen).isEmpty();
             case ClusterHealth.Blind _ -> SplitBrain.detect(seen).isEmpty();
         };
         return refusals.refuseIf(
-                mayVote && unit.running(),
+                mayVote && mayRun,
                 RefusalCode.QUORUM_AT_RISK,
                 "I cannot see all members, so the quorum may depend on " + host + ".",
                 Remedy.diagnose().withCaution("Stop nothing."));
@@ -114,12 +129,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         steps.add(healthyVoter()
                 .map(voter -> HostSteps.stopVoter(place, voter, new Check.Anything(), risk))
                 .orElseGet(() -> HostSteps.stopAndMask(place, risk, new Check.Anything())));
-        var isMember = StrayHosts.in(seen)
-                        .filter(stray -> stray.hosts().contains(host))
-                        .isEmpty()
-                && members().seats().stream()
-                        .anyMatch(seat -> seat.peerUrl().address().equals(host));
-        steps.add(HostSteps.lockStart(place, isMember ? StartLock.Reason.REQUESTED : StartLock.Reason.RETIRED, risk));
+        steps.add(HostSteps.lockStart(place, lockReason(), risk));
         steps.add(HostSteps.unmaskLocked(place, risk));
         var remarks = new Remarks.Builder();
         describeEffect(remarks);
@@ -135,6 +145,15 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                 List.of(place.focus()),
                 remarks.build(),
                 steps);
+    }
+
+    private StartLock.Reason lockReason() {
+        var isMember = StrayHosts.in(seen)
+                        .filter(stray -> stray.hosts().contains(host))
+                        .isEmpty()
+                && members().seats().stream()
+                        .anyMatch(seat -> seat.peerUrl().address().equals(host));
+        return isMember ? StartLock.Reason.REQUESTED : StartLock.Reason.RETIRED;
     }
 
     private Risk risk() {

@@ -1,5 +1,11 @@
 package dev.quorate.runbooks.guards;
 
+import static dev.quorate.runbooks.guards.KnownPeer.listHosts;
+import static dev.quorate.runbooks.guards.ManualShellCommands.DOWN;
+import static dev.quorate.runbooks.guards.ManualShellCommands.UP;
+import static dev.quorate.runbooks.guards.ManualShellCommands.concat;
+import static dev.quorate.runbooks.guards.ManualSteps.block;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -13,9 +19,11 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
@@ -32,7 +40,6 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The commands for a plan on hosts that Quorate has no login on. None of them deletes data.
@@ -42,11 +49,12 @@ public final class ManualProcedure {
 
     private final ClusterState seen;
     private final RefusalFactory refusals;
-    private final List<String> lines = new ArrayList<>();
+    private final ManualSteps steps;
 
     private ManualProcedure(ClusterState seen, RefusalFactory refusals) {
         this.seen = seen;
         this.refusals = refusals;
+        steps = new ManualSteps(seen);
     }
 
     /// Returns empty if the cluster has an SSH login configured.
@@ -61,7 +69,7 @@ public final class ManualProcedure {
     public Refusal replaceMember(PlanContext now, Member failed) {
         var url = failed.peerUrls().getFirst();
         addRevisionCheck(now, url.address());
-        addEtcdctlCommand(now, "member remove " + failed.id(), "");
+        addMemberRemoval(now, failed);
         return joinCluster(now, url, failed.name());
     }
 
@@ -76,10 +84,17 @@ public final class ManualProcedure {
     }
 
     private void addRevisionCheck(ClusterHealth.Clear health, Address host) {
-        lines.add("On " + host + ": `" + ManualShellCommands.STOP_AND_SHOW_REVISION
-                + "`. This may fail if the database is damaged. If it shows a revision above the cluster's"
-                + " current revision (" + health.revision()
-                + "), stop here, because that host has data that the others lack");
+        addStopAndShowRevision(
+                host.value(),
+                "This may fail if the database is damaged. If it shows a revision above the cluster's current"
+                        + " revision (" + health.revision()
+                        + "), stop here, because that host has data that the others lack.");
+    }
+
+    private void addStopAndShowRevision(String hosts, String verdict) {
+        steps.add(
+                block("On " + hosts + ", stop etcd and show its revision:", ManualShellCommands.STOP_AND_SHOW_REVISION),
+                new Cure.ByHand(verdict));
     }
 
     private Refusal joinCluster(PlanContext now, Url url, String name) {
@@ -90,20 +105,26 @@ public final class ManualProcedure {
                 .toList();
         var settings = new BootstrapSettings(others, own, List.of(url)).settings();
         settings.put("ETCD_NAME", own);
-        addHostCommand(url.address(), moveAsideCommand());
-        addEtcdctlCommand(
+        var host = url.address();
+        addMoveAside(host);
+        steps.add(etcdctlBlock(
                 now,
-                "member add " + own + " --learner --peer-urls=" + url,
-                ". If etcd answers \"unhealthy cluster\", run it again");
-        addKubeadmOrUnitStep(
-                url.address(),
-                "down && " + ManualShellCommands.editManifest(settings) + " && " + ManualShellCommands.UNPARK_MANIFEST
-                        + " && up",
-                describeSettings(settings) + ", remove any discovery settings, and type `up`");
+                "add " + host + " as a learner. If etcd answers \"unhealthy cluster\", run it again",
+                "member add " + own + " --learner --peer-urls=" + url));
+        steps.addForEachKind(kind -> switch (kind) {
+            case KUBEADM ->
+                List.of(block(
+                        "On " + host + ", write the settings for the join into the manifest, and start etcd. kubeadm's"
+                                + " startup probe kills a learner after 250 s. If the database is large, raise"
+                                + " the probe's failureThreshold first:",
+                        List.of(DOWN, ManualShellCommands.editManifest(settings), UP)));
+            case UNIT ->
+                List.of(
+                        showSettings("On " + host + ", remove any discovery settings, and set these", settings),
+                        block("Then start etcd there:", List.of(UP)));
+        });
         addBotCommand("promote member " + url.host());
-        return toRefusal("kubeadm's startup probe kills a learner after 250 s."
-                + " If the database is large, raise the probe's failureThreshold first."
-                + RaftLogReplay.warningFor(url.address(), seen).map(" "::concat).orElse(""));
+        return toRefusal(RaftLogReplay.warningFor(host, seen).orElse(""));
     }
 
     public Refusal moveMember(Member old, Address to) {
@@ -120,26 +141,40 @@ public final class ManualProcedure {
     public Refusal removeMember(PlanContext now, Member member) {
         var at = member.address();
         addBotCommand("save snapshot");
-        addEtcdctlCommand(now, "member remove " + member.id(), "");
-        addHostCommand(at, moveAsideCommand());
-        addKubeadmOrUnitStep(at, "down && " + ManualShellCommands.PARK_MANIFEST, "type `systemctl disable $UNIT`");
-        return toRefusal("Afterwards, ask me for the cluster's health.");
+        addMemberRemoval(now, member);
+        steps.addForEachKind(kind -> List.of(block(
+                "On " + at + ", stop etcd, move its data aside, and lock its start:",
+                concat(moveAsideCommands(), ManualShellCommands.lock(kind, at, StartLock.Reason.RETIRED)))));
+        steps.add("Ask me `health`.");
+        return toRefusal("");
     }
 
-    public Refusal stopMember(Address host) {
-        addHostCommand(host, "down");
-        return toRefusal("A reboot or a playbook starts etcd again.");
+    /// `effect` says what the stop does to the cluster.
+    public Refusal stopMember(Address host, StartLock.Reason reason, Remarks effect) {
+        steps.addForEachKind(kind -> List.of(block(
+                "On " + host + ", stop etcd and lock its start:",
+                concat(List.of(DOWN), ManualShellCommands.lock(kind, host, reason)))));
+        var next = reason == StartLock.Reason.REQUESTED ? BotCommand.restart(host) : BotCommand.add(host.value(), host);
+        return toRefusal(
+                effect.all().stream().map(remark -> remark.text() + " ").collect(Collectors.joining()),
+                "The lock keeps a reboot or a playbook from starting etcd. To start it again, ask me " + next
+                        + ". Without a quorum, `systemctl status` of the unit says how to lift the lock.");
     }
 
     public Refusal restartMember(Member member) {
-        addHostCommand(member.address(), "down && " + ManualShellCommands.START_IF_HAS_DATA);
+        addRestart(member);
         return toRefusal("Do not start a member that has newer data than the cluster.");
+    }
+
+    private void addRestart(Member member) {
+        steps.add(block(
+                "On " + member.address() + ", stop etcd, and start it if it has data:", ManualShellCommands.RESTART));
     }
 
     public Refusal restartMembers(List<Member> order) {
         order.forEach(member -> {
-            addHostCommand(member.address(), "down && " + ManualShellCommands.START_IF_HAS_DATA);
-            lines.add("Ask me `health`, and go on only when all members are up");
+            addRestart(member);
+            steps.add("Ask me `health`, and go on only when all members are up.");
         });
         return toRefusal("I cannot check whether the members will start again."
                 + " First ask `certificates`, and check which version of etcd is installed.");
@@ -147,7 +182,7 @@ public final class ManualProcedure {
 
     /// `voters`: as a member without quorum lists them; none where none answers.
     public Refusal recoverCluster(String word, List<Member> voters) {
-        var seats = listPeers(voters);
+        var seats = KnownPeer.listPeers(seen, voters);
         var named = seats.stream().filter(peer -> peer.isNamed(word)).findFirst();
         if (named.isEmpty()) {
             return refusals.refuse(
@@ -188,22 +223,19 @@ public final class ManualProcedure {
     /// In a split, people have chosen the side, and the others' revisions do not matter.
     private void addStopSteps(Address from, List<KnownPeer> seats) {
         if (SplitBrain.detect(seen).isPresent()) {
-            seats.stream()
-                    .filter(peer -> !peer.host().equals(from))
-                    .forEach(peer -> addHostCommand(peer.host(), moveAsideCommand()));
+            seats.stream().filter(peer -> !peer.host().equals(from)).forEach(peer -> addMoveAside(peer.host()));
             return;
         }
-        lines.add("If most members still have their data, repair the network or start them, and stop here");
-        lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.STOP_AND_SHOW_REVISION
-                + "`. A host that you cannot reach must be off and stay off");
-        lines.add("If another host shows a higher revision than " + from + ", ask again with that host instead"
+        steps.add("If most members still have their data, repair the network or start them, and stop here.");
+        addStopAndShowRevision(listHosts(seats), "A host that you cannot reach must be off and stay off.");
+        steps.add("If another host shows a higher revision than " + from + ", ask again with that host instead."
                 + Stream.concat(
                                 seen.before().stream().map(Sighting::revision),
                                 seen.catalog().all().stream().map(Snapshot::revision))
                         .max(Long::compare)
-                        .map(most -> ". The highest revision that I have seen is " + most
+                        .map(most -> " The highest revision that I have seen is " + most
                                 + ". If no host has it, first look for newer data in $DATA/member.* and in"
-                                + " snapshots")
+                                + " snapshots.")
                         .orElse(""));
     }
 
@@ -211,26 +243,38 @@ public final class ManualProcedure {
         var copy = "$DATA/member." + FileTimestamp.suffix(seen) + "-copy";
         var alone = BootstrapSettings.forceNewCluster(true);
         addStopSteps(from, seats);
-        addHostCommand(from, "down && cp -aT $DATA/member " + copy + ".part && mv -T " + copy + ".part " + copy);
-        var copied = "ls " + copy + "/snap/db && ";
-        addKubeadmOrUnitStep(
-                from,
-                "down && " + copied + ManualShellCommands.editForOneStart(alone) + " && up",
-                describeSettings(alone) + ", and type `" + copied + "up`");
-        lines.add("Wait until my answer to health shows one healthy member."
+        steps.add(block(
+                "On " + from + ", make a copy of the data:",
+                List.of(DOWN, "cp -aT $DATA/member " + copy + ".part", "mv -T " + copy + ".part " + copy)));
+        var requireCopy = "ls " + copy + "/snap/db";
+        steps.addForEachKind(kind -> switch (kind) {
+            case KUBEADM ->
+                List.of(block(
+                        "On " + from + ", start etcd as the only member:",
+                        List.of(DOWN, requireCopy, ManualShellCommands.editForOneStart(alone), UP)));
+            case UNIT ->
+                List.of(
+                        showSettings("On " + from + ", set these", alone),
+                        block("Then start etcd there as the only member:", List.of(requireCopy, UP)));
+        });
+        steps.add("Wait until my answer to `health` shows one healthy member."
                 + " Do not skip the next step: every start with these settings removes all other members from"
-                + " the cluster");
-        addKubeadmOrUnitStep(
-                from,
-                "down && " + ManualShellCommands.UNDO_MANIFEST_EDIT + " && up",
-                "remove both settings again, and type `down && up`");
+                + " the cluster.");
+        steps.addForEachKind(kind -> switch (kind) {
+            case KUBEADM ->
+                List.of(block(
+                        "On " + from + ", take those settings out of the manifest, and restart etcd:",
+                        List.of(DOWN, ManualShellCommands.UNDO_MANIFEST_EDIT, UP)));
+            case UNIT ->
+                List.of(block("On " + from + ", remove both settings again. Then restart etcd:", List.of(DOWN, UP)));
+        });
         seats.stream()
                 .filter(peer -> !peer.host().equals(from))
                 .forEach(peer -> addBotCommand("add member " + peer.name() + " at " + peer.host()));
     }
 
     public Refusal restoreCluster(Snapshot snapshot, List<Member> voters, List<Target> lost, Remarks warnings) {
-        var all = listPeers(voters);
+        var all = KnownPeer.listPeers(seen, voters);
         var seats = all.stream()
                 .filter(peer -> lost.stream().noneMatch(target -> peer.isNamed(target.word())))
                 .toList();
@@ -248,26 +292,34 @@ public final class ManualProcedure {
             seats.stream()
                     .filter(peer -> health.healthyVoters().stream().noneMatch(voter -> voter.isAt(peer.host())))
                     .forEach(peer -> addRevisionCheck(health, peer.host()));
-            lines.add("On " + listHosts(seats) + ": `down`. The outage begins here");
+            steps.add(block("On " + listHosts(seats) + ", stop etcd. The outage begins here:", List.of(DOWN)));
         } else {
-            lines.add("On " + listHosts(seats) + ": `" + ManualShellCommands.STOP_AND_SHOW_REVISION
-                    + "`. If one shows a revision above " + snapshot.revision()
-                    + ", ask me to recover the cluster from that host instead. A host that you cannot reach must be"
-                    + " off and stay off");
+            addStopAndShowRevision(
+                    listHosts(seats),
+                    "If one shows a revision above " + snapshot.revision()
+                            + ", ask me to recover the cluster from that host instead. A host that you cannot reach"
+                            + " must be off and stay off.");
         }
-        lines.add("Copy " + snapshot.path() + " from my machine to $DATA/snapshot.db on these hosts");
-        seats.forEach(peer -> addHostCommand(
-                peer.host(),
-                moveAsideCommand()
-                        + " && tool etcdutl snapshot restore $DATA/snapshot.db --data-dir "
-                        + fresh + " --name " + peer.name() + " --initial-advertise-peer-urls " + peer.peerUrl()
-                        + " --initial-cluster " + list + " --initial-cluster-token " + FileTimestamp.suffix(seen)
-                        + " --bump-revision 1000000000 --mark-compacted && chown -R --reference=$DATA " + fresh
-                        + " && mv -T " + fresh + "/member $DATA/member && rmdir " + fresh));
-        lines.add("Once that has worked on all of them, on " + listHosts(seats) + ": `"
-                + ManualShellCommands.START_IF_HAS_DATA + "`");
-        lines.add("Ask me for the members, to see the new id of the cluster. Write it as cluster-id into my"
-                + " configuration, and reload me (`systemctl reload quorate`)");
+        steps.add("Copy " + snapshot.path() + " from my machine to $DATA/snapshot.db on these hosts.");
+        seats.forEach(peer -> steps.add(block(
+                "On " + peer.host() + ", move the data aside, and restore the snapshot:",
+                concat(
+                        moveAsideCommands(),
+                        List.of(
+                                "tool etcdutl snapshot restore $DATA/snapshot.db --data-dir "
+                                        + fresh + " --name " + peer.name() + " --initial-advertise-peer-urls "
+                                        + peer.peerUrl()
+                                        + " --initial-cluster " + list + " --initial-cluster-token "
+                                        + FileTimestamp.suffix(seen)
+                                        + " --bump-revision 1000000000 --mark-compacted",
+                                "chown -R --reference=$DATA " + fresh,
+                                "mv -T " + fresh + "/member $DATA/member",
+                                "rmdir " + fresh)))));
+        steps.add(block(
+                "Once that has worked on all of them, start etcd on " + listHosts(seats) + ":",
+                ManualShellCommands.START_IF_HAS_DATA));
+        steps.add("Ask me for the members, to see the new id of the cluster. Write it as cluster-id into my"
+                + " configuration, and reload me (`systemctl reload quorate`).");
         return toRefusal(
                 "All writes after the snapshot of " + Utc.day(snapshot.at()) + " (revision " + snapshot.revision()
                         + ") will be lost."
@@ -281,66 +333,37 @@ public final class ManualProcedure {
                         + " --mark-compacted, and restart all clients afterwards.");
     }
 
-    private record KnownPeer(String name, Url peerUrl, List<Url> clients) {
-        static KnownPeer of(Member member) {
-            var name =
-                    Address.isValid(member.name()) ? member.name() : member.id().hex();
-            return new KnownPeer(name, member.peerUrls().getFirst(), member.clientUrls());
-        }
-
-        Address host() {
-            return peerUrl.address();
-        }
-
-        boolean isNamed(String word) {
-            return name.equals(word)
-                    || peerUrl.host().equals(word)
-                    || clients.stream().anyMatch(url -> url.host().equals(word));
-        }
+    private static Cure showSettings(String words, SortedMap<String, String> settings) {
+        return new Cure.ByHand(
+                words + " in the file that has etcd's other settings, not in the shell:",
+                settings.entrySet().stream()
+                        .map(one -> one.getKey() + "=" + one.getValue())
+                        .toList());
     }
 
-    /// Without a list the endpoints have to do. Other hosts of the configuration are no members.
-    private List<KnownPeer> listPeers(List<Member> voters) {
-        return voters.isEmpty()
-                ? seen.endpoints().stream()
-                        .map(EndpointView::endpoint)
-                        .map(url -> new KnownPeer(url.host(), new Url(url.scheme(), url.host(), 2380), List.of()))
-                        .distinct()
-                        .toList()
-                : voters.stream().map(KnownPeer::of).toList();
+    private void addMemberRemoval(PlanContext now, Member member) {
+        steps.add(etcdctlBlock(now, "remove the member " + member.address(), "member remove " + member.id()));
     }
 
-    private static String listHosts(List<KnownPeer> seats) {
-        return seats.stream().map(peer -> peer.host().value()).collect(Collectors.joining(", "));
-    }
-
-    private static String describeSettings(SortedMap<String, String> settings) {
-        return settings.entrySet().stream()
-                .map(one -> "`" + one.getKey() + "=" + one.getValue() + "`")
-                .collect(Collectors.joining(", ", "set ", " in the same place as etcd's other settings"));
-    }
-
-    private void addEtcdctlCommand(PlanContext now, String words, String note) {
+    private Cure etcdctlBlock(PlanContext now, String purpose, String arguments) {
         var via = seen.answeringAs(now.health().leader())
                 .orElse(seen.answered().getFirst())
                 .endpoint();
-        lines.add("On " + via.address() + ": `tool etcdctl --endpoints=" + via + " " + words + "`" + note);
+        return block(
+                "On " + via.address() + ", " + purpose + ":",
+                List.of("tool etcdctl --endpoints=" + via + " " + arguments));
     }
 
-    private String moveAsideCommand() {
+    private void addMoveAside(Address host) {
+        steps.add(block("On " + host + ", stop etcd and move its data aside:", moveAsideCommands()));
+    }
+
+    private List<String> moveAsideCommands() {
         return ManualShellCommands.moveDataAside(FileTimestamp.suffix(seen));
     }
 
-    private void addHostCommand(Address host, String command) {
-        lines.add("On " + host + ": `" + command + "`");
-    }
-
-    private void addKubeadmOrUnitStep(Address host, String kubeadm, String unit) {
-        lines.add("On " + host + " with kubeadm: `" + kubeadm + "`. With a unit, " + unit);
-    }
-
     private void addBotCommand(String command) {
-        lines.add("Ask me `" + command + "`");
+        steps.add("Ask me `" + command + "`.");
     }
 
     private boolean anyMemberRuns(Predicate<Version> which) {
@@ -359,18 +382,14 @@ public final class ManualProcedure {
                     NO_SSH_REASON,
                     "Give me an SSH login on its hosts. I can only print commands for etcd 3.4 or newer.");
         }
-        var tls = seen.endpoints().getFirst().endpoint().scheme().equals("https");
-        lines.addFirst("On each host named below, open a root shell and keep it."
-                + " In that shell, define the functions down, up and tool, which the later steps use."
-                + " With kubeadm, type `"
-                + ManualShellCommands.kubeadmPreamble(tls) + "`. With a unit, put your own values into `"
-                + ManualShellCommands.unitPreamble(tls) + "`");
-        var hasEtcdutl = anyMemberRuns(version -> version.isAtLeast(3, 6, 0));
-        var intro = loss + "You can do it by hand with these steps, which delete nothing. Stop if a step fails."
+        var mayLackEtcdutl = steps.usesEtcdutl() && !anyMemberRuns(version -> version.isAtLeast(3, 6, 0));
+        var intro = loss + "You can do it by hand with these steps, which delete no data. Stop if a step fails."
                 + " Do not use them if etcd runs with --wal-dir. "
-                + (hasEtcdutl ? "" : "Where there is no etcdutl, type etcdctl in its place. ") + note;
-        var numbered = IntStream.range(0, lines.size()).mapToObj(at -> "\n" + (at + 1) + ". " + lines.get(at) + ".");
-        return refusals.refuse(
-                RefusalCode.NOT_CONFIGURED, NO_SSH_REASON, intro.strip() + numbered.collect(Collectors.joining()));
+                + (mayLackEtcdutl ? "Where there is no etcdutl, type etcdctl in its place. " : "") + note;
+        var cures = new ArrayList<Cure>();
+        cures.add(new Cure.ByHand(intro.strip()));
+        cures.add(new Cure.ByHand(steps.describeInstallation()));
+        cures.addAll(steps.numbered());
+        return refusals.refuse(RefusalCode.NOT_CONFIGURED, NO_SSH_REASON, Remedy.of(cures));
     }
 }

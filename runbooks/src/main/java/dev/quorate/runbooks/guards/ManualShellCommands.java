@@ -1,54 +1,137 @@
 package dev.quorate.runbooks.guards;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Launch;
+import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.runbooks.steps.BootstrapSettings;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The shell text of [ManualProcedure]. Without a login nobody knows how etcd is installed, so a person first defines
-/// `DATA`, `down`, `up` and `tool` for kubeadm or for a unit. Each command that moves data begins with `down &&`:
-/// without those definitions, or where they do not fit, it does nothing.
+/// The shell text of [ManualProcedure]. A person first defines `DATA`, `down`, `up` and `tool` for kubeadm or for a
+/// unit. Each block that moves data begins with `down`: without those definitions, or where they do not fit, it does
+/// nothing. No text has an at sign, which Discord would not show as it is.
 final class ManualShellCommands {
-    /// Without data, a start could found an empty cluster.
-    static final String START_IF_HAS_DATA = "ls $DATA/member/snap/db && up";
+    static final String DOWN = "down";
+    static final String UP = "up";
 
-    static final String STOP_AND_SHOW_REVISION = "down && if test -e $DATA/member; then tool etcdutl snapshot status"
-            + " $DATA/member/snap/db -w table; else echo no data; fi";
-    static final String PARK_MANIFEST = "mv -b $POD " + Container.PARKED + " && up";
-    static final String UNPARK_MANIFEST =
-            "{ test -e " + Container.MANIFEST + " || mv $POD " + Container.MANIFEST + "; }";
+    /// Without data, a start could found an empty cluster.
+    static final List<String> START_IF_HAS_DATA = List.of("ls $DATA/member/snap/db", UP);
+
+    static final List<String> RESTART = concat(List.of(DOWN), START_IF_HAS_DATA);
+
+    static final List<String> STOP_AND_SHOW_REVISION = List.of(
+            DOWN,
+            "if test -e $DATA/member; then tool etcdutl snapshot status $DATA/member/snap/db -w table;"
+                    + " else echo no data; fi");
+
+    /// The manifest, wherever it is at that moment: a lock moves it, and `up` moves it back.
+    private static final String POD = "\"$(pod)\"";
 
     /// Undoes `editForOneStart`.
-    static final String UNDO_MANIFEST_EDIT = "sed -i -e '/ #once$/d' -e 's/^#was//' $POD";
+    static final String UNDO_MANIFEST_EDIT = "sed -i -e '/ #once$/d' -e 's/^#was//' " + POD;
 
     private ManualShellCommands() {}
 
-    /// Such hosts have etcdctl and etcdutl only in the pod's image.
-    static String kubeadmPreamble(boolean tls) {
-        return "DATA=/var/lib/etcd POD=$(ls " + Container.PARKED + " " + Container.MANIFEST + " 2>/dev/null | tail -1);"
-                + " down() { grep -qE \"path: $DATA(,|$)\" \"$POD\""
-                + " || ! echo \"no pod has its data in $DATA\" || return;"
-                + " systemctl stop kubelet && while " + Container.END_POD + "; do sleep 1; done; };"
-                + " up() { systemctl start kubelet; };"
-                + " tool() { ctr -n k8s.io run --rm --net-host --cpu-shares 0"
-                + " --mount type=bind,src=$DATA,dst=$DATA,options=rbind:rw"
-                + (tls
-                        ? " --mount type=bind,src=/etc/kubernetes/pki/etcd,dst=/pki,options=rbind:ro"
-                                + " --env ETCDCTL_CACERT=/pki/ca.crt --env ETCDCTL_CERT=/pki/peer.crt"
-                                + " --env ETCDCTL_KEY=/pki/peer.key"
-                        : "")
-                + " $(sed -n 's/^ *image: //p' \"$POD\") tool$$ \"$@\" </dev/null; }";
+    /// Returns a line for each command. A command runs only if all before it have succeeded.
+    static List<String> chain(List<String> commands) {
+        var lines = new ArrayList<String>();
+        commands.subList(0, commands.size() - 1).forEach(command -> lines.add(command + " &&"));
+        lines.add(commands.getLast());
+        return lines;
     }
 
-    static String unitPreamble(boolean tls) {
-        return "DATA=/var/lib/etcd UNIT=etcd; down() { ls -d $DATA && systemctl stop $UNIT; };"
-                + " up() { systemctl daemon-reload && systemctl start --no-block $UNIT; };"
-                + " tool() { ETCDCTL_API=3 "
-                + (tls ? "ETCDCTL_CACERT=FILE ETCDCTL_CERT=FILE ETCDCTL_KEY=FILE " : "") + "\"$@\"; }";
+    static List<String> concat(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
-    static String moveDataAside(String suffix) {
-        return "down && { test ! -e $DATA/member || mv -T $DATA/member $DATA/member." + suffix + "; }";
+    /// Returns the definitions that the `later` lines need, and a command that lists the dependent units. None of
+    /// these lines changes the host.
+    static List<String> define(Launch.Kind kind, String data, boolean tls, List<String> later) {
+        var unit = unitOf(kind);
+        var needsTool = later.stream().anyMatch(line -> line.contains("tool etcd"));
+        var lines = new ArrayList<>(List.of("DATA=" + data));
+        lines.addAll(
+                switch (kind) {
+                    case KUBEADM ->
+                        List.of("pod() { find " + Container.MANIFEST + " " + Container.PARKED
+                                + " -prune -xtype f -print -quit 2>/dev/null; }");
+                    case UNIT ->
+                        concat(
+                                tls && needsTool ? List.of("CACERT=FILE", "CERT=FILE", "KEY=FILE") : List.of(),
+                                // systemd reads a drop-in only under the unit's full name.
+                                List.of("UNIT=etcd", "UNIT=${UNIT%.service}.service"));
+                });
+        lines.addAll(defineFunction(DOWN, concat(List.of(checkDataDirectory(kind)), stop(unit))));
+        if (later.contains(UP)) {
+            lines.addAll(defineFunction(
+                    UP, concat(StartLock.liftCommandsIfLocked(unit), List.of("systemctl start --no-block " + unit))));
+        }
+        if (needsTool) {
+            lines.add("tool() { " + runTool(kind, tls) + "; }");
+        }
+        lines.add("systemctl show -p RequiredBy -p BoundBy " + unit);
+        return lines;
+    }
+
+    private static List<String> defineFunction(String name, List<String> commands) {
+        var lines = new ArrayList<>(List.of(name + "() {"));
+        chain(commands).forEach(line -> lines.add("  " + line));
+        lines.add("}");
+        return lines;
+    }
+
+    private static String unitOf(Launch.Kind kind) {
+        return switch (kind) {
+            case KUBEADM -> Container.KUBELET;
+            case UNIT -> "$UNIT";
+        };
+    }
+
+    private static String checkDataDirectory(Launch.Kind kind) {
+        return switch (kind) {
+            case KUBEADM -> "{ grep -qE \"path: $DATA(,|$)\" " + POD + " || ! echo \"no pod has its data in $DATA\"; }";
+            case UNIT -> "ls -d $DATA";
+        };
+    }
+
+    /// The command that ends a pod does not wait, and fails once the pod has ended.
+    private static List<String> stop(String unit) {
+        return UnitCommands.stop(unit).stream()
+                .map(command -> command.equals(Container.END_POD) ? "while " + command + "; do sleep 1; done" : command)
+                .toList();
+    }
+
+    /// kubeadm's hosts have etcdctl and etcdutl only in the pod's image.
+    private static String runTool(Launch.Kind kind, boolean tls) {
+        return switch (kind) {
+            case KUBEADM ->
+                "ctr -n k8s.io run --rm --net-host --cpu-shares 0"
+                        + " --mount type=bind,src=$DATA,dst=$DATA,options=rbind:rw"
+                        + (tls
+                                ? " --mount type=bind,src=/etc/kubernetes/pki/etcd,dst=/pki,options=rbind:ro"
+                                        + " --env ETCDCTL_CACERT=/pki/ca.crt --env ETCDCTL_CERT=/pki/peer.crt"
+                                        + " --env ETCDCTL_KEY=/pki/peer.key"
+                                : "")
+                        + " $(sed -n 's/^ *image: //p' " + POD + ") tool$$ $* </dev/null";
+            case UNIT ->
+                "ETCDCTL_API=3 " + (tls ? "ETCDCTL_CACERT=$CACERT ETCDCTL_CERT=$CERT ETCDCTL_KEY=$KEY " : "") + "$*";
+        };
+    }
+
+    /// Returns what follows `down` to keep etcd stopped.
+    static List<String> lock(Launch.Kind kind, Address host, StartLock.Reason reason) {
+        var unit = unitOf(kind);
+        var all = UnitCommands.stopAndLock(new StartLock(host, unit, reason));
+        return all.subList(UnitCommands.stop(unit).size(), all.size());
+    }
+
+    static List<String> moveDataAside(String suffix) {
+        return List.of(DOWN, "{ test ! -e $DATA/member || mv -T $DATA/member $DATA/member." + suffix + "; }");
     }
 
     static String editManifest(SortedMap<String, String> settings) {
@@ -68,6 +151,6 @@ final class ManualShellCommands {
     private static String sedInsertFlags(SortedMap<String, String> settings, String ending) {
         return settings.entrySet().stream()
                 .map(one -> "\\n\\1--" + BootstrapSettings.toKey(one.getKey()) + "=" + one.getValue() + ending)
-                .collect(Collectors.joining("", "-e 's|^( +- )etcd$|&", "|' $POD"));
+                .collect(Collectors.joining("", "-e 's|^( +- )etcd$|&", "|' " + POD));
     }
 }

@@ -161,7 +161,10 @@ final class SplitRecoveryTest {
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene)
                         .refusal()
                         .text())
-                .containsSubsequence("On 10.0.1.2: `down", "On 10.0.1.3: `down", "On 10.0.1.1: `down && cp")
+                .containsSubsequence(
+                        "On 10.0.1.2, stop etcd and move",
+                        "On 10.0.1.3, stop etcd and move",
+                        "On 10.0.1.1, make a copy")
                 .doesNotContain("higher revision");
     }
 

@@ -71,11 +71,12 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
 
     private ObjectNode refusalJson(Notice.Refused refused) {
         var refusal = refused.refusal();
-        var fields = textFields("refusal", refusal.text())
+        var instead = refusal.remedy().textWithBlocks();
+        var fields = textFields("refusal", refusal.what() + " " + refusal.why() + " " + instead)
                 .with("code", idOf(refusal.code()))
                 .with("what", refusal.what())
                 .with("why", refusal.why())
-                .with("instead", refusal.instead());
+                .with("instead", instead);
         return FindingsJson.add(fields.node(), refused.findings());
     }
 

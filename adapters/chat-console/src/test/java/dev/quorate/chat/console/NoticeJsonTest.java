@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.contract.Reports;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
@@ -39,6 +42,17 @@ final class NoticeJsonTest {
                 .map(sample -> DynamicTest.dynamicTest(
                         sample.getKey(),
                         () -> assertThat(json(sample.getValue())).isEqualTo(golden(sample.getKey()))));
+    }
+
+    @Test
+    void the_shell_lines_of_a_refusal_are_an_indented_block() {
+        var work = Remedy.of(List.of(new Cure.ByHand("Restart it:", "down &&", "up")));
+        var line = new NoticeJson(Samples.AT, new Place("console:ops", "1"))
+                .render(new Notice.Refused(new Refusal("No.", "Why.", work)), true)
+                .getFirst();
+
+        assertThat(line.path("instead").asText()).isEqualTo("Restart it:\n  down &&\n  up");
+        assertThat(line.path("text").asText()).isEqualTo("No. Why. Restart it:\n  down &&\n  up");
     }
 
     @Test

@@ -94,10 +94,10 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
     }
 
     private static RenderedNotice<MattermostMessage> render(MessageLayout layout) {
-        var columns = layout.columns().stream()
-                .map(line -> line.toPlainText().replace("```", "'''") + "\n")
-                .collect(Collectors.joining());
-        var markdown = joinLines(layout.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
+        var text = Line.splitAtBlocks(layout.lines()).stream()
+                .map(part -> part.getFirst().isInBlock() ? toCodeBlock(part) : joinLines(part))
+                .collect(Collectors.joining("\n"));
+        var markdown = text + (layout.columns().isEmpty() ? "" : "\n" + toCodeBlock(layout.columns()));
         // Beside a command, a link would be copied with it. Beside a fence, it would keep that from closing.
         var link = layout.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + toMarkdown(to));
         var acks = layout.buttons().stream().filter(CommandButton::isAck).toList();
@@ -119,6 +119,12 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
                         new MattermostMessage(both, next.calls(), Optional.empty(), first.hasLink() || next.hasLink()));
     }
 
+    private static String toCodeBlock(List<Line> lines) {
+        return lines.stream()
+                .map(line -> line.toPlainText().replace("```", "'''") + "\n")
+                .collect(Collectors.joining("", "```\n", "```"));
+    }
+
     private static String joinLines(List<Line> lines) {
         return lines.stream().map(MattermostRenderer::toMarkdown).collect(Collectors.joining("\n"));
     }
@@ -133,7 +139,8 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
             var afterCode = !text.isEmpty() && text.charAt(text.length() - 1) == '`';
             text.append(
                     switch (span.style()) {
-                        case CODE -> (afterCode ? " `" : "`") + span.text().replace('`', '\'') + "`";
+                        case CODE, BLOCK ->
+                            (afterCode ? " `" : "`") + span.text().replace('`', '\'') + "`";
                         case BOLD -> escape(span.text()).replaceFirst("\\S(.*\\S)?", "**$0**");
                         case PLAIN, TIME, RELATIVE -> escape(span.text());
                     });

@@ -3,13 +3,16 @@ package dev.quorate.chat.mattermost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -44,6 +47,18 @@ class MattermostRendererTest extends RenderingContract<MattermostMessage> {
         var live = LITERAL.matcher(message.markdown()).replaceAll(" ");
         assertThat(live.replace("**", ""))
                 .doesNotContainPattern("[@`*_\\[<>#|~$\\\\]|&\\w+;|://|www\\d{0,3}\\.|\\.\\p{L}{2,4}/");
+    }
+
+    @Test
+    void the_shell_lines_of_a_refusal_stand_in_code_blocks_between_its_words() {
+        var work = Remedy.of(
+                List.of(new Cure.ByHand("Stop it:", "down &&", "ls $DATA"), new Cure.ByHand("Start it:", "up")));
+
+        assertThat(rendering()
+                        .renderNotice(new Notice.Refused(new Refusal("No.", "Why.", work)))
+                        .message()
+                        .markdown())
+                .endsWith("Stop it:\n```\ndown &&\nls $DATA\n```\nStart it:\n```\nup\n```");
     }
 
     @Test

@@ -63,7 +63,7 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
             case HANDSHAKE -> port instanceof Contact.Open || lacksPart(read, Vitals.Part.CONNECTION);
             case DENIAL -> read.denial().isEmpty();
             case METRICS -> read.samples().isEmpty();
-            case KUBERNETES, USAGE, KEY_HISTORY, GATEWAY -> false;
+            case KUBERNETES, USAGE, KEY_HISTORY, GATEWAY, LAUNCH -> false;
         };
     }
 

@@ -6,6 +6,7 @@ import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Writes lines in Discord's markdown. Only the bot makes text bold or code. No markup, mention or link works in what
 /// people or hosts wrote.
@@ -29,7 +30,7 @@ final class DiscordMarkdown {
                     text.append("<t:" + span.second() + (span.style() == Line.Style.TIME ? ":T>" : ":R>"));
                 case BOLD ->
                     appendMarked(text, "**", span.text(), escape(span.text().strip(), true));
-                case CODE ->
+                case CODE, BLOCK ->
                     appendMarked(
                             text, "`", span.text(), escapeForCode(span.text().strip()));
             }
@@ -66,7 +67,11 @@ final class DiscordMarkdown {
     }
 
     private static String renderLines(List<Line> lines, int maxLineChars) {
-        return lines.stream().map(line -> of(line, maxLineChars)).collect(Collectors.joining("\n"));
+        return Line.splitAtBlocks(lines).stream()
+                .flatMap(part -> part.getFirst().isInBlock()
+                        ? Stream.of(codeBlock(part))
+                        : part.stream().map(line -> of(line, maxLineChars)))
+                .collect(Collectors.joining("\n"));
     }
 
     /// Merges adjacent spans of the same style, because two markers in a row would be read as one.

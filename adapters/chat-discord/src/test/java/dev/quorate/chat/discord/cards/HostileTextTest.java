@@ -3,11 +3,15 @@ package dev.quorate.chat.discord.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Sample;
 import java.util.List;
@@ -93,5 +97,16 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
                 .allMatch(line -> line.startsWith("| ")
                         || line.matches("== step \\d: etcd2.service on 10.0.1.2, \\d+ lines")
                         || line.matches("\\.\\.\\. \\d+ lines omitted, see file"));
+    }
+
+    @Test
+    void the_shell_lines_of_a_refusal_stand_in_code_blocks_between_its_words() {
+        var work = Remedy.of(
+                List.of(new Cure.ByHand("Stop it:", "down &&", "ls $DATA"), new Cure.ByHand("Start it:", "up")));
+        var message = rendering()
+                .renderNotice(new Notice.Refused(new Refusal("No.", "Why.", work)))
+                .message();
+
+        assertThat(message.getContent()).endsWith("Stop it:\n```\ndown &&\nls $DATA\n```\nStart it:\n```\nup\n```");
     }
 }

@@ -68,7 +68,10 @@ final class BlockWriter {
     }
 
     static SlackMessage toMessage(MessageLayout layout) {
-        var blocks = new ArrayList<>(textBlocks(layout.lines()));
+        var blocks = new ArrayList<LayoutBlock>();
+        for (var part : Line.splitAtBlocks(layout.lines())) {
+            blocks.addAll(part.getFirst().isInBlock() ? preformattedBlocks(part) : textBlocks(part));
+        }
         blocks.addAll(preformattedBlocks(layout.columns()));
         // Only a member id becomes a mention.
         var members = layout.calls().stream()
@@ -145,7 +148,8 @@ final class BlockWriter {
         return switch (style) {
             case PLAIN, TIME, RELATIVE -> element.build();
             case BOLD -> element.style(TextStyle.builder().bold(true).build()).build();
-            case CODE -> element.style(TextStyle.builder().code(true).build()).build();
+            case CODE, BLOCK ->
+                element.style(TextStyle.builder().code(true).build()).build();
         };
     }
 

@@ -2,11 +2,17 @@ package dev.quorate.chat.slack.cards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.slack.api.model.block.RichTextBlock;
+import com.slack.api.model.block.element.RichTextPreformattedElement;
 import dev.quorate.contract.RenderingContract;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Sample;
 import java.util.List;
@@ -78,5 +84,18 @@ final class HostileTextTest extends RenderingContract<SlackMessage> {
         assertThat(SlackCard.of(card, Optional.empty()).text()).contains("see http[:]//wiki.example/etcd (at)here");
         assertThat(SlackCardTest.read(SlackCard.of(card, Optional.empty())))
                 .contains("see http://wiki.example/etcd @here");
+    }
+
+    @Test
+    void the_shell_lines_of_a_refusal_stand_in_code_blocks_between_its_words() {
+        var work = Remedy.of(
+                List.of(new Cure.ByHand("Stop it:", "down &&", "ls $DATA"), new Cure.ByHand("Start it:", "up")));
+        var message = rendering()
+                .renderNotice(new Notice.Refused(new Refusal("No.", "Why.", work)))
+                .message();
+
+        assertThat(message.blocks())
+                .map(block -> ((RichTextBlock) block).getElements().getFirst() instanceof RichTextPreformattedElement)
+                .containsExactly(false, true, false, true);
     }
 }

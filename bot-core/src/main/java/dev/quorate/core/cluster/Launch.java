@@ -1,0 +1,42 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.settings.ExecStartArguments;
+import java.util.List;
+import java.util.Optional;
+
+/// What a member's command line tells of its installation. The line itself may hold secrets, and is not kept.
+///
+/// - `dataDirectory`: empty unless a flag names it, with a path that needs no quotes in a shell
+public record Launch(Kind kind, Optional<String> dataDirectory) {
+    public enum Kind {
+        UNIT,
+        KUBEADM
+    }
+
+    /// Returns empty for a program that only embeds etcd. A unit may use kubeadm's certificates too, but it names
+    /// the program with its path.
+    public static Optional<Launch> of(List<String> words) {
+        if (words.isEmpty() || !words.getFirst().matches("(.*/)?etcd[^/]*")) {
+            return Optional.empty();
+        }
+        var isKubeadm = words.getFirst().equals("etcd")
+                && words.stream().anyMatch(word -> word.matches("--peer-key-file=/.*/etcd/peer\\.key"));
+        var data = ExecStartArguments.findFlagValue(words, "--data-dir")
+                .map(Container::normalizePath)
+                .filter(path -> path.matches("/[\\w./-]{1,200}"));
+        return Optional.of(new Launch(isKubeadm ? Kind.KUBEADM : Kind.UNIT, data));
+    }
+
+    /// Returns what all members that were read have in common. Empty if none was read, or if their kinds differ.
+    public static Optional<Launch> sharedIn(ClusterState seen) {
+        var all = seen.exam().endpoints().values().stream()
+                .flatMap(vitals -> vitals.launch().stream())
+                .distinct()
+                .toList();
+        if (all.stream().map(Launch::kind).distinct().count() != 1) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                all.size() == 1 ? all.getFirst() : new Launch(all.getFirst().kind(), Optional.empty()));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.runbooks.guards;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Launch;
+import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Numbers the steps of a [ManualProcedure], and chooses their variant for this installation. If that is unknown, a
+/// step that differs is printed once for each variant, under a label.
+final class ManualSteps {
+    private static final String USUAL_DATA_DIRECTORY = "/var/lib/etcd";
+
+    private final Optional<Launch> launch;
+    private final boolean tls;
+    private final List<Function<Launch.Kind, List<Cure>>> steps = new ArrayList<>();
+
+    ManualSteps(ClusterState seen) {
+        launch = Launch.sharedIn(seen);
+        tls = seen.endpoints().stream()
+                .anyMatch(view -> view.endpoint().scheme().equals("https"));
+    }
+
+    /// `words` end with a colon.
+    static Cure block(String words, List<String> commands) {
+        return new Cure.ByHand(words, ManualShellCommands.chain(commands));
+    }
+
+    void add(String words) {
+        addForEachKind(_ -> List.of(new Cure.ByHand(words)));
+    }
+
+    void add(Cure... parts) {
+        addForEachKind(_ -> List.of(parts));
+    }
+
+    void addForEachKind(Function<Launch.Kind, List<Cure>> step) {
+        steps.add(step);
+    }
+
+    boolean usesEtcdutl() {
+        return listLines(Launch.Kind.UNIT).stream().anyMatch(line -> line.contains("etcdutl"));
+    }
+
+    String describeInstallation() {
+        return launch.map(known -> "The members' command lines show that etcd runs " + describe(known.kind())
+                        + ", so the steps are for that.")
+                .orElse("I cannot tell how etcd is installed. Where a step has the variants a and b, follow only one."
+                        + " A host with kubeadm has etcd.yaml in /etc/kubernetes/manifests or /etc/kubernetes.");
+    }
+
+    /// Returns all steps, after a first one with the definitions that they need.
+    List<Cure> numbered() {
+        var cures = new ArrayList<>(number(1, kind -> List.of(define(kind))));
+        for (var at = 0; at < steps.size(); at++) {
+            cures.addAll(number(at + 2, steps.get(at)));
+        }
+        return cures;
+    }
+
+    private List<Cure> number(int number, Function<Launch.Kind, List<Cure>> step) {
+        var unit = step.apply(Launch.Kind.UNIT);
+        var kubeadm = step.apply(Launch.Kind.KUBEADM);
+        if (launch.isPresent() || unit.equals(kubeadm)) {
+            return label(number + ". ", launch.map(Launch::kind).map(step).orElse(unit));
+        }
+        var both = label(number + "a. Only if etcd runs " + describe(Launch.Kind.UNIT) + ". ", unit);
+        both.addAll(label(number + "b. Only if etcd runs " + describe(Launch.Kind.KUBEADM) + ". ", kubeadm));
+        return both;
+    }
+
+    private static List<Cure> label(String label, List<Cure> parts) {
+        var labeled = new ArrayList<>(parts);
+        labeled.set(0, parts.getFirst().withPrefix(label));
+        return labeled;
+    }
+
+    private static String describe(Launch.Kind kind) {
+        return switch (kind) {
+            case UNIT -> "as a systemd unit";
+            case KUBEADM -> "as a static pod of kubeadm";
+        };
+    }
+
+    private Cure define(Launch.Kind kind) {
+        var data = launch.flatMap(Launch::dataDirectory).orElse(USUAL_DATA_DIRECTORY);
+        var lines = ManualShellCommands.define(kind, data, tls, listLines(kind));
+        var values = switch (kind) {
+            case KUBEADM -> "DATA";
+            case UNIT -> lines.contains("KEY=FILE") ? "DATA, UNIT and each FILE" : "DATA and UNIT";
+        };
+        var stopped = switch (kind) {
+            case KUBEADM -> "kubelet";
+            case UNIT -> "etcd";
+        };
+        return new Cure.ByHand(
+                "On each host named below, open a root shell and keep it. This block defines what the later steps"
+                        + " use, and lists the units that depend on " + stopped + ". Those after RequiredBy keep"
+                        + " running. Those after BoundBy stop with " + stopped + ", so start them again once it runs."
+                        + " Correct " + values + " for that host, and paste the block:",
+                lines);
+    }
+
+    private List<String> listLines(Launch.Kind kind) {
+        return steps.stream()
+                .flatMap(step -> step.apply(kind).stream())
+                .flatMap(cure -> cure.lines().stream())
+                .toList();
+    }
+}
