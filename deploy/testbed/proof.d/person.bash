@@ -115,7 +115,7 @@ offers_to_type() { # HOST
         ;;
       "systemctl stop $unit"* | "systemctl start $unit"* | "systemctl restart $unit"*) [[ -z $1 ]] || echo "on $1: $command" ;;
       *[A-Z][A-Z]* | *' X'* | 'approve '* | 'withdraw'* | 'deny '* | health | help* | members) ;;
-      'replace '* | 'recover '* | 'restore '* | 'remove '* | 'restart '*)
+      'replace '* | 'recover '* | 'restore '* | 'remove '* | 'restart '* | 'stop member '*)
         if [[ $command == *' because '* ]]; then echo "$command"; else echo "$command because the answer says so"; fi
         ;;
       'retry'* | 'abort'* | 'start '* | 'add '* | 'promote '* | 'defragment'* | 'compact'* | 'unmask'* | 'heal'* | 'repair'*) echo "$command" ;;

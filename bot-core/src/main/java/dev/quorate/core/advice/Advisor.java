@@ -1,8 +1,10 @@
 package dev.quorate.core.advice;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
@@ -10,6 +12,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +28,9 @@ import java.util.stream.Stream;
 /// all ask it. Each command is planned before it is shown. One that would be refused is left out, and the remedy of
 /// its refusal takes its place. [AdviceOrder] decides which finding is next.
 public final class Advisor {
+    private static final Set<RefusalCode> HOST_OBSTACLES =
+            Set.of(RefusalCode.HOST_NOT_READY, RefusalCode.UNSUPPORTED_INSTALLATION);
+
     private final Planner planner;
     private final ClusterState seen;
     private final Map<BotCommand, Optional<Planned>> plannedCommands = new HashMap<>();
@@ -47,7 +53,7 @@ public final class Advisor {
         var next = AdviceOrder.findFirstToCure(
                 found,
                 finding -> !withWorkingCures(finding).cures().isEmpty(),
-                finding -> !isRefused(finding.cures().getFirst()));
+                finding -> !isRefused(printStopIfRefused(finding.cures().getFirst())));
         return new Advice(checked, next.map(this::withWorkingCures));
     }
 
@@ -107,7 +113,7 @@ public final class Advisor {
         var kept = new ArrayList<Cure>();
         var followsWork = false;
         var isLeftOut = false;
-        for (var cure : cures) {
+        for (var cure : cures.stream().map(this::printStopIfRefused).toList()) {
             if (cure instanceof Cure.Command command
                     && (command.turn() == Cure.Turn.INSTEAD || (command.turn() == Cure.Turn.NEXT && !followsWork))) {
                 isLeftOut = isUnwanted.test(command);
@@ -119,6 +125,19 @@ public final class Advisor {
             }
         }
         return kept;
+    }
+
+    /// A plan needs a host in good order, and a stop is often what lets somebody put it in order. So the commands
+    /// take the place of such a plan. A stop that would cost the quorum stays refused.
+    private Cure printStopIfRefused(Cure cure) {
+        if (!(cure instanceof Cure.Command command && command.isStop())) {
+            return cure;
+        }
+        return findRefusal(command.request())
+                .filter(refusal -> HOST_OBSTACLES.contains(refusal.code()))
+                .flatMap(_ -> new StopAdvice(new Address(command.request().object()), seen)
+                        .byHand(command.words() + " I cannot plan that on this host as it is."))
+                .orElse(cure);
     }
 
     /// The answer "no" stands for the harsher cure, which is never shown without the question.

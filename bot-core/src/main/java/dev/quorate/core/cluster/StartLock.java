@@ -109,7 +109,7 @@ public record StartLock(Address host, String unit, Reason reason) {
     /// Returns what to ask for when etcd is to run there again.
     public BotCommand nextCommand() {
         return switch (reason) {
-            case RETIRED -> BotCommand.add(host.value(), host);
+            case RETIRED -> BotCommand.add("NAME", host);
             case REQUESTED -> BotCommand.start(host);
             case UNSAFE -> BotCommand.diagnose(host);
         };

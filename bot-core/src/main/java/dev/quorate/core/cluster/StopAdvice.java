@@ -2,18 +2,24 @@ package dev.quorate.core.cluster;
 
 import dev.quorate.core.finding.Cure;
 import java.util.List;
+import java.util.Optional;
 
 /// The one way in which advice says "stop etcd on this host".
 public record StopAdvice(Address host, ClusterState seen) {
     /// Offers `stop member`. No plan can run beside an open one, so it then prints the same work as commands.
     public Cure cure(String words) {
+        var planned = new Cure.Command(words, BotCommand.stop(host));
+        return seen.exam().underWay().isPresent()
+                ? byHand(words + " My open plan keeps me from that.").orElse(planned)
+                : planned;
+    }
+
+    /// Prints the work of `stop member`, for when that plan cannot run. Empty if etcd's unit is not known.
+    public Optional<Cure> byHand(String words) {
         return seen.unit(host)
-                .filter(_ -> seen.exam().underWay().isPresent())
-                .<Cure>map(unit -> new Cure.ByHand(
-                        words + " My open plan keeps me from that, so do it on " + host + " yourself."
-                                + describeDependents(),
-                        UnitCommands.stopAndLock(new StartLock(host, unit.name(), StartLock.Reason.UNSAFE))))
-                .orElseGet(() -> new Cure.Command(words, BotCommand.stop(host)));
+                .map(unit -> new Cure.ByHand(
+                        words + " Stop and lock etcd on " + host + " yourself." + describeDependents(),
+                        UnitCommands.stopAndLock(new StartLock(host, unit.name(), StartLock.Reason.UNSAFE))));
     }
 
     /// Like `cure`, and empty if etcd is stopped already.

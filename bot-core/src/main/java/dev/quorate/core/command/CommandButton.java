@@ -28,7 +28,9 @@ public final class CommandButton {
                 || !PLAIN_COMMAND.matcher(command).matches()) {
             return Optional.empty();
         }
-        var words = Stream.of(CommandWords.of(command).lowerCaseText().split(" ", -1));
+        // `stop member` asks for a plan, and stops no run.
+        var text = CommandWords.of(command).lowerCaseText().replaceFirst("^stop member ", "");
+        var words = Stream.of(text.split(" ", -1));
         return words.anyMatch(BuiltInCommands::isDecision) ? Optional.empty() : Optional.of(new CommandButton(command));
     }
 

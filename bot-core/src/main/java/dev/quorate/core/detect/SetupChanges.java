@@ -38,7 +38,8 @@ record SetupChanges(ObservedMember member) {
     static Finding addCheckBeforeStart(Finding finding, ObservedHost host) {
         var onlyStarts = finding.layer() == Layer.PROCESS
                 && !finding.cures().isEmpty()
-                && finding.cures().getFirst() instanceof Cure.Command;
+                && finding.cures().getFirst() instanceof Cure.Command command
+                && !command.isStop();
         if (!onlyStarts || host.isStopped() || new LoggedFaultCheck(host).isFixed()) {
             return finding;
         }

@@ -77,6 +77,13 @@ public record Finding(
                 .toList();
     }
 
+    /// Returns its first cure, with the stop of etcd that has to come before it, if any.
+    public List<Cure> firstRepair() {
+        return cures.stream()
+                .limit(cures.stream().takeWhile(Cure::isStop).count() + 1)
+                .toList();
+    }
+
     /// Whether this command is all that it needs.
     public boolean isCuredOnlyBy(BotCommand command) {
         return cures.size() == 1 && cures.getFirst().isCommand(command);

@@ -100,7 +100,7 @@ public final class FindingText {
 
     /// The first cure in one line.
     public static String firstCure(Finding finding) {
-        return inOneLine(List.of(finding.cures().getFirst()));
+        return inOneLine(finding.firstRepair());
     }
 
     /// These cures, one after the other, in one line.

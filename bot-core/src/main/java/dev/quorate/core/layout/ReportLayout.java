@@ -4,8 +4,10 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Lays out a report: prose first, and the columns at its end as a table.
@@ -42,11 +44,13 @@ final class ReportLayout {
         var columns = new ArrayList<Line>();
         var remaining = limits.message() - 200;
         for (var at = 0; at < rows.size(); at++) {
-            var line =
-                    at < prose ? styleRow(rows.get(at)) : Line.of(rows.get(at).text());
+            var line = at < prose ? styleRow(rows, at) : Line.of(rows.get(at).text());
             remaining -= line.length() + 1;
             // Half a command is another command, and the lines after a missing one may depend on it.
             if (remaining < 0 || line.length() > limits.line()) {
+                while (line.isInBlock() && !lines.isEmpty() && lines.getLast().isInBlock()) {
+                    lines.removeLast();
+                }
                 lines.add(Line.of("The whole answer is in the attached file."));
                 return new MessageLayout(lines, columns, false, Optional.of(asAttachment(report)))
                         .withButtons(report.buttons());
@@ -57,12 +61,17 @@ final class ReportLayout {
                 .withButtons(report.buttons());
     }
 
-    private static Line styleRow(Report.Row row) {
+    /// Several commands in a row are pasted as a whole, so they share a code block.
+    private static Line styleRow(List<Report.Row> rows, int at) {
+        var row = rows.get(at);
+        var hasNeighbor = IntStream.of(at - 1, at + 1)
+                .anyMatch(next ->
+                        next >= 0 && next < rows.size() && rows.get(next).style() == Report.Style.COMMAND);
         return switch (row.style()) {
             case HEADLINE -> Line.bold(row.text());
             case TEXT -> Line.of("").andWithBackticks(row.text());
             case QUOTE -> Line.of("| ").andCode(row.text());
-            case COMMAND -> Line.of("").andCode(row.text());
+            case COMMAND -> hasNeighbor ? Line.inBlock(row.text()) : Line.of("").andCode(row.text());
             case COLUMNS -> Line.of("\u2022 " + row.text());
         };
     }

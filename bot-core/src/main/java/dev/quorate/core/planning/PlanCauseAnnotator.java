@@ -85,18 +85,14 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
         }
         return first.layer() == Layer.DATA || first.cures().isEmpty()
                 ? List.of(cause)
-                : List.of(
-                        cause,
-                        Remark.of(
-                                Remark.Kind.MILDER,
-                                describeMilderCure(first.cures().getFirst())));
+                : List.of(cause, Remark.of(Remark.Kind.MILDER, describeMilderCure(first.firstRepair())));
     }
 
     /// An answer is given whole, because its first step may only prepare the next.
-    private static String describeMilderCure(Cure cure) {
-        return cure instanceof Cure.Choice choice
+    private static String describeMilderCure(List<Cure> cures) {
+        return cures.getFirst() instanceof Cure.Choice choice
                 ? choice.words() + " If so, you may not need this plan. " + inOneLine(choice.yes())
-                : inOneLine(List.of(cure));
+                : inOneLine(cures);
     }
 
     private static String inOneLine(List<Cure> cures) {

@@ -31,7 +31,7 @@ final class SimulatedDependentUnit {
 
     /// A start by a boot or by `Restart=`. It starts etcd too, and fails for good if that is masked.
     void restart(SimulatedHost host) {
-        host.shouldRun = !host.masked;
+        host.shouldRun = !host.masked && !host.isLocked();
         state = host.masked || failsAtStart ? State.FAILED : State.RUNNING;
     }
 

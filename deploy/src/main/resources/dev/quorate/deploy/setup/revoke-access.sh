@@ -57,6 +57,19 @@ remove_user() {
   tell "removed the user $user."
 }
 
+# A start lock keeps a retired or stopped etcd from starting, so it stays. So do backups of data and certificates.
+list_leftovers() {
+  for lock in /etc/systemd/system.control/*.d/zz-locked-by-quorate.conf; do
+    [ -e "$lock" ] || continue
+    tell "kept $lock, which keeps etcd from starting. To lift that lock, delete the file and run systemctl daemon-reload."
+  done
+  manifest=/etc/kubernetes/manifests/etcd.yaml
+  [ ! -d "$manifest" ] || tell "kept the directory $manifest, which keeps etcd's pod from starting. The manifest is /etc/kubernetes/etcd.yaml."
+  # Search where etcd's files usually are.
+  find /var/lib /etc /opt /srv -maxdepth 4 -name '*.quorate-[0-9]*' ! -name '*.sha256' -prune -print 2>/dev/null |
+    while read -r backup; do tell "kept the backup $backup."; done
+}
+
 # With arguments, this is the part that runs on a host, as root.
 if [ $# -gt 0 ]; then
   PATH=$PATH:/usr/sbin:/sbin
@@ -67,6 +80,7 @@ if [ $# -gt 0 ]; then
     jump) user=$jump_user ;;
     *) fail 'the argument must be member or jump.' ;;
   esac
+  [ "$1" = jump ] || list_leftovers
   if ! id "$user" >/dev/null 2>&1; then
     remove_sudo_rule
     tell "there is no user $user."

@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
@@ -155,8 +156,10 @@ final class LabFixture implements AutoCloseable {
                                                 one.contains("://10.0.1." + host + ":") && one.endsWith(" voter")));
     }
 
+    /// Only a retired host keeps something: its start lock.
     private void nothingIsLeft(List<Integer> voters) throws InterruptedException {
         for (var host = 1; host <= hosts; host++) {
+            var isVoter = voters.contains(host);
             assertThat(Lab.on(
                                     host,
                                     "sudo find /run /etc -xdev -type f -name '*quorate*';"
@@ -164,10 +167,8 @@ final class LabFixture implements AutoCloseable {
                                             + kind.unit())
                             .out())
                     .as("files of ours on host %s, and what systemd has loaded", host)
-
-                    // systemd 252 may want a reload of a retired host's masked unit however often it gets one.
-                    .containsAnyOf(
-                            "NeedDaemonReload=no", voters.contains(host) ? "NeedDaemonReload=no" : "LoadState=masked")
+                    .contains("NeedDaemonReload=no")
+                    .filteredOn(line -> isVoter || !line.contains(StartLock.FILE_NAME))
                     .noneMatch(line -> line.contains("quorate"));
         }
     }

@@ -117,6 +117,7 @@ final class StopMemberTest {
                 .doesNotContain("systemctl stop");
         carryOut("stop member 10.0.1.1");
         assertThat(bot.newestRun().plan().risk()).isEqualTo(Risk.DISASTER);
+        assertThat(bot.answer("alice", "diagnose")).contains("stop member 10.0.1.2");
         carryOut("stop member 10.0.1.2");
         bot.cluster.powerOn(3);
         List.of(1, 2).forEach(machines()::runPlaybook);

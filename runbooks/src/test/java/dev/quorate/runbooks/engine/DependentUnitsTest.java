@@ -5,6 +5,7 @@ import static dev.quorate.core.cluster.DependentUnits.State.RUNNING;
 import static dev.quorate.core.cluster.DependentUnits.State.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -12,6 +13,8 @@ import dev.quorate.core.rehearsal.SimulatedMachines;
 import dev.quorate.core.rehearsal.SimulatedUnits;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,35 +102,67 @@ class DependentUnitsTest {
         requiring.crash(1);
         assertThat(machines.served()).isEmpty();
 
-        assertThat(orders("abort", RunState.FAILED)).contains("Not running on 10.0.1.1: flanneld.service", "I masked");
+        assertThat(orders("abort", RunState.FAILED))
+                .contains("Not running on 10.0.1.1: flanneld.service", "etcd stays locked on 10.0.1.1");
         requiring.crash(1);
         assertThat(machines.served()).isEmpty();
     }
 
     @Test
-    void a_retry_lifts_the_mask_of_a_refused_start() throws InterruptedException {
+    void a_refused_start_stays_locked_through_a_retry() throws InterruptedException {
         stopsAt("StopMember", "restart members");
         bot.cluster.write();
         bot.cluster.kill(3);
         bot.cluster.unreachable(3);
         bot.cluster.wipeMemberData(2);
         orders("resume", RunState.NEEDS_PERSON);
-        var before = bot.cluster.acts().size();
 
         assertThat(orders("retry", RunState.NEEDS_PERSON)).contains("I did not start etcd on 10.0.1.1");
 
-        assertThat(bot.cluster.acts().stream().skip(before))
-                .containsSubsequence("UnmaskAndReload 10.0.1.1", "Fence 10.0.1.1");
+        requiring.crash(1);
+        assertThat(bot.cluster.acts()).containsOnlyOnce("LockStart 10.0.1.1");
+        assertThat(machines.served()).isEmpty();
     }
 
     @Test
-    void a_removed_member_stays_masked() throws InterruptedException {
-        assertThat(card("remove member 10.0.1.3")).contains("and stay stopped", "After a reboot");
+    void one_restarts_on_a_retired_host_and_starts_no_etcd() throws InterruptedException {
+        assertThat(card("remove member 10.0.1.3")).contains("and stay stopped", "stays locked");
 
         runs("remove member 10.0.1.3", RunState.DONE);
 
+        requiring.crash(3);
         assertThat(requiring.states()).containsOnly(RUNNING);
-        assertThat(bot.cluster.acts()).doesNotContain("UnmaskAndReload 10.0.1.3");
+        assertThat(machines.hasData(3)).isFalse();
+    }
+
+    @Test
+    void a_stop_names_them_and_takes_down_only_the_one_that_is_bound() throws InterruptedException {
+        assertThat(card("stop member 10.0.1.3"))
+                .containsPattern(
+                        "flanneld.service .* will stop with etcd, and stay stopped.*patroni.service .* will keep"
+                                + " running");
+
+        runs("stop member 10.0.1.3", RunState.DONE);
+
+        assertThat(requiring.states()).containsOnly(RUNNING);
+        assertThat(bound.states()).containsExactly(RUNNING, RUNNING, STOPPED);
+    }
+
+    @Test
+    void a_stop_that_an_open_run_leaves_to_people_is_printed_with_their_names() throws InterruptedException {
+        bot.answer("alice", "health");
+        stopsAt("Save", "remove member 10.0.1.3");
+        bot.cluster.powerOff(3);
+        List.of(1, 2).forEach(machines::emptyDisk);
+        List.of(1, 2).forEach(machines::runPlaybook);
+        bot.clock.advance(Duration.ofSeconds(10));
+
+        assertThat(bot.answer("alice", "diagnose"))
+                .contains(
+                        "patroni.service depends on etcd, and will keep running",
+                        "\n  systemctl stop --job-mode=ignore-requirements etcd2.service\n",
+                        StartLock.FILE_NAME)
+                .doesNotContain("stop member");
     }
 
     @Test

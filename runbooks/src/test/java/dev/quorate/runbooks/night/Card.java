@@ -14,8 +14,9 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<
     private static final Pattern RESTORE = Pattern.compile("All writes since the snapshot will be lost");
     private static final Pattern LONE_START = Pattern.compile("Writes that never reached (\\S+) will be lost");
     private static final Pattern STALE_MAJORITY = Pattern.compile("will not be in the recovered cluster");
-    private static final Pattern GIVEN_UP =
-            Pattern.compile("only cut off by the network.* discards|That data is neither used nor deleted");
+    private static final Pattern GIVEN_UP = Pattern.compile(
+            "only cut off by the network.* discards|That data is neither used nor deleted|This plan gives up the data"
+                    + " on");
     private static final Pattern UPGRADE = Pattern.compile("The upgrade becomes final with|This plan ends an upgrade");
     private static final Pattern NO_SPACE =
             Pattern.compile("raises? (the alarm )?NOSPACE|has a NOSPACE alarm.* the alarm stays");

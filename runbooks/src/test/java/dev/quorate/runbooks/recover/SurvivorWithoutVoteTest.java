@@ -191,7 +191,7 @@ class SurvivorWithoutVoteTest {
 
             assertThat(aborts(bot))
                     .isEqualTo("aborted: All changes were undone. The cluster has no quorum now, so reads and writes"
-                            + " fail. etcd stays locked on 10.0.1.3, so only a plan can start it.");
+                            + " fail.\netcd stays locked on 10.0.1.3, so only a plan can start it.");
 
             assertThat(bot.cluster.memberOn(2)).isEqualTo(member);
             assertThat(revisionOnDisk(bot)).isEqualTo(revision);

@@ -56,8 +56,8 @@ public final class ChangedDataDirCause implements HostCause {
 
     private static Finding toFinding(ObservedHost host, String present, String former) {
         var cures = new HostCures(host);
-        var byHand =
-                cures.editSettings("set data-dir back to " + former).stream().filter(Cure.ByHand.class::isInstance);
+        var byHand = cures.editSettings("set data-dir back to " + former).stream()
+                .filter(cure -> cure instanceof Cure.ByHand || cure.isStop());
         var start = cures.startMember("Then let me check the data and start etcd.");
         var summary = "etcd is down on " + host.address() + " because its data-dir was changed to " + present
                 + ", but its data was not moved.";

@@ -5,7 +5,9 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Spares;
@@ -71,11 +73,21 @@ public final class AbsentHostCures {
             case ClusterHealth.Clear clear -> new Copies(seen, clear).lost().isPresent();
             case ClusterHealth.NoQuorum _ ->
                 seen.data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
+                        || isAfterBreak(host, seen)
                         || new StartSafety(seen, StartRequest.toRejoin(host, seen))
                                 .defect()
                                 .isPresent();
             case ClusterHealth.Blind _ -> false;
         };
+    }
+
+    /// The cluster has lost data, and this host is not known to have it. One such member is left without a quorum
+    /// when the other has been stopped.
+    private static boolean isAfterBreak(Address host, ClusterState seen) {
+        return seen.lineage().continuity() instanceof Continuity.Broken
+                && Copy.on(host, seen)
+                        .filter(copy -> copy.timeline() == Copy.Timeline.LOST)
+                        .isEmpty();
     }
 
     /// There is no choice without a quorum, where `QuorumLoss` asks, or if the member lives or its data was seen at

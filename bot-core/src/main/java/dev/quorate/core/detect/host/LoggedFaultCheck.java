@@ -70,8 +70,11 @@ public record LoggedFaultCheck(ObservedHost host) {
 
     private Finding markUnconfirmed(LogLine line, Finding finding, String pastSummary) {
         var cures = new ArrayList<>(finding.cures());
-        if (!cures.isEmpty() && cures.getFirst() instanceof Cure.ByHand work) {
-            cures.set(0, new Cure.ByHand(work.words() + " Skip this if you have already done so.", work.lines()));
+        var first = finding.firstRepair();
+        if (!first.isEmpty() && first.getLast() instanceof Cure.ByHand work) {
+            cures.set(
+                    first.size() - 1,
+                    new Cure.ByHand(work.words() + " Skip this if you have already done so.", work.lines()));
         }
         return finding.code()
                 .at(finding.subject(), pastSummary)
