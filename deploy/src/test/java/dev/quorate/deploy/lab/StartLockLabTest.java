@@ -29,17 +29,16 @@ final class StartLockLabTest {
     void a_unit_stays_stopped_and_patroni_runs_and_restarts() throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(Kind.of("kubespray", "bookworm"), 3)) {
             Lab.on(
-                            2,
-                            "printf '[Unit]\\n"
-                                    + "Requires=etcd.service\\n"
-                                    + "After=etcd.service\\n"
-                                    + "[Service]\\n"
-                                    + "ExecStart=/bin/sleep infinity\\n"
-                                    + "[Install]\\n"
-                                    + "WantedBy=multi-user.target\\n"
-                                    + "' | sudo tee /etc/systemd/system/patroni.service && sudo systemctl enable --now"
-                                    + " patroni")
-                    .requireSuccess();
+                    2,
+                    "printf '[Unit]\\n"
+                            + "Requires=etcd.service\\n"
+                            + "After=etcd.service\\n"
+                            + "[Service]\\n"
+                            + "ExecStart=/bin/sleep infinity\\n"
+                            + "[Install]\\n"
+                            + "WantedBy=multi-user.target\\n"
+                            + "' | sudo tee /etc/systemd/system/patroni.service && sudo systemctl enable --now"
+                            + " patroni");
             var invocation = "systemctl show --value -p InvocationID patroni";
             var before = Lab.on(2, invocation).text();
 
@@ -47,11 +46,12 @@ final class StartLockLabTest {
 
             assertThat(Lab.on(2, invocation).text()).isEqualTo(before);
             Lab.on(2, PLAYBOOK);
-            Lab.on(2, "sudo systemctl restart patroni").requireSuccess();
+            Lab.on(2, "sudo systemctl restart patroni");
             assertThat(Lab.on(2, "systemctl is-active etcd patroni").out()).containsExactly("inactive", "active");
             Lab.hurt(2, "reboot");
-            assertThat(Lab.on(2, "systemctl is-active etcd").out()).containsExactly("inactive");
-            assertThat(Lab.on(2, "systemctl status --full etcd").text())
+            assertThat(Lab.on(2, "systemctl show --value -p ActiveState etcd").out())
+                    .containsExactly("inactive");
+            assertThat(Lab.on(2, "systemctl status --full etcd || true").text())
                     .contains("locked by Quorate", "start member 10.0.1.2", "zz-locked-by-quorate.conf");
             assertThat(revokeAccess(2)).contains("zz-locked-by-quorate.conf, which keeps etcd from starting");
 
@@ -82,10 +82,8 @@ final class StartLockLabTest {
         Lab.hurt(host, "reboot");
         Await.until(
                 "kubelet's look at its folder",
-                () -> Lab.on(host, "sudo journalctl -b -u kubelet | grep 'is a directory'")
-                                .code()
-                        == 0);
-        assertThat(Lab.on(host, "pgrep -x etcd").code()).isOne();
+                () -> Lab.on(host, "sudo journalctl -b -u kubelet").text().contains("is a directory"));
+        assertThat(Lab.on(host, "ps -e -o comm=").out()).contains("kubelet").doesNotContain("etcd");
         assertThat(Lab.on(host, "systemctl status --full kubelet").text())
                 .contains("active (running)", "locked by Quorate");
     }
