@@ -24,7 +24,8 @@ refuse_if_subnet_is_taken() {
 
 make_bridge() {
   # With no forward delay, a new port forwards at once.
-  ip link add "$bridge" type bridge forward_delay 0 stp_state 0
+  # Without an address of its own, a bridge takes that of a port, and changes it when that host reboots.
+  ip link add "$bridge" address 02:00:0a:00:01:fe type bridge forward_delay 0 stp_state 0
   ip link set "$bridge" alias "quorate lab $state"
   ip address add "$bot_address/24" dev "$bridge"
   ip address add "$client_address/24" dev "$bridge"

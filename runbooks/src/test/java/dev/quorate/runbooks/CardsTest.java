@@ -107,7 +107,8 @@ class CardsTest {
     }
 
     private void ofCures() throws InterruptedException {
-        for (var ask : List.of("restart member 10.0.1.2", "save snapshot", "move leader to 10.0.1.3")) {
+        for (var ask : List.of(
+                "restart member 10.0.1.2", "stop member 10.0.1.2", "save snapshot", "move leader to 10.0.1.3")) {
             asked("a healthy cluster", THREE, _ -> {}, ask);
         }
         asked("a healthy cluster", THREE, _ -> {}, "restart members");

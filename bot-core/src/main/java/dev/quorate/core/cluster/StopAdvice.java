@@ -1,8 +1,10 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.finding.Cure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The one way in which advice says "stop etcd on this host".
 public record StopAdvice(Address host, ClusterState seen) {
@@ -35,6 +37,28 @@ public record StopAdvice(Address host, ClusterState seen) {
                 : List.of(
                         stop.getFirst(),
                         new Cure.ByHand("Wait until etcd has stopped. On " + host + ", " + work, lines));
+    }
+
+    /// Returns the move of a member's data by hand. That data may be all that keeps etcd from starting, so a stopped
+    /// etcd is locked first too.
+    public List<Cure> beforeMovingData(String why, String move) {
+        var work = "move that data aside. This deletes nothing.";
+        var needsLock = seen.unit(host)
+                .filter(unit -> unit.stopped() && !unit.isStartLocked() && !unit.masked())
+                .isPresent();
+        var words = why + " First lock the start of etcd on " + host
+                + ". Without its data, it could start as a new, empty cluster.";
+        return needsLock
+                ? List.of(
+                        cure(words.strip()),
+                        new Cure.ByHand("Wait until etcd is locked. On " + host + ", " + work, List.of(move)))
+                : before(why, work, List.of(move));
+    }
+
+    /// Puts the stops before the work on all hosts. Work on one host can change the diagnosis, which people ask for
+    /// again after each plan.
+    public static Stream<Cure> stopsFirst(Stream<Cure> cures) {
+        return cures.sorted(Comparator.comparing(cure -> !cure.isStop()));
     }
 
     public Remedy remedy(String words) {

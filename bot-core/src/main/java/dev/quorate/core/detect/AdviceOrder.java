@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.data.DataLossDetector;
 import dev.quorate.core.detect.data.SplitClusterDetector;
+import dev.quorate.core.detect.host.StoppedUnitCause;
 import dev.quorate.core.detect.host.UnreachableHostDetector;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -108,8 +109,11 @@ public final class AdviceOrder {
                 .toList();
     }
 
+    /// A member that was stopped on purpose is the last of its kind to be started.
     static Comparator<Finding> comparator() {
-        return Comparator.comparing(AdviceOrder::priorityOf).thenComparing(Finding::severity);
+        return Comparator.comparing(AdviceOrder::priorityOf)
+                .thenComparing(Finding::severity)
+                .thenComparing(finding -> finding.code().equals(StoppedUnitCause.START_LOCKED));
     }
 
     private static boolean ranksAbove(Finding finding, Priority other) {

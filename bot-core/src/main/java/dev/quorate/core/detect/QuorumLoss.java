@@ -261,7 +261,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                             + survivor.get();
             var words = "Rebuild the cluster from " + survivor.get() + choice + " will be lost.";
             var recovery = offerRebuild(words, source.recoverCommand(survivor.get()));
-            var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
+            var usual = Stream.concat(StopAdvice.stopsFirst(inTheWay), Stream.of(recovery))
+                    .toList();
             var best = Copy.on(survivor.get(), seen);
             if (best.isEmpty()) {
                 return usual;
@@ -314,7 +315,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
         return List.of(new Cure.Choice(
                 "Do you want to keep the data of " + original + "?",
                 List.of(recovery),
-                Stream.concat(moves, Stream.of(other)).toList()));
+                Stream.concat(StopAdvice.stopsFirst(moves), Stream.of(other)).toList()));
     }
 
     /// The log of a member that runs is not read, and its database lags behind. So a snapshot or a directory that was

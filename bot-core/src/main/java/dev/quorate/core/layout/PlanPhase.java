@@ -119,7 +119,9 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
                     .filter(label -> label.part().determinesPhase())
                     .findFirst();
             var before = at == 0 ? Optional.<StepGoal>empty() : Optional.of(goals.getLast());
-            goals.add(at >= verifying ? new StepGoal(Purpose.VERIFY) : chooseGoal(labels.get(at), before, next));
+            var goal = at >= verifying ? new StepGoal(Purpose.VERIFY) : chooseGoal(labels.get(at), before, next);
+            var startsNothing = labels.stream().skip(at).noneMatch(label -> label.part() == StepRole.START);
+            goals.add(goal.purpose() == Purpose.START && startsNothing ? before.orElse(goal) : goal);
         }
         return goals;
     }

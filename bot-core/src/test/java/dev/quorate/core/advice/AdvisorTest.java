@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The advisor decides by the values in cures and refusals, whatever their words are.
@@ -135,5 +139,25 @@ class AdvisorTest {
         assertThat(Remedy.of(advice.nextStep()).text())
                 .containsSubsequence("Wait for it.", "If it is gone", "Reload systemd.");
         assertThat(advice.commands()).containsExactly(REMOVE.typed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HOST_NOT_READY, true", "QUORUM_AT_RISK, false"})
+    void a_refused_stop_is_printed_only_if_the_host_is_the_obstacle(RefusalCode code, boolean isPrinted) {
+        var refusing = new Advisor(
+                (_, _) -> Optional.of(new Refusal(code, "I did not plan.", "No.", Remedy.diagnose())),
+                Plans.scene().state());
+        var finding = CODE.on(HOST, "It is down.").curedBy(new Cure.Command("Stop it.", BotCommand.stop(HOST)));
+
+        var lines = refusing.adviseOn(List.of(finding)).nextStep().stream()
+                .flatMap(cure -> cure.lines().stream())
+                .toList();
+
+        assertThat(lines).noneMatch(line -> line.startsWith("stop member"));
+        assertThat(lines.contains("systemctl stop --job-mode=ignore-requirements etcd2.service"))
+                .as("%s", lines)
+                .isEqualTo(isPrinted);
+        assertThat(lines.stream().anyMatch(line -> line.endsWith(StartLock.FILE_NAME)))
+                .isEqualTo(isPrinted);
     }
 }

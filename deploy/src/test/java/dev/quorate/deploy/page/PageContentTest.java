@@ -226,7 +226,7 @@ final class PageContentTest {
 
         stage.held("prod").holdAfterFirstChange();
         stage.decide("bob", run, "approve %s");
-        stage.await(run, RunState.RUNNING);
+        stage.await(() -> !stage.cluster("prod").acts().isEmpty());
         assertThat(alice.get("/clusters/prod").body())
                 .contains("Follow the run")
                 .doesNotContain(advice, "Review the plan");

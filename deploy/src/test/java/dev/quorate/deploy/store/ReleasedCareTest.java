@@ -51,13 +51,13 @@ final class ReleasedCareTest {
         var clock = new SettableClock(ReleasedStore.SOON_AFTER);
         var settings = new WatchSettings(Map.of(WATCHED, Set.of("etcd-oncall")), false, WatchSettings.DEFAULT_INTERVAL);
         try (var engine = ReleasedStore.served(RELEASE, folder, journal, settings, clock)) {
-            ReleasedStore.isDone(engine, clock, journal, "prod-eu");
+            ReleasedStore.isDone(journal, "prod-eu");
             engine.watch().runOneRound();
             assertThat(String.join("\n", engine.watch().statusRemarks(WATCHED)))
                     .contains("10.0.1.2 is stopped", "are muted until");
 
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
-            ReleasedStore.isDone(engine, clock, journal, "prod-ap");
+            ReleasedStore.isDone(journal, "prod-ap");
             for (var look = 0; look < 3; look++) {
                 clock.advance(WatchSettings.DEFAULT_INTERVAL);
                 engine.watch().runOneRound();

@@ -71,7 +71,7 @@ final class ReleasedIncidentsTest {
         assertThat(call.calls()).isNotEmpty();
 
         try (var engine = ReleasedStore.served(RELEASE, folder, open.store(), WATCH, clock)) {
-            ReleasedStore.isDone(engine, clock, journal, "prod-us");
+            ReleasedStore.isDone(journal, "prod-us");
             watchWithoutDataLoss(engine);
             assertThat(ReleasedStore.CLUSTERS)
                     .as("the first observation has added the evidence")
@@ -88,7 +88,7 @@ final class ReleasedIncidentsTest {
             assertThat(continued.isOpen()).isTrue();
 
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
-            ReleasedStore.isDone(engine, clock, journal, "prod-ap");
+            ReleasedStore.isDone(journal, "prod-ap");
 
             startStoppedMember(engine, journal);
             for (var round = 0; round < 3; round++) {
@@ -125,7 +125,7 @@ final class ReleasedIncidentsTest {
                 });
     }
 
-    private void startStoppedMember(Engine engine, SqlAuditRecord journal) {
+    private static void startStoppedMember(Engine engine, SqlAuditRecord journal) {
         engine.handle(new IncomingMessage(
                 new Account("unix", "alice"),
                 new Place("console:prod-eu", "later"),
@@ -134,7 +134,7 @@ final class ReleasedIncidentsTest {
                 "the plan for prod-eu",
                 () -> !journal.runs(new ClusterName("prod-eu")).isEmpty());
         ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-eu"));
-        ReleasedStore.isDone(engine, clock, journal, "prod-eu");
+        ReleasedStore.isDone(journal, "prod-eu");
     }
 
     private static Incident onlyIncident(OpenStore open) {

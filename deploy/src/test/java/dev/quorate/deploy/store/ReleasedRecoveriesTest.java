@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.RecoveryCheck;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
@@ -51,11 +50,10 @@ final class ReleasedRecoveriesTest {
                 .noneMatch(Notice.Broken.class::isInstance)
                 .anyMatch(notice -> notice.text().contains("Is 10.0.1.2 coming back?"));
 
-        var clock = new SettableClock(ReleasedStore.SOON_AFTER);
-        try (var engine = ReleasedStore.served(RELEASE, folder, journal, clock)) {
-            ReleasedStore.isDone(engine, clock, journal, "prod-eu");
+        try (var engine = ReleasedStore.served(RELEASE, folder, journal)) {
+            ReleasedStore.isDone(journal, "prod-eu");
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
-            ReleasedStore.isDone(engine, clock, journal, "prod-ap");
+            ReleasedStore.isDone(journal, "prod-ap");
         }
 
         assertThat(new OpenStore(journal, folder, Optional.empty()).findHashMismatch())

@@ -8,7 +8,6 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.recording.LineageReader;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.store.SqlAuditRecord;
@@ -58,12 +57,11 @@ final class ReleasedRestoresTest {
                 .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(entry -> entry.notice() instanceof Notice.Broken);
 
-        var clock = new SettableClock(ReleasedStore.SOON_AFTER);
-        try (var engine = ReleasedStore.served(RELEASE, folder, journal, clock)) {
-            ReleasedStore.isDone(engine, clock, journal, "prod-eu");
-            ReleasedStore.isDone(engine, clock, journal, "prod-us");
+        try (var engine = ReleasedStore.served(RELEASE, folder, journal)) {
+            ReleasedStore.isDone(journal, "prod-eu");
+            ReleasedStore.isDone(journal, "prod-us");
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
-            ReleasedStore.isDone(engine, clock, journal, "prod-ap");
+            ReleasedStore.isDone(journal, "prod-ap");
         }
 
         knowsBothIds(journal, "prod-eu");

@@ -1,7 +1,5 @@
 package dev.quorate.deploy.store;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
@@ -41,16 +39,12 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
 
 /// The store that a bot of a released version left, and a current bot that resumes it with the same configuration.
 final class ReleasedStore {
     static final Instant SOON_AFTER = Instant.parse("2026-11-22T02:15:00Z");
     static final List<String> CLUSTERS = List.of("prod-eu", "prod-us", "prod-ap");
-
-    /// Longer than any timeout of the store.
-    private static final Duration STANDSTILL = Duration.ofSeconds(15);
 
     private ReleasedStore() {}
 
@@ -99,29 +93,8 @@ final class ReleasedStore {
         }
     }
 
-    /// Waits for the newest run of the cluster. On a busy machine a write to PostgreSQL can hit its timeout, and the
-    /// bot's timer then takes the run up again after a minute. A test has no timer, so this stands in for it.
-    static void isDone(Engine engine, SettableClock clock, SqlAuditRecord journal, String cluster) {
-        var movedAt = new AtomicLong(System.nanoTime());
-        var sequence = new AtomicLong();
-        var ended = Await.value("the end of the run on " + cluster, () -> {
-            var run = newest(journal, cluster);
-            if (sequence.getAndSet(run.sequence()) != run.sequence()) {
-                movedAt.set(System.nanoTime());
-            } else if (System.nanoTime() - movedAt.get() > STANDSTILL.toNanos()) {
-                movedAt.set(System.nanoTime());
-                clock.advance(Duration.ofMinutes(1));
-                engine.runPeriodicTasks();
-            }
-            return Optional.of(run)
-                    .filter(found -> found.state() != RunState.RUNNING && found.state() != RunState.WAITING);
-        });
-        assertThat(ended.state())
-                .as(() -> cluster + ": "
-                        + journal.entries(ended.run()).reversed().stream()
-                                .limit(8)
-                                .toList())
-                .isEqualTo(RunState.DONE);
+    static void isDone(SqlAuditRecord journal, String cluster) {
+        Await.until("the run on " + cluster, () -> newest(journal, cluster).state() == RunState.DONE);
     }
 
     static RunProgress newest(SqlAuditRecord journal, String cluster) {
@@ -129,9 +102,14 @@ final class ReleasedStore {
                 journal.entries(journal.runs(new ClusterName(cluster)).getFirst()));
     }
 
-    /// Recovers on the clusters as the old bot left them. `release` is the folder among the resources.
-    static Engine served(String release, Path folder, SqlAuditRecord journal, Clock clock) throws IOException {
-        return served(release, folder, journal, WatchSettings.OFF, clock);
+    /// Recovers on the clusters as the old bot left them, a minute after it was killed.
+    static Engine served(Path folder, SqlAuditRecord journal) throws IOException {
+        return served("released-store", folder, journal);
+    }
+
+    /// `release` is the folder among the resources.
+    static Engine served(String release, Path folder, SqlAuditRecord journal) throws IOException {
+        return served(release, folder, journal, WatchSettings.OFF, new SettableClock(SOON_AFTER));
     }
 
     static Engine served(String release, Path folder, SqlAuditRecord journal, WatchSettings watch, Clock clock)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.store.Outbox;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.postgres.PostgresServer;
@@ -86,9 +85,8 @@ final class ReleasedStoreTest {
                 .hasSize(112)
                 .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(entry -> entry.notice() instanceof Notice.Broken);
-        var clock = new SettableClock(ReleasedStore.SOON_AFTER);
-        try (var engine = ReleasedStore.served("released-store", folder, journal, clock)) {
-            ReleasedStore.isDone(engine, clock, journal, "prod-eu");
+        try (var engine = ReleasedStore.served(folder, journal)) {
+            ReleasedStore.isDone(journal, "prod-eu");
             for (var cluster : List.of("prod-us", "prod-ap")) {
                 assertThat(ReleasedStore.newest(journal, cluster).state()).isEqualTo(RunState.WAITING);
                 assertThat(ReleasedStore.newest(journal, cluster).votes())
@@ -96,7 +94,7 @@ final class ReleasedStoreTest {
                         .isEmpty();
             }
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-us"));
-            ReleasedStore.isDone(engine, clock, journal, "prod-us");
+            ReleasedStore.isDone(journal, "prod-us");
         }
         assertThat(ReleasedStore.newest(journal, "prod-us").votes())
                 .extracting("person")

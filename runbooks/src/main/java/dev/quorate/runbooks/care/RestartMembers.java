@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// Restarts all members, one at a time and the leader last. With another etcd installed, that is the upgrade.
 public final class RestartMembers extends BuiltInRunbook {
     public RestartMembers() {
-        super("restart-members", "restart members", "restart or upgrade one member at a time, the leader last");
+        super("restart-members", "restart members", "restart or upgrade one at a time, the leader last");
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 /// Saves a snapshot. It holds every secret of the cluster, so it takes two people like any other plan.
 public final class SaveBackup extends BuiltInRunbook {
     public SaveBackup() {
-        super("save-snapshot", "save snapshot", "save a verified snapshot on my own machine");
+        super("save-snapshot", "save snapshot", "save a verified snapshot on my machine");
     }
 
     @Override

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// Stops etcd on one host and keeps it stopped. The host need not be a member, and the cluster needs no quorum.
 public final class StopMember extends BuiltInRunbook {
     public StopMember() {
-        super("stop-member", "stop member X:MEMBER", "stop etcd there and keep it stopped");
+        super("stop-member", "stop member X:MEMBER", "stop etcd and keep it stopped");
     }
 
     /// The hashes show a member whose data differs, which may be stopped whatever that costs.
@@ -51,7 +51,8 @@ public final class StopMember extends BuiltInRunbook {
             return refusals.refuse(
                     RefusalCode.UNKNOWN_MEMBER,
                     "`" + ask.target("X") + "` does not match exactly one host of this cluster.",
-                    "Use one of the addresses that `health` shows.");
+                    "Use one of the addresses that `health` shows. For a host that has left the cluster, add it to"
+                        + " `hosts` in my configuration, run `systemctl reload quorate` on my host, and ask again.");
         }
         return PlanPipeline.planAndReview(
                 seen, observed -> new StopPlanner(ask, observed, refusals, host.get()).plan());

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// Gives the data back to the user that the unit runs as, as after a copy or a start by root, and starts the member.
 public final class FixOwner extends BuiltInRunbook {
     public FixOwner() {
-        super("fix-owner", "fix owner on X:MEMBER", "give a member's data back to etcd's user, and start etcd");
+        super("fix-owner", "fix owner on X:MEMBER", "give the data back to etcd's user, and start etcd");
     }
 
     @Override

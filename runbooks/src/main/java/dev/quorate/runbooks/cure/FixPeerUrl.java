@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 /// changes.
 public final class FixPeerUrl extends BuiltInRunbook {
     public FixPeerUrl() {
-        super("fix-peer-url", "fix peer url of X:MEMBER", "put a member's own peer URL into the member list");
+        super("fix-peer-url", "fix peer url of X:MEMBER", "correct a peer URL in the member list");
     }
 
     @Override

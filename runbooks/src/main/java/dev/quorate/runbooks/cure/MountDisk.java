@@ -26,7 +26,7 @@ import java.util.TreeMap;
 /// only known after the mount, so the run compares it then.
 public final class MountDisk extends BuiltInRunbook {
     public MountDisk() {
-        super("mount-disk", "mount disk on X:MEMBER", "mount a member's data disk, and start etcd");
+        super("mount-disk", "mount disk on X:MEMBER", "mount the data disk, and start etcd");
     }
 
     @Override

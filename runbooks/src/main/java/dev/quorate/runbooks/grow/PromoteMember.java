@@ -16,7 +16,7 @@ import dev.quorate.runbooks.steps.RefusalFactory;
 /// this is the quickest way to gain a healthy voter.
 public final class PromoteMember extends BuiltInRunbook {
     public PromoteMember() {
-        super("promote-member", "promote member X:MEMBER", "promote a learner that somebody added and left");
+        super("promote-member", "promote member X:MEMBER", "make a learner a voter");
     }
 
     @Override

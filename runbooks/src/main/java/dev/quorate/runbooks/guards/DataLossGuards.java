@@ -70,13 +70,12 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
                         + " After a power failure, members with empty disks may have formed a new cluster"
                         + " that lacks the old data.",
                 Remedy.of(new StopAdvice(host, now.seen())
-                                .before(
+                                .beforeMovingData(
                                         "Check whether the cluster has a key that was written long before the failure."
                                                 + " If the key is missing, keep etcd stopped on " + host
                                                 + ", because that host has data"
                                                 + " that you need to save. Go on only if the key is there.",
-                                        "move that data aside. This deletes nothing.",
-                                        List.of(data.moveAside("old"))))
+                                        data.moveAside("old")))
                         .thenByHand("Then ask again."));
     }
 

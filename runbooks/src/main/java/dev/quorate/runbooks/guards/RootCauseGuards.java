@@ -13,7 +13,6 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.WrapperScriptGuards;
-import java.util.List;
 import java.util.Optional;
 
 /// Suggests remedies that help more and cost less than a plan. Checked before any plan that removes or adds a member.
@@ -46,10 +45,8 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
                 host.address() + " holds the data of a member that somebody has removed from the cluster."
                         + " A removed member cannot rejoin, so the host can only join as a new member.",
                 Remedy.of(new StopAdvice(host.address(), seen)
-                                .before(
-                                        "",
-                                        "move that data aside. This deletes nothing.",
-                                        List.of(new EtcdHost(host, unit).focus().moveAside("removed"))))
+                                .beforeMovingData(
+                                        "", new EtcdHost(host, unit).focus().moveAside("removed")))
                         .thenCommand("Then add the host.", BotCommand.add(unit.memberName(), host.address())));
     }
 }

@@ -1,6 +1,8 @@
 package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
@@ -31,10 +33,11 @@ final class StartLockSteps {
                     .ifPresent(place -> steps.add(HostSteps.lockStart(place, StartLock.Reason.RETIRED, step.risk())));
         }
         var locking = plan.with(steps);
-        var remarks = Stream.concat(
-                locking.actions(Action.LockStart.class).map(lock -> describeLock(lock.lock())),
-                describeLifts(seen, plan));
-        return locking.withMoreRemarks(remarks.toList());
+        var remarks = new ArrayList<Remark>();
+        locking.actions(Action.LockStart.class).forEach(lock -> remarks.add(describeLock(lock.lock())));
+        findHostsLeftUnlocked(seen, locking).forEach(host -> remarks.add(warnOfUnlocked(host)));
+        describeLifts(seen, plan).forEach(remarks::add);
+        return locking.withMoreRemarks(remarks);
     }
 
     /// Returns the host that this step stops for good, and whose data a later step sets aside.
@@ -51,6 +54,27 @@ final class StartLockSteps {
         var losesData = later.stream()
                 .anyMatch(step -> step.action().as(Action.SetAside.class).isPresent());
         return isLastStop && losesData ? effects.host() : Optional.empty();
+    }
+
+    /// Returns the configured hosts that lose their member, and that the plan cannot work on.
+    private static List<Address> findHostsLeftUnlocked(ClusterState seen, Plan plan) {
+        var staying = hostsOf(plan.membersAfter(plan.steps().size())).toList();
+        return hostsOf(plan.start())
+                .filter(host -> !staying.contains(host))
+                .filter(host -> seen.host(host).orElse(null) instanceof HostView.Unreached unreached
+                        && unreached.obstacle() != HostView.Obstacle.NOT_CONFIGURED)
+                .toList();
+    }
+
+    private static Stream<Address> hostsOf(Arithmetic members) {
+        return members.seats().stream().map(seat -> seat.peerUrl().address()).distinct();
+    }
+
+    private static Remark warnOfUnlocked(Address host) {
+        return Remark.of(
+                Remark.Kind.AFTERWARDS,
+                "I cannot lock the start of etcd on " + host + ". If that host comes back, ask " + BotCommand.stop(host)
+                        + " while it is still in my configuration. Otherwise its etcd could serve old or empty data.");
     }
 
     private static Remark describeLock(StartLock lock) {

@@ -171,9 +171,7 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
             DataLossGuards.warnOfUnconfirmedWrites(now, member, "The old data is not deleted.")
                     .ifPresent(remarks::add);
             if (!hosts.contains(member.address()) && findHostToRetire(member).isEmpty()) {
-                remarks.add("I cannot stop etcd on " + member.where()
-                        + " or compare its data. If that host comes back later, the cluster will reject"
-                        + " the etcd on it, because that member was removed.");
+                remarks.add("I cannot stop etcd on " + member.where() + " or compare its data.");
             }
         }
         var newcomers = hosts.stream()

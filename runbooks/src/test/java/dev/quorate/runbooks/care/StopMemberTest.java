@@ -165,6 +165,32 @@ final class StopMemberTest {
     }
 
     @Test
+    void a_host_that_was_off_when_it_was_retired_is_locked_before_its_data_is_moved() throws InterruptedException {
+        machines().listOnlyItself(1);
+        bot.cluster.powerOff(1);
+
+        assertThat(carryOut("replace member 10.0.1.1 with 10.0.1.4"))
+                .contains("I cannot lock the start of etcd on 10.0.1.1", "`stop member 10.0.1.1`");
+
+        bot.cluster.powerOn(1);
+        bot.cluster.kill(1);
+        assertThat(bot.answer("alice", "diagnose")).containsSubsequence("First lock", "stop member 10.0.1.1", "mv -nT");
+        carryOut("stop member 10.0.1.1");
+        assertThat(bot.answer("alice", "diagnose")).doesNotContain("stop member");
+        machines().emptyDisk(1);
+        machines().runPlaybook(1);
+        assertThat(unitOn(1).running()).isFalse();
+    }
+
+    @Test
+    void a_member_that_failed_is_started_before_one_that_was_stopped_on_purpose() throws InterruptedException {
+        carryOut("stop member 10.0.1.2");
+        bot.cluster.kill(3);
+
+        assertThat(bot.answer("alice", "diagnose")).endsWith("start member 10.0.1.3");
+    }
+
+    @Test
     void the_host_of_an_aborted_replacement_stays_stopped() throws InterruptedException {
         machines().listOnlyItself(2);
         machines().emptyDisk(2);

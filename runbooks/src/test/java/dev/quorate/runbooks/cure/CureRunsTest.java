@@ -69,7 +69,7 @@ class CureRunsTest {
         bot.awaits(RunState.FAILED);
 
         assertThat(halt.text()).contains("recover cluster from 10.0.1.3");
-        assertThat(bot.kinds()).isEqualTo("Fence Mount UnmaskAndReload");
+        assertThat(bot.kinds()).isEqualTo("Fence Mount UnmaskAndReload LockStart");
     }
 
     @Test

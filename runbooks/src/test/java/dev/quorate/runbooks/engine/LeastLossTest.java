@@ -27,7 +27,7 @@ class LeastLossTest {
             bot.cluster.powerOff(3);
 
             assertThat(bot.answer("alice", "diagnose"))
-                    .containsSubsequence("If so: Stop etcd on 10.0.1.2", "Check the power")
+                    .containsSubsequence("If so: Stop etcd on 10.0.1.2", "check the power")
                     .doesNotContain("Stop etcd on 10.0.1.1");
         }
     }
@@ -61,7 +61,7 @@ class LeastLossTest {
             var answer = bot.answer("alice", "diagnose");
             assertThat(answer)
                     .containsSubsequence(
-                            "move it back into place",
+                            "move the backup into place",
                             "Add it to the cluster's `endpoints`",
                             "recover cluster from 10.0.1.4");
 
@@ -97,7 +97,7 @@ class LeastLossTest {
 
             var answer = bot.answer("alice", "diagnose");
 
-            assertThat(answer.contains("move it back into place")).as(answer).isEqualTo(isAdvised);
+            assertThat(answer.contains("move the backup into place")).as(answer).isEqualTo(isAdvised);
             assertThat(answer)
                     .contains("recover cluster from " + (isAdvised ? "10.0.1.2" : "10.0.1.1"))
                     .doesNotContain("`endpoints`");

@@ -29,13 +29,13 @@ class HardNightsTest {
         81158  | a joint start would overwrite the second history     | may have served clients separately
         88285  | one history begins in the second of another's end    | may have served clients separately
         93178  | a new cluster outgrows the snapshot of the old one   | Unless somebody rolled the cluster back on purpose
-        98981  | the member that an undo removes has become leader    | because it fails for the same reason
-        200096 | a removed member has more than the snapshot          | move it back into place
+        98981  | the member that an undo removes has become leader    | stays in the cluster, and serves clients
+        200096 | a removed member has more than the snapshot          | move the backup into place
         200298 | a recovery needs a higher quota on every host        | 10.0.1.2 and 10.0.1.3, raise quota-backend-bytes
-        200310 | a recovery's backup has more than its survivor       | move it back into place
+        200310 | a recovery's backup has more than its survivor       | move the backup into place
         700618 | a removed member is listed again during its removal  | The member that I removed is listed again
         701249 | one host has another version and a low quota         | raise quota-backend-bytes
-        702186 | a backup has more than the survivor, which runs      | move it back into place
+        702186 | a backup has more than the survivor, which runs      | move the backup into place
         702796 | two hosts have another version than the survivor     | Also install 3.5.36 on 10.0.1.3.
         702907 | a restore meets another version and a low quota      | raise quota-backend-bytes
         703323 | an abort skips the stop of a learner without a quota | done: recover cluster
@@ -69,7 +69,7 @@ class HardNightsTest {
 
     private static void play(
             long seed, MemoryStage.Clients clients, Consumer<MemoryStage> preparation, String what, String words) {
-        var night = Night.draw(seed);
+        var night = Night.draw(seed).withoutPlaybooks();
         try (var stage = new MemoryStage(night, false, clients)) {
             preparation.accept(stage);
             var verdict = Operator.play(night, stage);

@@ -96,6 +96,13 @@ public record Night(
         return new Night(seed, cluster, past, task, all.toList(), stop, afterHalt, hostsReturn);
     }
 
+    Night withoutPlaybooks() {
+        var others = faults.stream()
+                .filter(timed -> timed.fault().kind() != Kind.PLAYBOOK)
+                .toList();
+        return new Night(seed, cluster, past, task, others, stop, afterHalt, hostsReturn);
+    }
+
     /// In every third night a playbook runs at some moment, and again after the run.
     private static List<TimedFault> drawPlaybooks(RandomGenerator random, boolean isStopped) {
         var playbook = Kind.PLAYBOOK.on(0);

@@ -195,6 +195,7 @@ class SurvivorWithoutVoteTest {
 
             assertThat(bot.cluster.memberOn(2)).isEqualTo(member);
             assertThat(revisionOnDisk(bot)).isEqualTo(revision);
+            bot.clock.advance(Duration.ofSeconds(1));
             assertThat(runs(bot, ASK)).startsWith("done: ");
         }
     }

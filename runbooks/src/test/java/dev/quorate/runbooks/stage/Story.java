@@ -40,7 +40,7 @@ public enum Story {
             0,
             "",
             "remove member 10.0.1.2",
-            "RemoveMember Disable Fence SetAside UnmaskAndReload",
+            "RemoveMember Disable Fence LockStart SetAside UnmaskAndReload",
             1,
             "3 of 3 members"),
     REMOVE_DEAD(
@@ -49,7 +49,7 @@ public enum Story {
             0,
             "kill 2",
             "remove member 10.0.1.2",
-            "RemoveMember Disable Fence SetAside UnmaskAndReload",
+            "RemoveMember Disable Fence LockStart SetAside UnmaskAndReload",
             1,
             "4 of 4 members"),
     REMOVE_LOST_HOST(5, 0, 0, "lose 2", "remove member 10.0.1.2", "RemoveMember", 1, "4 of 4 members"),
@@ -59,7 +59,7 @@ public enum Story {
             0,
             "",
             "remove member LEADER",
-            "MoveLeader RemoveMember Disable Fence SetAside UnmaskAndReload",
+            "MoveLeader RemoveMember Disable Fence LockStart SetAside UnmaskAndReload",
             1,
             "4 of 4 members"),
     MOVE_FOLLOWER(
@@ -69,7 +69,7 @@ public enum Story {
             "",
             "move member FOLLOWER to 10.0.1.4",
             "Fence AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload Enable"
-                    + " RemoveMember Disable Fence SetAside UnmaskAndReload",
+                    + " RemoveMember Disable Fence LockStart SetAside UnmaskAndReload",
             1,
             "3 of 3 members"),
     MOVE_LEADER(
@@ -79,7 +79,7 @@ public enum Story {
             "",
             "move member LEADER to 10.0.1.4",
             "Fence AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload Enable"
-                    + " MoveLeader RemoveMember Disable Fence SetAside UnmaskAndReload",
+                    + " MoveLeader RemoveMember Disable Fence LockStart SetAside UnmaskAndReload",
             1,
             "3 of 3 members"),
     RECOVER_LONE_SURVIVOR(
@@ -162,7 +162,7 @@ public enum Story {
             0,
             "",
             "remove member FOLLOWER",
-            "BackUpData RemoveMember Disable Fence SetAside UnmaskAndReload",
+            "BackUpData RemoveMember Disable Fence LockStart SetAside UnmaskAndReload",
             1,
             "3 of 3 members"),
     V2_REMOVE_DEAD(
@@ -172,7 +172,7 @@ public enum Story {
             0,
             "kill 2",
             "remove member 10.0.1.2",
-            "BackUpData RemoveMember Disable Fence SetAside UnmaskAndReload",
+            "BackUpData RemoveMember Disable Fence LockStart SetAside UnmaskAndReload",
             1,
             "4 of 4 members"),
     V2_REMOVE_LEADER(
@@ -182,7 +182,7 @@ public enum Story {
             0,
             "",
             "remove member LEADER",
-            "BackUpData Disable StopMember RemoveMember SetAside UnmaskAndReload",
+            "BackUpData Disable StopMember LockStart RemoveMember SetAside UnmaskAndReload",
             1,
             "4 of 4 members"),
     V2_MOVE_LEADER(
@@ -193,7 +193,7 @@ public enum Story {
             "",
             "move member LEADER to 10.0.1.4",
             "BackUpData Fence WriteDropIn UnmaskAndReload AddVoter Start RemoveDropIn Reload Enable"
-                    + " Disable StopMember RemoveMember SetAside UnmaskAndReload",
+                    + " Disable StopMember LockStart RemoveMember SetAside UnmaskAndReload",
             0,
             "3 of 3 members"),
     V2_RECOVER_LONE_SURVIVOR(

@@ -41,8 +41,7 @@ public record SetAsideData(ClusterState seen) {
         return seen.unit(host)
                 .flatMap(unit ->
                         seen.data(host).map(data -> hostFocus(host, unit, data).moveAside(label)))
-                .map(move -> new StopAdvice(host, seen)
-                        .before(why, "move that data aside. This deletes nothing.", List.of(move)))
+                .map(move -> new StopAdvice(host, seen).beforeMovingData(why, move))
                 .orElse(List.of());
     }
 

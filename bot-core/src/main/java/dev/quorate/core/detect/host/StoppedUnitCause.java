@@ -39,7 +39,7 @@ public final class StoppedUnitCause implements HostCause {
             "systemctl start says that the unit is masked.",
             "Somebody masked the unit.",
             "Find out why. Then unmask the unit and start the member.");
-    private static final Code START_LOCKED = newCode(
+    public static final Code START_LOCKED = newCode(
             "start-locked",
             "systemctl start does nothing, and systemctl status says \"etcd is locked by Quorate\".",
             "`stop member` has stopped it, or a plan found that a start was not safe.",
@@ -102,7 +102,8 @@ public final class StoppedUnitCause implements HostCause {
     private static Finding addCure(Finding finding, ObservedHost host) {
         var intact = "Its data is still on disk, so the member does not need to be replaced.";
         var cures = new HostCures(host);
-        var start = cures.startMember("Start etcd on " + host.address() + " with its existing data.");
+        var opening = finding.code().equals(START_LOCKED) ? "If the reason for the lock has passed, start" : "Start";
+        var start = cures.startMember(opening + " etcd on " + host.address() + " with its existing data.");
         return switch (StartGate.judgeForPlanning(StartRequest.toRejoin(host.address(), host.seen()), host.seen())) {
             case StartVerdict.Safe _, StartVerdict.Unknown _ ->
                 finding.meaning(intact).curedBy(start);

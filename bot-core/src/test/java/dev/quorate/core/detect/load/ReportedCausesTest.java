@@ -163,7 +163,7 @@ final class ReportedCausesTest {
                 List.of(),
                 List.of()));
 
-        assertThat(host.finding("data-dir-changed").cures().getFirst().words()).contains("back to /srv/old in");
+        assertThat(host.finding("data-dir-changed").cures().get(1).words()).contains("back to /srv/old in");
         assertThat(host.advice()).endsWith("start member 10.0.1.2").noneMatch(line -> line.startsWith("replace"));
     }
 

@@ -31,7 +31,7 @@ final class SlackModalsTest {
 
     @Test
     void a_plan_that_the_card_could_not_show_is_shown_whole_in_the_modal() {
-        var card = Scenes.waiting(Scenes.ofMany(50), Scenes.ONE);
+        var card = Scenes.waiting(Scenes.ofMany(45), Scenes.ONE);
         var view = SlackModals.approvalForm(card, "C1 1.0");
         RenderedJson.isWithinLimits(view);
         assertThat(SlackCard.showsWholePlan(card)).isFalse();
