@@ -1,17 +1,13 @@
 package dev.quorate.store;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Store;
-import dev.quorate.core.run.RunEvent;
 import dev.quorate.store.file.SharedSigningKey;
-import dev.quorate.store.json.StrictJson;
 import dev.quorate.store.table.NulReplacer;
 import dev.quorate.store.table.RowSigner;
 import dev.quorate.store.table.SigningTable;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
@@ -62,10 +58,8 @@ public final class LeaseCandidate implements AutoCloseable {
             String owner,
             LeaseTiming timing,
             MonotonicClock monotonic) {
-        // Events and notices are written in transactions, which the server ends after a pause of a few seconds.
-        List.of(RunEvent.class, Notice.class).forEach(StrictJson::prepare);
         return PostgresqlErrors.runTranslating(address, () -> {
-            var pool = PostgresqlConnections.openPool(address, password, false);
+            var pool = PostgresqlConnections.openPool(address, password, false, timing);
             var schema = SchemaMigrator.ofPostgresql(address.toString(), pool);
             try {
                 PostgresqlConnections.requireDurability(address, pool);

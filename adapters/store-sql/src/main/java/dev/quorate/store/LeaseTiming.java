@@ -12,6 +12,11 @@ public record LeaseTiming(Duration lease, Duration longestCall) {
 
     public static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
 
+    /// Returns how long a write may pause between two statements: 4 s, and as much longer as the lease is.
+    Duration longestPauseInWrite() {
+        return Duration.ofSeconds(4 + Math.max(0, lease.minus(DEFAULT_LEASE).toSeconds()));
+    }
+
     public static LeaseTiming of(Duration lease) {
         return new LeaseTiming(lease, MAX_CALL_TIME);
     }

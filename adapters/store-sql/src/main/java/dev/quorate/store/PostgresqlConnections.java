@@ -17,14 +17,19 @@ final class PostgresqlConnections {
     /// A bot that stalls during a write keeps the lease row locked. Without the last limit, no bot could lead until it
     /// resumes.
     private static final String SESSION_OPTIONS = "-c synchronous_commit=on -c lock_timeout=5s -c statement_timeout=8s"
-            + " -c idle_in_transaction_session_timeout=4s";
+            + " -c idle_in_transaction_session_timeout=";
     private static final int POOL_WAIT_MILLIS = 8_000;
     private static final int POOL_SIZE = 6;
 
     private PostgresqlConnections() {}
 
-    /// Opens the first connection right away, so that a wrong address is reported here.
+    /// For a program that holds no lease.
     static HikariDataSource openPool(PostgresqlAddress address, String password, boolean readOnly) {
+        return openPool(address, password, readOnly, LeaseTiming.of(LeaseTiming.DEFAULT_LEASE));
+    }
+
+    /// Opens the first connection right away, so that a wrong address is reported here.
+    static HikariDataSource openPool(PostgresqlAddress address, String password, boolean readOnly, LeaseTiming timing) {
         var config = new HikariConfig();
         config.setPoolName("journal");
         config.setJdbcUrl(address.jdbcUrl());
@@ -34,7 +39,8 @@ final class PostgresqlConnections {
         config.addDataSourceProperty("connectTimeout", CONNECT_SECONDS);
         config.addDataSourceProperty("socketTimeout", ANSWER_SECONDS);
         config.addDataSourceProperty("tcpKeepAlive", "true");
-        config.addDataSourceProperty("options", SESSION_OPTIONS);
+        config.addDataSourceProperty(
+                "options", SESSION_OPTIONS + timing.longestPauseInWrite().toMillis());
         config.addDataSourceProperty("sslmode", address.sslMode());
         address.rootCertificate()
                 .ifPresentOrElse(

@@ -162,6 +162,22 @@ final class LeaderLeaseTest {
         assertThat(young.entries(RUN)).hasSize(1);
     }
 
+    @Test
+    void a_leader_with_a_long_lease_may_stall_longer_in_a_write() {
+        var timing = LeaseTiming.of(Duration.ofMinutes(5));
+        try (var patient =
+                LeaseCandidate.connect(address, Postgres.PASSWORD, Optional.empty(), "cy", timing, adasTime)) {
+            var journal = begun(patient);
+
+            journal.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada"), _ -> {
+                postgres.sql(address.database(), "select pg_sleep(4.5)");
+                return List.of();
+            });
+
+            assertThat(journal.entries(RUN)).hasSize(2);
+        }
+    }
+
     /// While the row is locked, each attempt waits up to five seconds.
     private static PostgresqlAuditRecord led(LeaseCandidate leaseCandidate) {
         return Await.value("a new leader while the old one stands still in a write", () -> {

@@ -16,12 +16,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Set;
 
 /// Converts values of one type family to JSON and back: exactly the record components, in order, with a `kind` where
 /// the type can vary. An unknown or missing kind, field or constant is an error (except a missing list of places, see
@@ -38,24 +32,6 @@ public final class StrictJson<T> {
         this.noun = noun;
         writer = MAPPER.writerFor(family);
         reader = MAPPER.readerFor(family);
-    }
-
-    /// Has Jackson inspect every type that a value of this family can contain. Otherwise it does that when it first
-    /// meets each type, which can take a busy machine seconds.
-    public static void prepare(Class<?> family) {
-        prepare(family, new HashSet<>());
-    }
-
-    private static void prepare(Type type, Set<Class<?>> prepared) {
-        if (type instanceof ParameterizedType container) {
-            Arrays.stream(container.getActualTypeArguments()).forEach(part -> prepare(part, prepared));
-        } else if (type instanceof Class<?> shape && (shape.isRecord() || shape.isSealed()) && prepared.add(shape)) {
-            var _ = new StrictJson<>(shape, "");
-            var parts = shape.isRecord()
-                    ? Arrays.stream(shape.getRecordComponents()).map(RecordComponent::getGenericType)
-                    : Arrays.stream(shape.getPermittedSubclasses());
-            parts.forEach(part -> prepare(part, prepared));
-        }
     }
 
     /// Reads the JSON back before returning it, so that nothing unreadable is acknowledged. `where` names the value
