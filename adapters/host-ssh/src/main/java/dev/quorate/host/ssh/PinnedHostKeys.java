@@ -51,7 +51,7 @@ final class PinnedHostKeys implements HostKeyVerifier {
         linesOf(Kind.REVOKED).map(KnownHostsLine::entry).forEach(sshjRules.entries()::remove);
     }
 
-    private sealed interface Verdict {}
+    sealed interface Verdict {}
 
     private record Trusted() implements Verdict {}
 
