@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("advice")
 final class AdviceLabTest {
     private static final Pattern ADVICE = Pattern.compile(
-            "(?m)(?:(?:On 10\\.0\\.1\\.(\\d): |, then |\\. Then |^)(?:first )?`([^`]+)`)|(?:Ask|Then ask)"
+            "(?m)On 10\\.0\\.1\\.(\\d)[:,]|(?:(?<=\\d:) |, then |\\. Then |^)(?:first )?`([^`]+)`|(?:Ask|Then ask)"
                     + " (?:(?:me:\\n)?`([^`]+)`|again)");
 
     @AfterAll
@@ -200,8 +200,9 @@ final class AdviceLabTest {
         var refused = new StringBuilder(refusal);
         var host = "1";
         for (var line : ADVICE.matcher(refusal).results().toList()) {
-            host = Objects.requireNonNullElse(line.group(1), host);
-            if (line.group(2) != null) {
+            if (line.group(1) != null) {
+                host = line.group(1);
+            } else if (line.group(2) != null) {
                 types(Integer.parseInt(host), line.group(2));
             } else {
                 Await.until(
