@@ -17,6 +17,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.run.UndoReview;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +89,21 @@ class CurePlansTest {
                 new RunbookCall(new FixPeerUrl(), "fix peer url of 10.0.1.2", listedAt(Scene.client(2), false)));
 
         Golden.matches("cures", plans.map(call -> PlanText.of(call.plan())).collect(Collectors.joining("\n\n")));
+    }
+
+    @Test
+    void a_peer_url_is_changed_back_only_while_its_member_is_down() {
+        var plan =
+                new RunbookCall(new FixPeerUrl(), "fix peer url of 10.0.1.2", listedAt(Scene.client(2), false)).plan();
+        var update = IntStream.rangeClosed(1, plan.steps().size())
+                .filter(number -> plan.step(number).action() instanceof Action.UpdatePeerUrl)
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(new UndoReview(plan, List.of(), SceneFactory.OLD.of(3).state()).judge(update))
+                .isInstanceOf(UndoReview.Harmful.class);
+        assertThat(new UndoReview(plan, List.of(), stopped().state()).judge(update))
+                .isInstanceOf(UndoReview.Harmless.class);
     }
 
     @Test
