@@ -48,9 +48,13 @@ record EndpointVitalsReader(
                 () -> Optional.of(contents.readUsage(endpoint, within.minus(within.dividedBy(20)))));
         var own = BotCertificateFiles.read(access);
         var shakes = parts.contains(Vitals.Part.HANDSHAKE);
-        var port = startIfWanted(shakes || parts.contains(Vitals.Part.CONNECTION), () -> {
+        var isNewClient = parts.contains(Vitals.Part.NEW_CLIENT);
+        var port = startIfWanted(isNewClient || shakes || parts.contains(Vitals.Part.CONNECTION), () -> {
             // It ends a little earlier, to hand over what it has seen until then.
             var probe = new PortProbe(endpoint, access.tunnel(), GrpcDeadlines.shorten(deadline, within.dividedBy(10)));
+            if (isNewClient) {
+                return Optional.of(probe.tryAsNewClient(own));
+            }
             return Optional.of(shakes ? probe.tryHandshake(own) : probe.tryConnect());
         });
         var history = awaitPart(keys, deadline);

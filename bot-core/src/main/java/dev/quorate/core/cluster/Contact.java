@@ -19,6 +19,26 @@ public sealed interface Contact {
     /// The port takes connections. Nothing more is known.
     record Open() implements Contact {}
 
+    /// A client that connects for the first time does not get in.
+    record Failed(Cause cause) implements Contact {
+        public enum Cause {
+            REFUSED("the connection is refused"),
+            DROPPED("the connection is rejected or dropped on the way"),
+            NO_CERTIFICATE("etcd ends the TLS handshake before it shows a certificate"),
+            NO_ANSWER("the port accepts the connection, but etcd does not answer");
+
+            private final String clause;
+
+            Cause(String clause) {
+                this.clause = clause;
+            }
+
+            public String clause() {
+                return clause;
+            }
+        }
+    }
+
     /// etcd answers there without TLS.
     record Plain() implements Contact {}
 

@@ -32,6 +32,8 @@ public record Vitals(
         CONNECTION,
         /// CONNECTION, and what the port speaks and shows.
         HANDSHAKE,
+        /// Whether a client gets an answer that connects for the first time, and which certificate it is shown.
+        NEW_CLIENT,
         DENIAL,
         METRICS,
         GATEWAY,

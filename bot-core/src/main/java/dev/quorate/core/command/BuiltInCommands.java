@@ -28,6 +28,8 @@ final class BuiltInCommands {
             runControl("abort PLAN:PLAN?", "end a halted run, and undo the steps that can be undone", RunAction.ABORT),
             CommandDefinition.of("ack", "acknowledge an incident", new CommandDefinition.Ack()),
             CommandDefinition.of(
+                    "quiet member X:MEMBER TIME:TIME", "mute my calls about one member", new CommandDefinition.Quiet()),
+            CommandDefinition.of(
                     "quiet TIME:TIME",
                     "mute my calls for a time, such as 2h; `off` unmutes",
                     new CommandDefinition.Quiet()),

@@ -161,7 +161,7 @@ public final class Grammar {
             case CommandDefinition.ClusterQuestion(var question) -> parseQuestion(command, question, rest);
             case CommandDefinition.Recheck _ -> parsePlanId(command, rest, ParsedCommand.Recheck::new);
             case CommandDefinition.Preview _ -> parsePreview(rest);
-            case CommandDefinition.Quiet _ -> QuietParser.parse(rest);
+            case CommandDefinition.Quiet _ -> QuietParser.parse(words.dropFirst(1));
             case CommandDefinition.Ack _ -> AckParser.parse(rest);
             case CommandDefinition.Approve _ ->
                 parsePlanId(command, rest, plan -> new ParsedCommand.Approve(plan, rest.reason(), namedCluster(rest)));

@@ -59,8 +59,9 @@ public sealed interface ParsedCommand {
     /// Asks whether the plan still fits the cluster's state; changes nothing.
     record Recheck(String plan) implements ParsedCommand {}
 
-    /// Keeps the watch from beginning a message for this long. Zero ends that.
-    record Quiet(Optional<ClusterName> cluster, Duration time, Optional<String> reason) implements ParsedCommand {}
+    /// Keeps the watch from beginning a message for this long, about one member or the whole cluster. Zero ends that.
+    record Quiet(Optional<ClusterName> cluster, Optional<Target> member, Duration time, Optional<String> reason)
+            implements ParsedCommand {}
 
     /// Somebody takes an incident. `word` is its id, or its cluster.
     record Ack(Optional<ClusterName> cluster, Optional<String> word, Optional<String> note) implements ParsedCommand {

@@ -67,7 +67,7 @@ public final class AdviceOrder {
         if (DATA_AT_STAKE.contains(finding.code())) {
             return Priority.DATA_AT_STAKE;
         }
-        if (finding.code().equals(QuorumLoss.NO_QUORUM)) {
+        if (finding.code().equals(QuorumLoss.NO_QUORUM) || finding.code().equals(QuorumLoss.QUORUM_UNKNOWN)) {
             return finding.cures().isEmpty() ? Priority.WAITING_FOR_MEMBERS : Priority.LOST_QUORUM;
         }
         return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHostDetector.CODE)

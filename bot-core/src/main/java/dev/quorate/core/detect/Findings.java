@@ -3,6 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
@@ -37,12 +38,14 @@ public final class Findings {
         Detectors.forSnapshots().forEach(detector -> codes.addAll(detector.codes()));
         codes.addAll(List.of(
                 QuorumLoss.QUORUM_HIDDEN,
+                QuorumLoss.QUORUM_UNKNOWN,
                 QuorumLoss.NO_QUORUM,
                 QuorumLoss.MAJORITY_UNREACHABLE,
                 QuorumLoss.MAJORITY_LOST));
         codes.addAll(List.of(
                 QuorumLoss.ALL_PEER_URLS_WRONG,
                 UnexplainedFaults.DOWN_CAUSE_UNKNOWN,
+                UnexplainedFaults.NEW_CONNECTIONS_FAIL,
                 UnexplainedFaults.ENDPOINTS_DISAGREE));
         return List.copyOf(codes);
     }
@@ -61,13 +64,17 @@ public final class Findings {
                 .map(run -> adjustForOpenRun(run, found, seen))
                 .orElseGet(() -> mergeReplacements(found));
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
+        var hasNoQuorum = seen.health() instanceof ClusterHealth.NoQuorum;
+        var access = new ClientAccess(seen);
+        var closed = access.isOutage() ? access.closedHosts() : List.<Address>of();
         return weighed.stream()
                 .map(finding -> finding.layer() == Layer.DATA && !mayReplace
                         ? finding.keeping(cure -> !(cure instanceof Cure.Command) || cure.isStop())
                         : finding)
-                .map(finding -> seen.health() instanceof ClusterHealth.NoQuorum && finding.matters()
-                        ? finding.as(Severity.CRITICAL)
-                        : finding)
+                .map(finding ->
+                        finding.matters() && (hasNoQuorum || closed.stream().anyMatch(finding::isOn))
+                                ? finding.as(Severity.CRITICAL)
+                                : finding)
                 .sorted(AdviceOrder.comparator())
                 .toList();
     }
@@ -135,6 +142,18 @@ public final class Findings {
                         QuorumLoss.MAJORITY_LOST,
                         QuorumLoss.ALL_PEER_URLS_WRONG)
                 .contains(finding.code());
+    }
+
+    /// Whether the bot knows only that it cannot connect, so that nothing may be said about the quorum.
+    public static boolean isQuorumUnknown(ClusterState seen, List<Finding> findings) {
+        return new ClientAccess(seen).isQuorumUnknown()
+                && findings.stream()
+                        .noneMatch(finding -> finding.code().equals(QuorumLoss.MAJORITY_LOST)
+                                || finding.code().equals(QuorumLoss.ALL_PEER_URLS_WRONG));
+    }
+
+    public static boolean isAboutCertificates(Finding finding) {
+        return finding.code().id().contains("certificate");
     }
 
     /// Whether the cluster serves an older state than it once had, or than a stopped member holds.

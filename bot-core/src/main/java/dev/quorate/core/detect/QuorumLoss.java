@@ -3,6 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -41,6 +42,13 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             "`etcdserver: no leader`, and requests time out.",
             "Most members are down or cut off, but may still have their data.",
             "Repair those members. No forced recovery is needed.");
+    static final Code QUORUM_UNKNOWN = new Code(
+            "quorum-unknown",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "No member accepts a connection.",
+            "Most members are down, or they have a quorum behind a firewall or unusable certificates.",
+            "Repair the connections or the members. Do not force a recovery.");
     static final Code MAJORITY_UNREACHABLE = new Code(
             "majority-unreachable",
             Layer.CLUSTER,
@@ -139,6 +147,13 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     private Finding noQuorumFinding(List<Address> away) {
+        if (new ClientAccess(seen).isQuorumUnknown()) {
+            return QUORUM_UNKNOWN
+                    .inCluster("No member accepts my connections, so I cannot tell whether the cluster has a quorum.")
+                    .shownBy(describeCopies())
+                    .meaning("Clients that are already connected may still work. Stop no member before you know the"
+                            + " cause.");
+        }
         var finding = NO_QUORUM.inCluster("The cluster has no quorum.").shownBy(describeCopies());
         if (found.stream().anyMatch(Finding::matters)) {
             if (isStartBlocked()) {

@@ -2,6 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
@@ -10,6 +11,7 @@ import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.StopAdvice;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
@@ -39,6 +41,14 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
             "Quorate did not find the cause.",
             "Read the log line in the finding. Check the files and settings that it lists as"
                     + " changed, or as different from the other members.");
+    static final Code NEW_CONNECTIONS_FAIL = new Code(
+            "new-connections-fail",
+            Layer.UNKNOWN,
+            Severity.WARNING,
+            "Clients that are connected work, and those that start or reconnect fail.",
+            "A firewall rejects new connections, the member's certificate or key is unusable, or etcd has no file"
+                    + " descriptor left.",
+            "Remove the obstacle on the member's host. A restart would end the connections that still work.");
     static final Code ENDPOINTS_DISAGREE = new Code(
             "endpoints-disagree",
             Layer.UNKNOWN,
@@ -70,7 +80,29 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                 down.add(memberDownFinding(new Address(member.where()), member.endpoint(), why));
             }
         }
+        var access = new ClientAccess(seen);
+        for (var view : seen.endpoints()) {
+            var host = view.endpoint().address();
+            access.findObstacle(view)
+                    .filter(_ -> !isExplained(finding -> finding.isOn(host) && Findings.isAboutCertificates(finding)))
+                    .ifPresent(why -> down.add(closedPortFinding(view.endpoint(), why)));
+        }
         return List.copyOf(down);
+    }
+
+    private static Finding closedPortFinding(Url endpoint, String why) {
+        var host = endpoint.address();
+        return NEW_CONNECTIONS_FAIL
+                .on(host, "New clients cannot connect to " + endpoint.brief() + ": " + why + ".")
+                .meaning("The member still serves the connections that are open. Do not restart it, which would end"
+                        + " them.")
+                .curedBy(
+                        new Cure.ByHand(
+                                "On " + host
+                                        + ", check the firewall, and etcd's certificate and key. etcd logs a failed"
+                                        + " handshake as \"rejected connection\".",
+                                "{ nft list ruleset; iptables-save; } 2>/dev/null | grep -w " + endpoint.port()),
+                        new Cure.Command("Read the log of " + host + ".", BotCommand.logs(host)));
     }
 
     private List<Finding> detectWithoutQuorum() {

@@ -3,12 +3,18 @@ package dev.quorate.core.intake;
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Request;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -17,13 +23,16 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.question.HostFinder;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.runner.RunQueue;
+import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.QuietPeriods;
 import dev.quorate.core.watch.Watch;
 import java.time.Duration;
@@ -32,6 +41,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Handles `quiet`. It changes no cluster, so one listed person is enough. It enters the audit record as a plan that
 /// is done at once, and is sealed, listed and exported like any other.
@@ -45,7 +56,7 @@ public record QuietHandler(
         QuietPeriods quiets,
         Clock clock) {
 
-    void answer(IncomingMessage incoming, ParsedCommand.Quiet quiet) {
+    void answer(IncomingMessage incoming, ParsedCommand.Quiet quiet) throws InterruptedException {
         var person = people.findByAccount(incoming.account());
         if (person.isEmpty()) {
             notifier.refuse(incoming, CommandRefusals.unknownAccount(incoming.account()));
@@ -53,11 +64,16 @@ public record QuietHandler(
         }
         switch (rooms.findCluster(incoming, quiet.cluster())) {
             case RoomDirectory.NotFound(var refusal) -> notifier.refuse(incoming, refusal);
-            case RoomDirectory.Found(var queue) ->
-                whyCannotSilence(queue.name(), quiet.time())
-                        .ifPresentOrElse(
-                                refusal -> notifier.refuse(incoming, refusal),
-                                () -> setQuiet(incoming, person.get().name(), queue, quiet));
+            case RoomDirectory.Found(var queue) -> {
+                var refusal = whyCannotSilence(queue.name(), quiet.time());
+                if (refusal.isPresent()) {
+                    notifier.refuse(incoming, refusal.get());
+                } else if (quiet.member().isPresent()) {
+                    quietMember(incoming, person.get().name(), queue, quiet);
+                } else {
+                    quietCluster(incoming, person.get().name(), queue, quiet);
+                }
+            }
         }
     }
 
@@ -74,35 +90,127 @@ public record QuietHandler(
                     "I can mute my calls for " + QuietPeriods.MAX_DURATION.toDays() + " days at most.",
                     "For longer, write `watch: false` into the configuration of " + cluster + ".");
         }
-        return time.isZero() && quiets.quietUntil(cluster).isEmpty()
-                ? refusal(
-                        RefusalCode.NOTHING_TO_DO,
-                        "My calls about " + cluster + " are not muted.",
-                        "Say `diagnose` to check the cluster.")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     private static Optional<Refusal> refusal(RefusalCode code, String why, String instead) {
         return Optional.of(CommandRefusals.nothingDone(code, why, instead));
     }
 
-    private void setQuiet(IncomingMessage incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet) {
+    private void quietCluster(IncomingMessage incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet) {
         var cluster = queue.name();
+        if (quiet.time().isZero() && quiets.quietUntil(cluster).isEmpty()) {
+            var members = quiets.quietMembers(cluster).keySet();
+            notifier.refuse(
+                    incoming,
+                    CommandRefusals.nothingDone(
+                            RefusalCode.NOTHING_TO_DO,
+                            "My calls about " + cluster + " are not muted"
+                                    + (members.isEmpty()
+                                            ? "."
+                                            : ", except for " + Amounts.list(List.copyOf(members)) + "."),
+                            members.stream()
+                                    .findFirst()
+                                    .map(host -> "Say `" + describeUnmute(host, cluster) + "`.")
+                                    .orElse("Say `diagnose` to check the cluster.")));
+            return;
+        }
+        var effect = "Until then I call nobody, even if the cluster loses its quorum. `quiet " + cluster
+                + " off` unmutes them.";
+        announce(
+                incoming,
+                person,
+                queue,
+                quiet,
+                new Scope(cluster.value(), effect, until -> quiets.set(cluster, until)));
+    }
+
+    private void quietMember(IncomingMessage incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet)
+            throws InterruptedException {
+        var cluster = queue.name();
+        var target = quiet.member().orElseThrow();
+        var muted = quiets.quietMembers(cluster);
+        var host = muted.containsKey(target.word())
+                ? target.word()
+                : findMember(queue, target).orElse(null);
+        if (host == null) {
+            var hosts = queue.inventory().endpoints().stream()
+                    .map(Url::host)
+                    .distinct()
+                    .toList();
+            notifier.refuse(
+                    incoming,
+                    CommandRefusals.nothingDone(
+                            RefusalCode.UNKNOWN_MEMBER,
+                            "No member of " + cluster + " is called `" + target + "`. Its endpoints are on "
+                                    + Amounts.list(hosts) + ".",
+                            "Ask again with the member's address."));
+        } else if (quiet.time().isZero() && !muted.containsKey(host)) {
+            notifier.refuse(
+                    incoming,
+                    CommandRefusals.nothingDone(
+                            RefusalCode.NOTHING_TO_DO,
+                            "My calls about the member " + host + " are not muted.",
+                            "Say `status` to see what is muted."));
+        } else {
+            var effect = "I still call for the other members, a lost quorum and lost data. `"
+                    + describeUnmute(host, cluster) + "` unmutes them.";
+            announce(
+                    incoming,
+                    person,
+                    queue,
+                    quiet,
+                    new Scope(
+                            "the member " + host + " of " + cluster,
+                            effect,
+                            until -> quiets.setMember(cluster, host, until)));
+        }
+    }
+
+    private static String describeUnmute(String host, ClusterName cluster) {
+        return "quiet member " + host + " off on " + cluster;
+    }
+
+    /// Returns the address by which the watch knows the member. Only the hosts know their own names.
+    private Optional<String> findMember(RunQueue queue, Target target) throws InterruptedException {
+        var polled = watch.cluster(queue.name()).flatMap(ClusterStatus::seen).flatMap(seen -> findMember(seen, target));
+        if (polled.isPresent()) {
+            return polled;
+        }
+        var purpose = new Purpose.ForAnswer(List.of(), UnaryOperator.identity());
+        return findMember(new Observer(clock).observe(queue.cluster(), purpose), target);
+    }
+
+    private static Optional<String> findMember(ClusterState seen, Target target) {
+        return HostFinder.find(seen, target)
+                .map(host -> seen.lastMemberList().stream()
+                        .filter(member -> member.isAt(host))
+                        .map(Member::where)
+                        .findFirst()
+                        .orElse(host.value()));
+    }
+
+    /// What a `quiet` applies to. `effect` tells people what they will still hear.
+    private record Scope(String name, String effect, Consumer<Instant> setEnd) {}
+
+    private void announce(
+            IncomingMessage incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet, Scope scope) {
         var now = clock.now();
         var until = now.plus(quiet.time());
         var ends = quiet.time().isZero();
-        var title = ends ? "Unmute calls about " + cluster : "Mute calls about " + cluster + " until " + Utc.day(until);
+        var title = ends
+                ? "Unmute calls about " + scope.name()
+                : "Mute calls about " + scope.name() + " until " + Utc.day(until);
         var text = ends
-                ? person + " has unmuted my calls about " + cluster + "."
-                : person + " has muted my calls about " + cluster + " until " + Utc.day(until)
-                        + ". Until then I call nobody, even if the cluster loses its quorum. `quiet " + cluster
-                        + " off` unmutes them.";
-        var ask = new Ask(QuietPeriods.RUNBOOK, cluster, Map.of(), quiet.reason(), person);
+                ? person + " has unmuted my calls about " + scope.name() + "."
+                : person + " has muted my calls about " + scope.name() + " until " + Utc.day(until) + ". "
+                        + scope.effect();
+        var ask = new Ask(QuietPeriods.RUNBOOK, queue.name(), Map.of(), quiet.reason(), person);
         var origin = new Origin(List.of(incoming.account().toString()), "", Duration.ZERO);
         var request = Request.of(toRecordedPlan(title, ask, now), policy, now, origin);
         var summary = title + ". This needs no approval, and changes nothing in etcd.";
         recorder.recordWithoutRun(request, incoming.place(), summary);
-        quiets.set(cluster, until);
+        scope.setEnd().accept(until);
         notifier.answerInAllRooms(incoming, queue.inventory().rooms(), text);
     }
 

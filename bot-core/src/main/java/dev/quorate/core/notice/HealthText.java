@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
@@ -10,6 +11,8 @@ import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 
 /// Describes the health of a run's cluster in one sentence.
@@ -25,14 +28,15 @@ public final class HealthText {
             case ClusterHealth.Clear clear ->
                 "Now " + describeQuorum(clear.quorum()) + "."
                         + Quorum.noteLearners(clear.learners().size());
-            case ClusterHealth.NoQuorum _ -> NO_QUORUM_TEXT;
+            case ClusterHealth.NoQuorum _ ->
+                new ClientAccess(seen).isQuorumUnknown() ? "I cannot connect to any member now." : NO_QUORUM_TEXT;
             case ClusterHealth.Blind _ -> "I cannot determine the health of the cluster now.";
         };
     }
 
     /// Says in a clause why a step that needs a healthy cluster cannot run.
     public static String explainUnclearHealth(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.NoQuorum
+        return seen.health() instanceof ClusterHealth.NoQuorum && !new ClientAccess(seen).isQuorumUnknown()
                 ? "this needs a quorum, and the cluster has none"
                 : "I cannot determine the cluster's health right now";
     }
@@ -94,8 +98,14 @@ public final class HealthText {
                 .count();
     }
 
+    /// If etcd runs on most hosts, the bot may only have failed to connect.
     private static boolean hasNoQuorum(Fingerprint seen) {
-        return Fingerprint.NO_QUORUM.equals(seen.facts().get("cluster"));
+        var states = seen.facts().entrySet().stream()
+                .filter(fact -> fact.getKey().startsWith("run/"))
+                .map(Map.Entry::getValue)
+                .toList();
+        return Fingerprint.NO_QUORUM.equals(seen.facts().get("cluster"))
+                && 2 * Collections.frequency(states, "up") <= seen.hosts().size();
     }
 
     /// Warns explicitly if one more failure would stop the cluster.

@@ -1,5 +1,8 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.ClientAccess;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import java.util.Locale;
 
 /// The kind of a [Refusal]. Scripts and tests go by it, so the refusal's words can be changed freely. An `id()` never
@@ -51,8 +54,10 @@ public enum RefusalCode {
     CLUSTER_BUSY,
 
     // The cluster
-    /// The command needs a quorum, and the bot sees none.
+    /// The command needs a quorum, and the cluster has none.
     NO_QUORUM,
+    /// The bot cannot connect or log in, so it does not know whether the cluster has a quorum.
+    CLUSTER_UNREACHABLE,
     /// The command is only for a cluster without a quorum.
     HAS_QUORUM,
     /// The change would cost the quorum, or etcd would refuse it for that reason.
@@ -90,5 +95,13 @@ public enum RefusalCode {
 
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// The code for a command that needs a quorum, when this observation shows none.
+    public static RefusalCode withoutSeenQuorum(ClusterState seen) {
+        var isDenied = seen.endpoints().stream()
+                .anyMatch(view ->
+                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED);
+        return (isDenied || new ClientAccess(seen).isQuorumUnknown()) ? CLUSTER_UNREACHABLE : NO_QUORUM;
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
@@ -21,8 +22,10 @@ final class VerdictFactory {
             case ClusterHealth.Clear clear -> question.apply(clear);
             // The diagnosis of a halted run explains several members better than a list of their answers.
             case ClusterHealth.NoQuorum(var findings) ->
-                Verdict.not(
-                        "the cluster has no quorum" + (findings.size() == 1 ? " (" + findings.getFirst() + ")" : ""));
+                Verdict.not((new ClientAccess(seen).isQuorumUnknown()
+                                ? "I cannot connect to any member"
+                                : "the cluster has no quorum")
+                        + (findings.size() == 1 ? " (" + findings.getFirst() + ")" : ""));
             case ClusterHealth.Blind(var reasons) -> Verdict.not(String.join(" ", reasons));
         };
     }

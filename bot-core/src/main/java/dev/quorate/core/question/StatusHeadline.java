@@ -1,5 +1,7 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -29,6 +31,12 @@ public final class StatusHeadline {
                 seen.name() + " is being defragmented: reads and writes wait.";
             case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
             when mayBeBotSideOutage(seen, findings) -> "I cannot see " + seen.name() + ". It may be healthy.";
+            case ClusterHealth.NoQuorum _
+            when Findings.isQuorumUnknown(seen, findings) ->
+                seen.name()
+                        + (new ClientAccess(seen).lacksValidCertificates()
+                                ? " is down for new clients: its members show no valid certificate."
+                                : " is unreachable: I cannot connect to any member, so new clients probably fail too.");
             case ClusterHealth.NoQuorum _ -> seen.name() + " is without quorum: reads and writes fail.";
             case ClusterHealth.Blind _ -> seen.name() + " is split: its members disagree about the cluster.";
         };
@@ -36,6 +44,9 @@ public final class StatusHeadline {
 
     /// Whether an observation without a quorum says nothing about the cluster, since the fault may be the bot's.
     public static boolean mayBeBotSideOutage(ClusterState seen, List<Finding> findings) {
+        if (seen.health() instanceof ClusterHealth.NoQuorum && new ClientAccess(seen).lacksValidCertificates()) {
+            return false;
+        }
         return (isBotFault(findings) && !isMajorityRefusing(seen))
                 || (seen.health() instanceof ClusterHealth.NoQuorum && isAllUnreachable(seen));
     }
@@ -77,6 +88,13 @@ public final class StatusHeadline {
         if (quorum.healthy() < quorum.voters() && SlowBotDetector.missedAnyAnswer(seen)) {
             return " has a quorum, and at least " + count + " My own machine is too slow to check the others.";
         }
+        var access = new ClientAccess(seen);
+        var closed = access.closedHosts();
+        if (!closed.isEmpty() && access.isOutage()) {
+            return " is down for new clients: they cannot connect to "
+                    + access.unreachableVoters(clear).size() + " of " + Amounts.count(quorum.voters(), "member")
+                    + ". It has a quorum, and open connections still work.";
+        }
         // A member has just read through a quorum, so some of the silent ones vote.
         if (!quorum.holds()) {
             return " has a quorum, but I reach only " + quorum.healthy() + " of its " + quorum.voters()
@@ -105,6 +123,10 @@ public final class StatusHeadline {
         }
         if (DataComparison.of(seen, clear) instanceof DataComparison.Different) {
             return "up, but its members hold different data";
+        }
+        var closed = new ClientAccess(seen).closedHosts();
+        if (!closed.isEmpty()) {
+            return "up, but new clients cannot connect to " + Amounts.list(closed);
         }
         if (findings.stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD)) {
             return "up, but slow";

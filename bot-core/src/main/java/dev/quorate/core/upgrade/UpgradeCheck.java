@@ -57,7 +57,7 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
                         "`health` shows what I see. Fix that, then ask again.");
             case ClusterHealth.NoQuorum _ ->
                 refuse(
-                        RefusalCode.NO_QUORUM,
+                        RefusalCode.withoutSeenQuorum(seen),
                         "No endpoint can read from a quorum.",
                         "`health` says how to get it back. Then ask again.");
             case ClusterHealth.Clear now ->

@@ -1,9 +1,11 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.watch.polling.FaultKeys;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// A fault that the latest poll shows.
@@ -38,6 +40,14 @@ record ActiveFault(
         return !marks.containsKey(faultKey) && !mayLast.test(faultKey);
     }
 
+    /// How long the fault may last before it calls, if the call is delayed on purpose.
+    Optional<Duration> callDelay() {
+        return marks.entrySet().stream()
+                .filter(mark -> FaultKeys.isDelayedCall(mark.getKey()))
+                .map(Map.Entry::getValue)
+                .min(Duration::compareTo);
+    }
+
     ActiveFault asExcused() {
         return new ActiveFault(Map.of(), faultKey -> !isOver(faultKey), signs, urgency, false);
     }
@@ -45,7 +55,7 @@ record ActiveFault(
     /// `atOnce` is for an alert that nobody has heard of: it has waited already.
     ActiveFault withAlerts(String names, boolean atOnce) {
         var waits = new HashMap<>(marks);
-        waits.replaceAll((_, wait) -> atOnce ? Duration.ZERO : wait);
+        waits.replaceAll((faultKey, wait) -> (atOnce && !FaultKeys.isDelayedCall(faultKey)) ? Duration.ZERO : wait);
         return new ActiveFault(waits, mayLast, signs + " " + names, urgency, needsHosts);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Past;
@@ -11,6 +12,7 @@ import dev.quorate.core.question.StatusHeadline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// One cluster as the watch has last seen it.
@@ -20,6 +22,7 @@ import java.util.Optional;
 ///   snapshots and the open runs, and no hosts.
 /// - `headline`: the first line of `health`
 /// - `advice`: with the causes on the hosts, once those were read
+/// - `quietMembers`: until when `quiet member` excuses each host
 public record ClusterStatus(
         Inventory inventory,
         boolean speaks,
@@ -27,11 +30,23 @@ public record ClusterStatus(
         String headline,
         Advice advice,
         Past past,
-        Optional<Instant> quietUntil) {
+        Optional<Instant> quietUntil,
+        Map<String, Instant> quietMembers) {
+
+    public ClusterStatus(
+            Inventory inventory,
+            boolean speaks,
+            Optional<ClusterState> seen,
+            String headline,
+            Advice advice,
+            Past past,
+            Optional<Instant> quietUntil) {
+        this(inventory, speaks, seen, headline, advice, past, quietUntil, Map.of());
+    }
 
     /// The worst first.
     public enum State {
-        /// Clients get no answer, or cannot write.
+        /// Clients get no answer or cannot write, or new ones cannot connect to a majority.
         DOWN,
         /// The bot cannot see the cluster, or has not observed it yet.
         UNKNOWN,
@@ -56,7 +71,7 @@ public record ClusterStatus(
         if (!(observed.health() instanceof ClusterHealth.Clear clear)) {
             return StatusHeadline.mayBeBotSideOutage(observed, findings()) ? State.UNKNOWN : State.DOWN;
         }
-        if (!clear.alarms().isEmpty()) {
+        if (!clear.alarms().isEmpty() || new ClientAccess(observed).isOutage()) {
             return State.DOWN;
         }
         return Findings.areHealthy(observed, findings()) ? State.HEALTHY : State.DEGRADED;

@@ -4,6 +4,8 @@ import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Subject;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.question.StatusHeadline;
@@ -20,6 +22,8 @@ import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,11 +53,14 @@ final class ClusterWatch implements FaultEscalator.Explainer {
 
     private volatile Optional<PollResult> poll = Optional.empty();
     private volatile Optional<Instant> quietUntil = Optional.empty();
+    private volatile Map<String, Instant> quietMembers = Map.of();
     /// Of the round under way: the alerts that it checks, and the topics in which it has found something.
     private List<FiringAlert> alertsToCheck = List.of();
 
     private Set<IncidentTopic> faultyTopics = Set.of();
     private Optional<Duration> lastOutage = Optional.empty();
+    /// The hosts on which each topic had a finding when they were last seen.
+    private final Map<IncidentTopic, Set<String>> faultyHosts = new HashMap<>();
 
     ClusterWatch(ClusterReader cluster, Watch.SharedParts sharedParts, BotNetworkWatch network, Duration firstSample) {
         this.cluster = cluster;
@@ -125,7 +132,8 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         poll = Optional.of(now);
         quietUntil = sharedParts.quiets().quietUntil(name());
 
-        var judge = new FaultFinder(now, sharedParts.pollInterval(), sharedParts.watchesSeveral());
+        quietMembers = sharedParts.quiets().quietMembers(name());
+        var judge = new FaultFinder(now, callRules());
         var faults = judge.findAll();
         faultyTopics = Set.copyOf(faults.keySet());
         if (isCutOffWithOthers(faults)) {
@@ -138,7 +146,9 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         }
         Predicate<IncidentTopic> muted = topic -> quietUntil.isPresent()
                 || !(sharedParts.settings().notifiesAbout(name()) || isAlerted(topic, firing, judge));
-        Predicate<IncidentTopic> judged = topic -> judge.canJudge(topic)
+        noteFaultyHosts(judge);
+        Predicate<IncidentTopic> judged = topic -> (judge.canJudge(topic)
+                        || (faultyHosts.containsKey(topic) && judge.seesAll(faultyHosts.getOrDefault(topic, Set.of()))))
                 && !(topic.equals(IncidentTopic.LOAD) && faultyTopics.contains(topic) && poller.isSampleOverdue());
         var due = faultEscalator.evaluate(new FaultEscalator.Round(
                 faults, judged, muted, elapsed, now.seen().at()));
@@ -146,6 +156,27 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         sharedParts.recorder().flush();
         var members = faults.get(IncidentTopic.MEMBERS);
         return nextRoundDelay(due, took, members != null && !members.marks().isEmpty());
+    }
+
+    private CallRules callRules() {
+        return new CallRules(
+                sharedParts.pollInterval(),
+                sharedParts.settings().memberDownDelay(name()),
+                quietMembers.keySet(),
+                sharedParts.watchesSeveral());
+    }
+
+    /// A member that is down keeps only those notices open that were about it too.
+    private void noteFaultyHosts(FaultFinder judge) {
+        faultyHosts.values().forEach(hosts -> hosts.removeIf(host -> judge.seesAll(Set.of(host))));
+        judge.findOwnFindings().forEach((topic, findings) -> {
+            var hosts = faultyHosts.computeIfAbsent(topic, _ -> new HashSet<>());
+            findings.stream()
+                    .map(Finding::subject)
+                    .filter(Subject.Host.class::isInstance)
+                    .map(Subject::word)
+                    .forEach(hosts::add);
+        });
     }
 
     /// Who was told of an outage needs no second notice on the snapshots that it has cost.
@@ -240,7 +271,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         var topic = subject.topic();
         var explanation = faultyTopics.contains(topic)
                 ? faultDiagnoser
-                        .diagnose(subject, now)
+                        .diagnose(subject, now, callRules())
                         .map(causes -> causes.mapReport(report -> AlertText.addToReport(report, alertsOn(topic))))
                 : Optional.of(
                         FaultExplanation.of(subject.fault(), AlertText.reportUnconfirmed(topic, alertsOn(topic), now)));
@@ -277,6 +308,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
                 describeState(),
                 now.map(faultDiagnoser::currentAdvice).orElse(new Advice(List.of(), Optional.empty())),
                 history.past(),
-                quietUntil);
+                quietUntil,
+                quietMembers);
     }
 }

@@ -62,7 +62,7 @@ final class FaultDiagnoser {
     }
 
     /// Empty if the observation of the hosts does not confirm the fault, or is worth waiting for.
-    Optional<FaultExplanation> diagnose(FaultEscalator.FaultToExplain subject, PollResult poll)
+    Optional<FaultExplanation> diagnose(FaultEscalator.FaultToExplain subject, PollResult poll, CallRules rules)
             throws InterruptedException {
         var own = findingsOn(subject.topic(), poll.findings());
         // The hosts know nothing of snapshots.
@@ -92,7 +92,7 @@ final class FaultDiagnoser {
         var withHosts =
                 background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
         if (withHosts.isPresent()) {
-            return explain(subject, poll, withHosts.get());
+            return explain(subject, new FaultFinder(poll, rules), withHosts.get());
         }
         var isOverdue = !subject.news().isEmpty()
                 && (isCertain
@@ -105,7 +105,8 @@ final class FaultDiagnoser {
     }
 
     private Optional<FaultExplanation> explain(
-            FaultEscalator.FaultToExplain subject, PollResult poll, ClusterState seen) {
+            FaultEscalator.FaultToExplain subject, FaultFinder judge, ClusterState seen) {
+        var poll = judge.poll();
         var advisor = new Advisor(environment.planners().apply(cluster.inventory()), seen);
         var advice = advisor.advise();
         var all = advice.findings();
@@ -118,8 +119,8 @@ final class FaultDiagnoser {
                     ? advice
                     : advisor.adviseOn(
                             Stream.concat(losses.stream(), all.stream()).toList());
-            return new FaultFinder(poll.withDiagnosis(seen, shown.findings()), pollInterval, false)
-                    .findMemberFault()
+            return new MemberFaultFinder(poll.withDiagnosis(seen, shown.findings()), judge.rules())
+                    .find()
                     .filter(withHosts -> confirmsFault(withHosts, subject.news()))
                     .map(withHosts -> {
                         var marks = new HashSet<>(withHosts.marks().keySet());
@@ -128,8 +129,11 @@ final class FaultDiagnoser {
                                 DiagnoseQuestion.reportOn(seen, shown.findings(), shown), marks, true, shown.rows());
                     });
         }
-        var shown = findingsOn(subject.topic(), all);
-        var found = advisor.adviseOn(shown.isEmpty() ? findingsOn(subject.topic(), poll.findings()) : shown);
+        var shown = findingsOn(subject.topic(), all).stream()
+                .filter(judge::needsOwnNotice)
+                .toList();
+        var found = advisor.adviseOn(
+                shown.isEmpty() ? judge.findOwnFindings().getOrDefault(subject.topic(), List.of()) : shown);
         var report = DiagnoseQuestion.reportOn(seen, shown.isEmpty() ? poll.findings() : all, found);
         return Optional.of(FaultExplanation.of(subject.fault(), report.about(found.findings()))
                 .withNextStep(found.rows()));

@@ -85,7 +85,7 @@ final class FaultEscalator {
             if (!round.judged().test(topic)) {
                 continue;
             }
-            var state = states.computeIfAbsent(topic, _ -> new TopicState(round.elapsed()));
+            var state = states.computeIfAbsent(topic, _ -> resumeState(topic, round));
             var fault = round.faults().get(topic);
             state.timer.update(fault == null ? Set.of() : fault.marks().keySet(), round.elapsed(), round.at());
             if (fault == null) {
@@ -97,6 +97,18 @@ final class FaultEscalator {
             }
         }
         return ripe.stream().min(Duration::compareTo).filter(time -> time.compareTo(pollInterval) <= 0);
+    }
+
+    /// A restart of the bot must not put off a call that is waiting.
+    private TopicState resumeState(IncidentTopic topic, Round round) {
+        var state = new TopicState(round.elapsed());
+        notifier.findOpenNotice(topic)
+                .filter(PostedNotice::isWithoutCall)
+                .ifPresent(posted -> posted.marks().stream()
+                        .filter(faultKey -> faultKey.startsWith(FaultKeys.AWAY))
+                        .forEach(faultKey -> state.timer.resume(
+                                FaultKeys.OVERDUE + FaultKeys.hostOf(faultKey), posted.returned(), round.at())));
+        return state;
     }
 
     /// A fault that has lasted is news, unless people were called for it and it has not ended since. A lesser one
@@ -127,7 +139,7 @@ final class FaultEscalator {
         var open = posted.filter(PostedNotice::isOpen);
         if (!subject.news().isEmpty()) {
             var since = timer.earliestOnset(news).orElse(round.at());
-            explain(subject, state, round, found -> notifier.postNew(topic, fault, since, found));
+            explain(subject, state, round, found -> postNews(subject, since, found));
         } else if (posted.isPresent() && open.isEmpty() && !news.containsAll(lasting)) {
             var since = timer.earliestOnset(lasting).orElse(round.at());
             var back = Optional.of(posted.get().reopenedAt(since));
@@ -138,13 +150,41 @@ final class FaultEscalator {
         }
     }
 
+    /// News that calls nobody leaves the keys that would call for later, and joins a notice that has called.
+    private void postNews(FaultToExplain subject, Instant since, FaultExplanation found) {
+        var isWithoutCall = subject.news().stream().allMatch(faultKey -> faultKey.startsWith(FaultKeys.AWAY))
+                && found.marks().stream()
+                        .noneMatch(faultKey -> FaultKeys.isLostData(faultKey)
+                                && subject.posted()
+                                        .filter(posted -> posted.coversFault(faultKey))
+                                        .isEmpty());
+        if (!isWithoutCall) {
+            notifier.postNew(subject.topic(), subject.fault(), since, found);
+            return;
+        }
+        var called =
+                subject.posted().filter(posted -> posted.isOpen() && !posted.isWithoutCall() && !posted.isOnlyAlerts());
+        if (called.isEmpty()) {
+            notifier.postNew(subject.topic(), subject.fault(), since, found.keepingMarks(subject.news()::contains));
+            return;
+        }
+        var joined = called.get();
+        for (var faultKey : subject.news()) {
+            joined = joined.withFaultKey(faultKey);
+        }
+        notifier.save(joined);
+        notifier.edit(joined, subject.fault(), found);
+    }
+
     /// Only a fault that has lasted counts: neither what a plan excuses, nor a moment without a leader.
     private void remindIfDue(IncidentTopic topic, ActiveFault fault, TopicState state, Round round) {
         var lasting = state.timer.lastingFaults(fault);
         var grave = fault.marks().keySet().stream()
                 .filter(FaultKeys::isOutageOrLoss)
                 .toList();
-        if (!round.muted().test(topic) && !lasting.isEmpty() && lasting.containsAll(grave)) {
+        if (!round.muted().test(topic)
+                && !lasting.stream().allMatch(FaultKeys::callsNobody)
+                && lasting.containsAll(grave)) {
             notifier.remindIfDue(topic, fault.urgency());
         }
         notifier.showOwner(topic);

@@ -3,7 +3,9 @@ package dev.quorate.core.watch;
 import dev.quorate.core.finding.Report;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// The report that explains a fault.
 ///
@@ -22,6 +24,11 @@ record FaultExplanation(Report report, Set<String> marks, boolean isComplete, Li
 
     FaultExplanation withNextStep(List<Report.Row> rows) {
         return new FaultExplanation(report, marks, isComplete, rows);
+    }
+
+    FaultExplanation keepingMarks(Predicate<String> isKept) {
+        return new FaultExplanation(
+                report, marks.stream().filter(isKept).collect(Collectors.toSet()), isComplete, nextStep);
     }
 
     FaultExplanation mapReport(UnaryOperator<Report> change) {

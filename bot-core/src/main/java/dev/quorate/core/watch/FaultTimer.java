@@ -25,12 +25,20 @@ final class FaultTimer {
     private final Map<String, Onset> currentOnsets = new HashMap<>();
     private final Map<String, List<Duration>> recentOnsets = new HashMap<>();
     private final Map<String, Duration> lastSeen = new HashMap<>();
+    /// When each fault that keeps returning began to.
+    private final Map<String, Duration> crashLoops = new HashMap<>();
+
     private final Duration startedAt;
     private Duration now;
 
     FaultTimer(Duration startedAt) {
         this.startedAt = startedAt;
         now = startedAt;
+    }
+
+    /// Takes over a fault that has been there since before this timer. The next update drops it if it is gone.
+    void resume(String faultKey, Instant since, Instant at) {
+        currentOnsets.put(faultKey, new Onset(now.minus(Duration.between(since, at)), since));
     }
 
     void update(Set<String> faultKeys, Duration elapsed, Instant at) {
@@ -48,18 +56,34 @@ final class FaultTimer {
                 if (times.isEmpty() || isOlderThan(times.getLast(), RESTART_SPAN)) {
                     times.add(elapsed);
                 }
+                if (times.size() >= CRASH_LOOP_COUNT) {
+                    crashLoops.putIfAbsent(kind, times.getFirst());
+                }
             }
         }
+        // A loop at just this rate has one absence less for a part of each turn.
+        crashLoops
+                .keySet()
+                .removeIf(kind -> recentOnsets.getOrDefault(kind, List.of()).size() < CRASH_LOOP_COUNT - 1);
     }
 
     /// Returns the keys of the faults that have lasted, or keep returning.
     List<String> lastingFaults(ActiveFault fault) {
         return fault.marks().entrySet().stream()
                 .filter(mark -> age(mark.getKey()).compareTo(mark.getValue()) >= 0
-                        || (recentOnsets.getOrDefault(mark.getKey(), List.of()).size() >= CRASH_LOOP_COUNT
-                                && mark.getValue().compareTo(FaultFinder.LONG_GRACE) < 0))
+                        || isInCrashLoop(mark.getKey(), mark.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /// For a delayed call, the loop has to last as long as one absence would.
+    private boolean isInCrashLoop(String faultKey, Duration grace) {
+        if (faultKey.startsWith(FaultKeys.OVERDUE)) {
+            var since = crashLoops.get(faultKey);
+            return since != null && now.minus(since).compareTo(grace) >= 0;
+        }
+        return recentOnsets.getOrDefault(faultKey, List.of()).size() >= CRASH_LOOP_COUNT
+                && grace.compareTo(FaultFinder.LONG_GRACE) < 0;
     }
 
     /// Returns how long until the next fault has lasted long enough; empty if all have.

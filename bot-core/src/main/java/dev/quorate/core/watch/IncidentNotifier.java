@@ -125,7 +125,12 @@ final class IncidentNotifier {
                 + TIMESTAMP.format(environment.clock().now());
     }
 
-    void edit(PostedNotice message, ActiveFault fault, FaultExplanation found) {
+    void edit(PostedNotice message, ActiveFault seen, FaultExplanation explanation) {
+        var fault = message.isWithoutCall() ? seen.withoutUrgency() : seen;
+        var found = seen.callDelay()
+                .filter(_ -> message.isWithoutCall() && seen.callsPeople())
+                .map(delay -> explanation.mapReport(report -> IncidentText.addCallDelay(report, delay)))
+                .orElse(explanation);
         shown.put(message.topic(), new ShownFault(fault, found));
         postIfChanged(message, fault.callsPeople(), found.report(), incidents.recordNotice(message, fault, found));
     }

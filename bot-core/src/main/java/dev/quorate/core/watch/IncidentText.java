@@ -1,5 +1,7 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
@@ -14,6 +16,7 @@ import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.watch.alert.AlertText;
 import dev.quorate.core.watch.polling.IncidentTopic;
 import dev.quorate.core.watch.polling.PollResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +43,16 @@ final class IncidentText {
                 .about(report.findings())
                 .offering(Stream.concat(report.buttons().stream(), ack.stream()).toList())
                 .judging(false);
+    }
+
+    /// For a notice that has called nobody, because the cluster has a margin.
+    static Report addCallDelay(Report report, Duration delay) {
+        var rows = new ArrayList<>(report.rows());
+        rows.add(
+                1,
+                Report.Row.text("I have called nobody yet. I will if a member stays down for " + Amounts.duration(delay)
+                        + ", or the cluster can lose no more."));
+        return Report.of(rows).about(report.findings()).offering(report.buttons());
     }
 
     /// Who is on it, or how to say so. Empty if nobody is, and nobody was called.
@@ -85,7 +98,15 @@ final class IncidentText {
                 .toList();
         var rows = new ArrayList<>(List.of(Report.Row.headline(StatusHeadline.of(poll.seen(), poll.findings()))));
         certain.forEach(finding -> rows.add(Report.Row.text(finding.summary())));
-        var down = PollResult.downHosts(poll.seen());
+        var down = poll.unavailableHosts();
+        var access = new ClientAccess(poll.seen());
+        poll.seen()
+                .endpoints()
+                .forEach(view -> access.findObstacle(view).ifPresent(why -> {
+                    rows.add(Report.Row.text(
+                            "New clients cannot connect to " + view.endpoint().brief() + ": " + why + "."));
+                    down.remove(view.endpoint().host());
+                }));
         poll.silentHosts(EndpointView.Silence.BOT_LATE).forEach(down::remove);
         if (!down.isEmpty()) {
             rows.add(Report.Row.text("I get no healthy answer from etcd on "

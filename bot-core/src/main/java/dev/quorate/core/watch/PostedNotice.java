@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 ///
 /// - `began`: when the fault was first seen; `returned`: when it began the last time, of `times`
 /// - `ended`: empty while it lasts
-/// - `marks`: what people were called for. Those that have ended since have a prefix
+/// - `marks`: what people were told of. Those that have ended since have a prefix
 /// - `what`: its cause as last known, for when it is over
 /// - `shown`: stands for the text that the rooms have; empty until they have one
 record PostedNotice(
@@ -63,7 +63,23 @@ record PostedNotice(
     /// Whether people were called for this fault, and it has lasted since. An alert that etcd does not confirm
     /// joins any open notice.
     boolean coversFault(String faultKey) {
-        return faultKey.equals(FaultKeys.ONLY_ALERTS) ? isOpen() : marks.contains(faultKey);
+        if (faultKey.equals(FaultKeys.ONLY_ALERTS)) {
+            return isOpen();
+        }
+        // Earlier releases have stored only the address.
+        return marks.contains(faultKey)
+                || (!faultKey.startsWith(FaultKeys.HALTED) && marks.contains(FaultKeys.hostOf(faultKey)));
+    }
+
+    /// Whether it was posted about members that are down, and has called nobody.
+    boolean isWithoutCall() {
+        return !isOnlyAlerts()
+                && !marks.isEmpty()
+                && marks.stream()
+                        .map(faultKey -> faultKey.startsWith(ENDED_PREFIX)
+                                ? faultKey.substring(ENDED_PREFIX.length())
+                                : faultKey)
+                        .allMatch(FaultKeys::callsNobody);
     }
 
     /// Whether people were called for this fault, and it has ended since. A false alert is not the return of a

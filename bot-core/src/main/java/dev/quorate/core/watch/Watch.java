@@ -15,7 +15,6 @@ import dev.quorate.core.watch.polling.HistoryStore;
 import dev.quorate.core.watch.polling.PollScheduler;
 import dev.quorate.core.watch.polling.WatchEnvironment;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -99,7 +98,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
                 .sum();
 
         var rooms = WatchedRoom.of(inventories, settings);
-        var pollScheduler = new PollScheduler(endpoints, settings.every(), around.clock());
+        var pollScheduler = new PollScheduler(watched.size(), endpoints, settings.every(), around.clock());
         var betweenSaves = Collections.max(List.of(HISTORY_SAVE_INTERVAL, pollScheduler.sampleInterval()));
         var histories = new HistoryStore(around.store(), around.clock(), betweenSaves);
         sharedParts = new SharedParts(
@@ -243,11 +242,16 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
         var quietUntil = sharedParts.quiets().quietUntil(cluster);
         quietUntil.ifPresent(
                 until -> remarks.add("My calls about " + cluster + " are muted until " + Utc.day(until) + "."));
+        sharedParts
+                .quiets()
+                .quietMembers(cluster)
+                .forEach((host, until) -> remarks.add("My calls about the member " + host + " of " + cluster
+                        + " are muted until " + Utc.day(until) + "."));
         return remarks;
     }
 
     /// When each quiet ends. Answers from memory.
-    public Map<ClusterName, Instant> quietEnds() {
+    public Map<ClusterName, QuietPeriods.Ends> quietEnds() {
         return sharedParts.quiets().cachedEnds();
     }
 

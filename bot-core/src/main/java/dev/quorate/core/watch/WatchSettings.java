@@ -10,22 +10,36 @@ import java.util.Set;
 /// - `onCall`: the clusters whose findings are told, each with the groups that are called
 /// - `showsAll`: whether the other clusters are observed too, for the page, the metrics and alerts
 /// - `every`: the time between two observations of a cluster. A fault that lasts as long is told.
+/// - `memberDownDelays`: how long a member may be down while its cluster can lose another, where that is configured
 /// - `hasStore`: false while the database is away. Nobody can say `ack` then.
-public record WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every, boolean hasStore) {
+public record WatchSettings(
+        Map<ClusterName, Set<String>> onCall,
+        boolean showsAll,
+        Duration every,
+        Map<ClusterName, Duration> memberDownDelays,
+        boolean hasStore) {
 
     public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
+    /// Enough for a server to reboot.
+    public static final Duration DEFAULT_MEMBER_DOWN_DELAY = Duration.ofMinutes(10);
+
     public static final WatchSettings OFF = new WatchSettings(Map.of(), false, DEFAULT_INTERVAL);
 
     public WatchSettings {
         onCall = Map.copyOf(onCall);
+        memberDownDelays = Map.copyOf(memberDownDelays);
     }
 
     public WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every) {
-        this(onCall, showsAll, every, true);
+        this(onCall, showsAll, every, Map.of(), true);
     }
 
     public WatchSettings withoutStore() {
-        return new WatchSettings(onCall, showsAll, every, false);
+        return new WatchSettings(onCall, showsAll, every, memberDownDelays, false);
+    }
+
+    public Duration memberDownDelay(ClusterName cluster) {
+        return memberDownDelays.getOrDefault(cluster, DEFAULT_MEMBER_DOWN_DELAY);
     }
 
     public boolean notifiesAbout(ClusterName cluster) {

@@ -6,18 +6,22 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.YamlField;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Reads each cluster's `watch`: `true`, or `{call: [GROUP]}`. Without groups, those are called who may approve a
-/// destructive plan there.
+/// Reads each cluster's `watch`: `true`, or `{call: [GROUP], member-down: 10m}`. Without groups, those are called
+/// who may approve a destructive plan there.
 final class WatchSection {
 
     private static final int MAX_CLUSTERS = 1000;
     private static final int MAX_ENDPOINTS = 5000;
+
+    private static final List<String> KEYS = List.of("call", "member-down");
+    private static final Duration MAX_MEMBER_DOWN = Duration.ofHours(24);
 
     private WatchSection() {}
 
@@ -29,12 +33,17 @@ final class WatchSection {
             ConfiguredPeople people,
             boolean servesHttp) {
         var onCall = new HashMap<ClusterName, Set<String>>();
+        var delays = new HashMap<ClusterName, Duration>();
         var sections = field.asSection("one key for each cluster").values();
         ConfigErrors.readEach(sections.entrySet(), cluster -> {
             var name = new ClusterName(cluster.getKey());
             var approvers = policy.forCluster(name).ruleFor(Risk.DESTRUCTIVE).from();
             var watch = cluster.getValue().find("watch");
             watch.flatMap(at -> readOnCallGroups(at, approvers, people)).ifPresent(groups -> onCall.put(name, groups));
+            watch.filter(YamlField::isSection)
+                    .flatMap(at -> at.asSection(KEYS).find("member-down"))
+                    .ifPresent(at -> delays.put(
+                            name, at.asDuration(Duration.ZERO, MAX_MEMBER_DOWN, "a time from 0s to 24h, such as 10m")));
         });
         var watched = clusters.stream()
                 .map(ClusterSettings::inventory)
@@ -45,7 +54,7 @@ final class WatchSection {
             throw field.error("one bot watches at most " + MAX_CLUSTERS + " clusters and " + MAX_ENDPOINTS
                     + " endpoints" + (servesHttp ? ", and with `http` it watches all" : "") + "; run another bot");
         }
-        return new WatchSettings(onCall, servesHttp, WatchSettings.DEFAULT_INTERVAL);
+        return new WatchSettings(onCall, servesHttp, WatchSettings.DEFAULT_INTERVAL, delays, true);
     }
 
     private static Optional<Set<String>> readOnCallGroups(
@@ -53,7 +62,7 @@ final class WatchSection {
         if (!watch.isSection()) {
             return Optional.of(approvers).filter(_ -> watch.asBoolean());
         }
-        return Optional.of(watch.asSection(List.of("call"))
+        return Optional.of(watch.asSection(KEYS)
                 .find("call")
                 .map(call -> call.asOneOrMore("[etcd-oncall]").stream()
                         .map(group -> readKnownGroup(group, people))

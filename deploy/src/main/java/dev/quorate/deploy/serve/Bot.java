@@ -16,6 +16,7 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.core.watch.PagingTargets;
+import dev.quorate.core.watch.QuietPeriods;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.ChatSettings;
@@ -35,7 +36,6 @@ import dev.quorate.http.monitoring.LoopHeartbeat;
 import dev.quorate.http.page.WebSite;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
@@ -294,7 +294,7 @@ final class Bot {
         engine.watch().incidents().importIncidents(incidents);
     }
 
-    Map<ClusterName, Instant> quietPeriods() {
+    Map<ClusterName, QuietPeriods.Ends> quietPeriods() {
         return engine.watch().quietEnds();
     }
 

@@ -26,7 +26,6 @@ import dev.quorate.deploy.wiring.PagingWiring;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -54,7 +53,7 @@ final class StorelessWatch implements AutoCloseable {
     private final ClusterConnector clusterConnector;
     private final Clock clock;
     private final Deque<AutoCloseable> openResources = new ArrayDeque<>();
-    private Map<ClusterName, Instant> quietUntil = Map.of();
+    private Map<ClusterName, QuietPeriods.Ends> quietUntil = Map.of();
     private IncidentRecord incidents = IncidentRecord.NONE;
     private Duration closedAt = Duration.ZERO;
     private boolean isRunning;
@@ -66,7 +65,7 @@ final class StorelessWatch implements AutoCloseable {
     }
 
     /// Keeps the periods that people set with `quiet` while this bot was the leader.
-    synchronized void keepQuietPeriods(Map<ClusterName, Instant> ends) {
+    synchronized void keepQuietPeriods(Map<ClusterName, QuietPeriods.Ends> ends) {
         quietUntil = Map.copyOf(ends);
     }
 
@@ -100,7 +99,7 @@ final class StorelessWatch implements AutoCloseable {
         incidents = store.incidents();
         var paging = new PagingWiring(configuration.paging());
         openResources.push(paging);
-        quietUntil.forEach(new QuietPeriods(new WatchStore(store.outbox()), clock)::set);
+        quietUntil.forEach(new QuietPeriods(new WatchStore(store.outbox()), clock)::setAll);
         var clusters =
                 configuration.clusters().stream().map(this::connectReadOnly).toList();
         var engine = new Engine(

@@ -73,4 +73,14 @@ final class WatchSectionTest {
         assertThat(read(fleet(1001, "watch: false")).onCall()).isEmpty();
         assertThat(complaint(fleet(1001, "watch: true"))).contains("at most 1000 clusters", "run another bot");
     }
+
+    @Test
+    void the_time_for_a_member_that_is_down_can_be_set_for_each_cluster() {
+        var yaml = fleet(2, "watch: {call: tonight}").replace("c1: {", "c1: {watch: {member-down: 0s}, ");
+        assertThat(read(yaml).memberDownDelay(FIRST)).isZero();
+        assertThat(read(yaml).memberDownDelay(new ClusterName("c2"))).hasMinutes(10);
+        assertThat(read(fleet(1, "watch: {member-down: 1 hour}")).withoutStore().memberDownDelay(FIRST))
+                .hasHours(1);
+        assertThat(complaint(fleet(1, "watch: {member-down: 2d}"))).contains("from 0s to 24h");
+    }
 }

@@ -51,7 +51,7 @@ public final class HostFileRenderer {
             case ClusterHealth.Clear clear -> new HostFileRenderer(seen, clear, host).renderOrRefuse();
             case ClusterHealth.NoQuorum(var findings) ->
                 refuse(
-                        RefusalCode.NO_QUORUM,
+                        RefusalCode.withoutSeenQuorum(seen),
                         host,
                         "No endpoint can read from a quorum, so I cannot get the member list: "
                                 + String.join("; ", findings) + ".",

@@ -90,7 +90,7 @@ public record RefusalFactory(String what) {
                 .count();
         return clusterIds > 1 || SplitBrain.detect(seen).isPresent()
                 ? RefusalCode.CLUSTER_MISMATCH
-                : RefusalCode.NO_QUORUM;
+                : RefusalCode.withoutSeenQuorum(seen);
     }
 
     public Refusal unsafeStart(StartVerdict.Unsafe unsafe) {

@@ -28,7 +28,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// A certificate that is yet to be signed. Its days count from the time of a scene.
-final class TestCertificate {
+public final class TestCertificate {
     static final Authority CA = new Authority("etcd-ca", key());
 
     /// It has the name of the cluster's, as a second one from kubeadm would.
@@ -67,6 +67,11 @@ final class TestCertificate {
 
     static TestCertificate ofMember(int number, int until) {
         return new TestCertificate("node" + number, List.of("10.0.1." + number, "etcd.example"), until);
+    }
+
+    /// Returns a member's certificate with this validity.
+    public static CertificateChain ofMember(int number, int from, int until) {
+        return ofMember(number, until).signed(draft -> draft.from = from);
     }
 
     static KeyPair key() {

@@ -122,6 +122,10 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
         configuration = builder(clock, journal.toStore());
     }
 
+    public static TestBot unstarted(String clusterName, int members, Instant now) {
+        return new TestBot(clusterName, new SimulatedCluster.Size(members, 0, 0), ETCD_VERSION, now);
+    }
+
     /// Creates a bot with a cluster of three members. Configure it, then call `start`.
     public static TestBot unstarted(String clusterName, Instant now) {
         return new TestBot(clusterName, now);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.runbooks.renew.TestCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CertificateWatchTest {
 
@@ -72,6 +76,81 @@ final class CertificateWatchTest {
 
             bot.site().etcd().credentials = own("ca");
             bot.seconds(300);
+            assertThat(bot.messages().getLast().stage()).isEqualTo(Notice.Incident.Stage.OVER);
+        }
+    }
+
+    private static void issue(WatchingBot bot, int fromDay, int untilDay, int... members) {
+        for (var member : members) {
+            var host = "10.0.1." + member;
+            var chain = TestCertificate.ofMember(member, fromDay, untilDay);
+            bot.site().etcd().ports.put(host, new Contact.Tls(host, chain, List.of(), false));
+        }
+    }
+
+    /// Goes on to this long after the time from which the days of certificates count.
+    private static void reaches(WatchingBot bot, Duration age) throws InterruptedException {
+        bot.clock.advance(Duration.between(bot.clock.now(), Scene.AT.plus(age)).minusMinutes(4));
+        bot.seconds(240);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 90})
+    void a_certificate_is_no_news_until_its_agent_has_missed_the_renewal(int days) throws Exception {
+        try (var bot = new WatchingBot(true, "prod")) {
+            var lifetime = Duration.ofDays(days);
+            issue(bot, 0, days, 1, 2, 3);
+            reaches(bot, lifetime.multipliedBy(7).dividedBy(10));
+            assertThat(bot.told()).isEmpty();
+            assertThat(bot.reply("alice", "health").text()).doesNotContain("expire");
+
+            reaches(bot, lifetime.multipliedBy(79).dividedBy(100));
+            assertThat(bot.message().calls()).isEmpty();
+
+            reaches(bot, lifetime.minusHours(3));
+            assertThat(bot.calls()).singleElement().asString().contains("will expire");
+
+            issue(bot, days - 1, 9 * days, 1, 2, 3);
+            bot.seconds(60);
+            assertThat(bot.messages().getLast().stage()).isEqualTo(Notice.Incident.Stage.OVER);
+        }
+    }
+
+    @Test
+    void certificates_that_have_expired_everywhere_are_one_outage() throws Exception {
+        try (var bot = new WatchingBot(true, "prod")) {
+            issue(bot, -364, 1, 1, 2, 3);
+            reaches(bot, Duration.ofDays(1).minusSeconds(5));
+            assertThat(bot.calls()).hasSize(1);
+
+            bot.seconds(20);
+            assertThat(bot.calls())
+                    .hasSize(2)
+                    .last()
+                    .asString()
+                    .startsWith("prod is down for new clients")
+                    .contains("expired", "renew certificates");
+            bot.seconds(240);
+            assertThat(bot.calls()).hasSize(2);
+            assertThat(bot.told()).noneMatch(told -> told.stage() == Notice.Incident.Stage.OVER);
+
+            issue(bot, 0, 365, 1, 2, 3);
+            bot.seconds(20);
+            assertThat(bot.reply("alice", "status").text()).doesNotContain("prod, since");
+        }
+    }
+
+    @Test
+    void a_dead_member_does_not_hold_back_the_call_for_the_certificates_of_the_others() throws Exception {
+        try (var bot = new WatchingBot(true, "prod")) {
+            bot.cluster().kill(2);
+            bot.seconds(60);
+            issue(bot, -364, 1, 1, 3);
+            bot.seconds(180);
+            assertThat(bot.calls()).hasSize(2).last().asString().contains("will expire");
+
+            issue(bot, 0, 365, 1, 3);
+            bot.seconds(60);
             assertThat(bot.messages().getLast().stage()).isEqualTo(Notice.Incident.Stage.OVER);
         }
     }

@@ -32,6 +32,15 @@ final class Gauges implements ForwardingEtcd {
     volatile boolean cutOff;
     volatile Credentials credentials = Credentials.NONE;
     volatile Optional<Contact> clientPort = Optional.empty();
+    /// What a new connection to each host shows, in the place of `clientPort`.
+    final Map<String, Contact> ports = new ConcurrentHashMap<>();
+
+    final AtomicInteger newConnections = new AtomicInteger();
+    /// So many new connections fail, whichever member they go to.
+    final AtomicInteger lostConnections = new AtomicInteger();
+    /// Only the connections of the polls are left.
+    volatile boolean refusesObservations;
+
     final AtomicLong dbBytes = new AtomicLong(1 << 20);
     final Set<String> defragmenting = ConcurrentHashMap.newKeySet();
     /// Members whose defragmentation has waited for another one. The end of that has cleared etcd's flag.
@@ -70,7 +79,10 @@ final class Gauges implements ForwardingEtcd {
     @Override
     public EndpointView observe(Url endpoint, Duration deadline) {
         onCloserLook.run();
-        return poll(endpoint, deadline);
+        var view = poll(endpoint, deadline);
+        return refusesObservations
+                ? new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.REFUSED, "connection refused")
+                : view;
     }
 
     @Override
@@ -121,8 +133,12 @@ final class Gauges implements ForwardingEtcd {
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         var real = cluster.readVitals(endpoint, parts, deadline);
-        if (cutOff || real.samples().isEmpty()) {
-            return cutOff ? Vitals.NONE : real;
+        if (cutOff) {
+            return Vitals.NONE;
+        }
+        var port = readPort(endpoint, parts).orElse(real.clientPort());
+        if (real.samples().isEmpty()) {
+            return new Vitals(credentials, port, real.denial(), List.of()).holding(real.contents());
         }
         var more = slowDisks.contains(endpoint.host()) ? new Syncs(0, 100) : new Syncs(100, 0);
         var all = syncs.merge(
@@ -136,12 +152,21 @@ final class Gauges implements ForwardingEtcd {
                 series(Metric.DEFRAGMENTING, Double.POSITIVE_INFINITY),
                 defragmenting.contains(endpoint.host()) ? 1.0 : 0.0);
         values.put(series(Metric.DEFRAGS, Double.POSITIVE_INFINITY), defragmentations.doubleValue());
-        return new Vitals(
-                        credentials,
-                        clientPort.orElse(real.clientPort()),
-                        real.denial(),
-                        List.of(new Metrics(clock.now(), values)))
+        return new Vitals(credentials, port, real.denial(), List.of(new Metrics(clock.now(), values)))
                 .holding(real.contents());
+    }
+
+    private Optional<Contact> readPort(Url endpoint, Set<Vitals.Part> parts) {
+
+        if (parts.contains(Vitals.Part.NEW_CLIENT)) {
+            newConnections.incrementAndGet();
+            if (lostConnections.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+                return Optional.of(new Contact.Failed(Contact.Failed.Cause.DROPPED));
+            }
+        } else if (parts.equals(Set.of(Vitals.Part.METRICS))) {
+            return clientPort.or(() -> Optional.of(new Contact.Untried()));
+        }
+        return Optional.ofNullable(ports.get(endpoint.host())).or(() -> clientPort);
     }
 
     private static Metrics.Series series(Metric metric, double upTo) {

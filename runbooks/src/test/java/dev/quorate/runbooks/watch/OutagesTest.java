@@ -271,4 +271,33 @@ final class OutagesTest {
         bot.seconds(70);
         assertThat(bot.calls()).singleElement().asString().startsWith(NO_QUORUM);
     }
+
+    @Test
+    void a_halted_plan_excuses_its_member_for_five_minutes_and_then_pages() throws InterruptedException {
+        bot.site().hosts().before("Start", () -> bot.cluster().breakEtcd(2));
+        bot.runsUntil("restart member 10.0.1.2", RunState.NEEDS_PERSON);
+        bot.seconds(300);
+        assertThat(bot.told()).isEmpty();
+
+        bot.seconds(20);
+        assertThat(bot.calls())
+                .singleElement()
+                .asString()
+                .startsWith("prod is degraded")
+                .contains("halted");
+        assertThat(bot.pager.firing())
+                .singleElement()
+                .matches(alert -> "critical".equals(alert.labels().get("severity")));
+    }
+
+    @Test
+    void a_repair_that_halts_calls_again_although_the_incident_was_acknowledged() throws InterruptedException {
+        kill(2);
+        bot.seconds(20);
+        bot.reply("alice", "ack");
+        bot.site().hosts().before("Start", () -> bot.cluster().breakEtcd(2));
+        bot.runsUntil("start member 10.0.1.2", RunState.NEEDS_PERSON);
+        bot.seconds(320);
+        assertThat(bot.calls()).hasSize(2).last().asString().contains("halted");
+    }
 }

@@ -53,16 +53,20 @@ final class WatchingBot implements AutoCloseable {
     private final TestBot bot;
 
     WatchingBot(boolean speaks, String... names) throws InterruptedException {
-        this(speaks, false, names);
+        this(speaks, false, 3, names);
     }
 
     /// Its members can begin again with empty disks.
     static WatchingBot withStaticList(String name) throws InterruptedException {
-        return new WatchingBot(true, true, name);
+        return new WatchingBot(true, true, 3, name);
     }
 
-    private WatchingBot(boolean speaks, boolean hasStaticList, String... names) throws InterruptedException {
-        bot = TestBot.unstarted(names[0], TestBot.START);
+    static WatchingBot withMembers(int size) throws InterruptedException {
+        return new WatchingBot(true, false, size, "prod");
+    }
+
+    private WatchingBot(boolean speaks, boolean hasStaticList, int size, String... names) throws InterruptedException {
+        bot = TestBot.unstarted(names[0], size, TestBot.START);
         clock = bot.clock;
         journal = bot.journal;
         chat = bot.chat;

@@ -32,19 +32,42 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
     }
 
     public Contact tryConnect() {
-        return connectAndRun(_ -> new Contact.Open());
+        return connectAndRun(CONNECT_MILLIS, _ -> new Contact.Open());
     }
 
     /// Tries TLS whatever the URL says, and then plain HTTP.
     public Contact tryHandshake(BotCertificateFiles own) {
-        var contact = connectAndRun(socket -> tryTls(socket, own));
+        var contact = connectAndRun(CONNECT_MILLIS, socket -> tryTls(socket, own));
         var mayBePlain = contact instanceof Contact.Open && !deadline.isExpired();
-        return mayBePlain && connectAndRun(this::tryPlainHttp) instanceof Contact.Plain plain ? plain : contact;
+        return mayBePlain && connectAndRun(CONNECT_MILLIS, this::tryPlainHttp) instanceof Contact.Plain plain
+                ? plain
+                : contact;
     }
 
-    private Contact connectAndRun(Exchange exchange) {
+    /// Connects as the URL says, with all of the time and without a session to resume. Anything but an answer fails.
+    public Contact tryAsNewClient(BotCertificateFiles own) {
+        Exchange exchange = url.scheme().equals("https") ? socket -> tryTls(socket, own) : PortProbe::awaitAnyAnswer;
+        var contact = connectAndRun(Long.MAX_VALUE, exchange);
+        return switch (contact) {
+            case Contact.Refused _ -> new Contact.Failed(Contact.Failed.Cause.REFUSED);
+            case Contact.Unreachable _ -> new Contact.Failed(Contact.Failed.Cause.DROPPED);
+            case Contact.Open _ -> new Contact.Failed(Contact.Failed.Cause.NO_ANSWER);
+            // The bot's resolver says nothing about that of a client.
+            case Contact.Unresolved _ -> new Contact.Untried();
+            case Contact.Untried _, Contact.Failed _, Contact.Plain _, Contact.Tls _ -> contact;
+        };
+    }
+
+    /// A proxy in front of etcd may speak only gRPC, so its answer need not be etcd's version.
+    private static Contact awaitAnyAnswer(Socket socket) throws IOException {
+        requestVersion(socket);
+        var _ = socket.getInputStream().read();
+        return new Contact.Plain();
+    }
+
+    private Contact connectAndRun(long connectMillis, Exchange exchange) {
         var isOpen = false;
-        try (var socket = connect()) {
+        try (var socket = connect(connectMillis)) {
             isOpen = true;
             socket.setSoTimeout(millisLeft());
             return exchange.run(socket);
@@ -59,14 +82,15 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
         }
     }
 
-    private Socket connect() throws IOException {
+    private Socket connect(long connectMillis) throws IOException {
         if (tunnel.isPresent()) {
-            return tunnel.get().open(url, Duration.ofMillis(Math.min(TUNNEL_MILLIS, millisLeft())));
+            return tunnel.get()
+                    .open(url, Duration.ofMillis(Math.min(Math.max(TUNNEL_MILLIS, connectMillis), millisLeft())));
         }
         var address = new InetSocketAddress(url.host(), url.port());
         var socket = new Socket(Proxy.NO_PROXY);
         try {
-            socket.connect(address, (int) Math.min(CONNECT_MILLIS, millisLeft()));
+            socket.connect(address, (int) Math.min(connectMillis, millisLeft()));
             return socket;
         } catch (IOException e) {
             socket.close();
@@ -90,7 +114,11 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
             var _ = secured.getInputStream().read();
         } catch (SocketTimeoutException | GeneralSecurityException _) {
             // What was shown until now still counts.
-        } catch (IOException _) {
+        } catch (IOException e) {
+            // etcd reads its certificate and key at each handshake, and sends this alert if it cannot use them.
+            if (notes.serverChain().isEmpty() && String.valueOf(e.getMessage()).contains("internal_error")) {
+                return new Contact.Failed(Contact.Failed.Cause.NO_CERTIFICATE);
+            }
             refusesUs = notes.wasClientCertAsked();
         }
         var shown = notes.serverChain();

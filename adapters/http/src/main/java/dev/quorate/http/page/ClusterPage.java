@@ -47,7 +47,6 @@ record ClusterPage(
     private static final int MAX_FINDINGS = 30;
     private static final int MAX_EVIDENCE = 5;
     private static final int MAX_SNAPSHOTS = 6;
-    private static final int EXPIRY_WARNING_DAYS = 30;
 
     /// The cluster's part of the audit record. `open` is as in [RunIndex#listOpen].
     record Activity(
@@ -117,13 +116,14 @@ record ClusterPage(
     }
 
     private static List<String> remarks(ClusterStatus view, Instant now) {
+        var cluster = view.quietUntil()
+                .filter(now::isBefore)
+                .map(until -> "I call nobody about this cluster until " + Utc.day(until) + ".");
+        var members = view.quietMembers().entrySet().stream()
+                .map(member -> "I call nobody about the member " + member.getKey() + " until "
+                        + Utc.day(member.getValue()) + ".");
         return view.speaks()
-                ? view
-                        .quietUntil()
-                        .filter(now::isBefore)
-                        .map(until -> "I call nobody about this cluster until " + Utc.day(until) + ".")
-                        .stream()
-                        .toList()
+                ? Stream.concat(cluster.stream(), members).toList()
                 : List.of("The watch is off for this cluster, so findings are not posted in its rooms.");
     }
 
@@ -189,7 +189,7 @@ record ClusterPage(
 
     private static CertificateRow toCertificateRow(CertificateExpiry one, Instant now) {
         var days = one.daysLeft(now);
-        var tone = days < EXPIRY_WARNING_DAYS ? Badge.WARN : Badge.GOOD;
+        var tone = one.stage(now) == CertificateExpiry.Stage.FRESH ? Badge.GOOD : Badge.WARN;
         var badge = days < 0
                 ? new Badge(Badge.BAD, "expired")
                 : new Badge(tone, RichText.formatTimeBetween(now, one.notAfter()) + " left");

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.certificates;
 
 import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterCertificates;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.HostExam.Role;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /// - `where`: a member's host, or the bot
 /// - `name`: its file, or its subject where only a port has shown it. Within one observation, `what`, `where`
 ///   and `name` are unique together.
-public record CertificateExpiry(Kind what, Subject where, String name, Instant notAfter) {
+public record CertificateExpiry(Kind what, Subject where, String name, Instant notBefore, Instant notAfter) {
     public enum Kind {
         CLIENT_PORT("client port"),
         PEER_PORT("peer port"),
@@ -42,8 +43,42 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
         }
     }
 
-    /// Returns every observed certificate, the one that expires first at the front. `Detail.CERTIFICATES` gives all of
-    /// them. `Detail.VITALS` lacks the peer ports of hosts without a login.
+    /// How close a certificate is to its end. Agents renew when a third of the lifetime is left, so each stage begins
+    /// later than that.
+    public enum Stage {
+        FRESH(Duration.ZERO, 1),
+        DUE(ClusterCertificates.RENEWAL_WINDOW, 4),
+        LATE(Duration.ofDays(7), 5),
+        /// People are called.
+        URGENT(Duration.ofDays(2), 6);
+
+        private final Duration maxTimeLeft;
+        private final int lifetimeDivisor;
+
+        Stage(Duration maxTimeLeft, int lifetimeDivisor) {
+            this.maxTimeLeft = maxTimeLeft;
+            this.lifetimeDivisor = lifetimeDivisor;
+        }
+
+        /// The time before its end at which a certificate of a long lifetime reaches this stage.
+        public Duration maxTimeLeft() {
+            return maxTimeLeft;
+        }
+
+        /// One that has expired is URGENT.
+        static Stage of(Instant notBefore, Instant notAfter, Instant now) {
+            var left = Duration.between(now, notAfter);
+            var lifetime = Duration.between(notBefore, notAfter).abs();
+            return Stream.of(URGENT, LATE, DUE)
+                    .filter(stage -> left.compareTo(stage.maxTimeLeft) < 0
+                            && left.compareTo(lifetime.dividedBy(stage.lifetimeDivisor)) < 0)
+                    .findFirst()
+                    .orElse(FRESH);
+        }
+    }
+
+    /// Returns every observed certificate, the one that expires first at the front. `Detail.CERTIFICATES` gives all
+    /// of them. `Detail.VITALS` lacks the peer ports of hosts without a login.
     public static List<CertificateExpiry> listAll(ClusterState seen) {
         var byName = new LinkedHashMap<List<Object>, CertificateExpiry>();
         Stream.concat(ObservedMember.all(seen).stream().flatMap(CertificateExpiry::listForMember), listForBot(seen))
@@ -58,6 +93,10 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
                 Duration.between(now, notAfter).toSeconds(), Duration.ofDays(1).toSeconds());
     }
 
+    public Stage stage(Instant now) {
+        return Stage.of(notBefore, notAfter, now);
+    }
+
     /// Whether the finding is about the end of a certificate.
     public static boolean isExpiryFinding(Finding finding) {
         return List.of(
@@ -67,18 +106,18 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
                 .contains(finding.code());
     }
 
-    /// Whether the finding says that a certificate ends within 30 days.
+    /// Whether the finding says that a certificate is due for renewal.
     public static boolean isExpiringFinding(Finding finding) {
         return finding.code().equals(CertificateExpiryDetector.EXPIRING);
     }
 
-    /// The days left for the first certificate there.
-    public static long daysLeft(Subject where, ClusterState seen) {
+    /// The stage of the certificate there that is closest to its end.
+    public static Stage worstStage(Subject where, ClusterState seen) {
         return listAll(seen).stream()
                 .filter(one -> one.where.equals(where))
-                .mapToLong(one -> one.daysLeft(seen.at()))
-                .min()
-                .orElse(Long.MAX_VALUE);
+                .map(one -> one.stage(seen.at()))
+                .max(Comparator.naturalOrder())
+                .orElse(Stage.FRESH);
     }
 
     private static Stream<CertificateExpiry> listForMember(ObservedMember member) {
@@ -91,9 +130,14 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
                         && !file.facts().until().equals(shown.facts().until()));
         var own = Stream.concat(used.values().stream(), stale.stream())
                 .map(one -> new CertificateExpiry(
-                        kindOf(one.role()), where, nameOf(one), one.facts().until()));
+                        kindOf(one.role()),
+                        where,
+                        nameOf(one),
+                        one.facts().from(),
+                        one.facts().until()));
         var intermediates = MemberCertificate.listIntermediates(used.values()).stream()
-                .map(link -> new CertificateExpiry(Kind.AUTHORITY, where, printableSubject(link), link.until()));
+                .map(link -> new CertificateExpiry(
+                        Kind.AUTHORITY, where, printableSubject(link), link.from(), link.until()));
         return Stream.concat(own, intermediates);
     }
 
@@ -121,7 +165,8 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
         var identity = own.identity()
                 .map(Credentials.Identity::certificate)
                 .flatMap(file -> file.content()
-                        .map(chain -> new CertificateExpiry(Kind.BOT, new Subject.Bot(), file.path(), chain.until())));
+                        .map(chain -> new CertificateExpiry(
+                                Kind.BOT, new Subject.Bot(), file.path(), chain.from(), chain.until())));
         return Stream.concat(identity.stream(), findBotCa(seen).stream());
     }
 
@@ -133,7 +178,8 @@ public record CertificateExpiry(Kind what, Subject where, String name, Instant n
                 .toList();
         var authority = BotCertificateDetector.findCredentials(seen).authority();
         return authority.flatMap(file -> file.content()
-                .map(bundle -> bundle.reliedOnBy(shown).until())
-                .map(until -> new CertificateExpiry(Kind.AUTHORITY, new Subject.Bot(), file.path(), until)));
+                .map(bundle -> bundle.reliedOnBy(shown))
+                .map(ca ->
+                        new CertificateExpiry(Kind.AUTHORITY, new Subject.Bot(), file.path(), ca.from(), ca.until())));
     }
 }

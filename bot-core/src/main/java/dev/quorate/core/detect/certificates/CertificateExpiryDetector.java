@@ -3,7 +3,6 @@ package dev.quorate.core.detect.certificates;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.ClusterCertificates;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostExam.Role;
@@ -53,7 +52,7 @@ public final class CertificateExpiryDetector implements Detector {
             Layer.CLUSTER,
             Severity.NOTE,
             "No symptom yet.",
-            "A certificate of a member or of the bot expires within 30 days.",
+            "A certificate of a member or of the bot expires within 30 days, and within a quarter of its lifetime.",
             RENEWAL_ADVICE);
 
     @Override
@@ -70,7 +69,7 @@ public final class CertificateExpiryDetector implements Detector {
             var earliest = Collections.min(List.of(seen.at(), member.hostTime()));
             var expired = filter(all, facts -> facts.until().isBefore(seen.at()));
             var early = filter(all, facts -> facts.from().isAfter(earliest));
-            var soon = filter(all, facts -> expiresSoon(facts.until(), seen));
+            var soon = filter(all, facts -> expiresSoon(facts.from(), facts.until(), seen));
             if (!expired.isEmpty()) {
                 found.add(expiredFinding(member, expired));
             }
@@ -83,7 +82,7 @@ public final class CertificateExpiryDetector implements Detector {
                 found.add(EXPIRING.on(member.host(), summary).curedBy(adviseRenewal(member, soon)));
             }
             MemberCertificate.listIntermediates(all).stream()
-                    .filter(link -> isRenewalDue(link.until(), seen))
+                    .filter(link -> isRenewalDue(link.from(), link.until(), seen))
                     .forEach(link -> found.add(intermediateFinding(member, link)));
         }
         found.addAll(detectBotExpiry(seen));
@@ -194,14 +193,17 @@ public final class CertificateExpiryDetector implements Detector {
     private static List<Finding> detectBotExpiry(ClusterState seen) {
         var identity = BotCertificateDetector.findCredentials(seen).identity().flatMap(mine -> {
             var name = "My own certificate " + mine.certificate().path();
-            var expiry = mine.certificate().content().map(CertificateChain::until);
-            return expiry.filter(until -> expiresSoon(until, seen)
-                            || (until.isBefore(seen.at()) && !seen.answered().isEmpty()))
+            return mine.certificate()
+                    .content()
+                    .filter(own -> expiresSoon(own.from(), own.until(), seen)
+                            || (own.until().isBefore(seen.at())
+                                    && !seen.answered().isEmpty()))
+                    .map(CertificateChain::until)
                     .map(until -> EXPIRING.at(new Subject.Bot(), name + describeExpiry(until, seen))
                             .curedBy(BotCertificateRenewal.advise(mine, seen)));
         });
         var authority = CertificateExpiry.findBotCa(seen)
-                .filter(ca -> isRenewalDue(ca.notAfter(), seen))
+                .filter(ca -> isRenewalDue(ca.notBefore(), ca.notAfter(), seen))
                 .map(ca -> "The CA certificate in my file " + ca.name() + describeExpiry(ca.notAfter(), seen))
                 .map(summary -> EXPIRING.at(new Subject.Bot(), summary)
                         .curedBy(new Cure.ByHand("Renew the cluster's CA on the members, and copy it to that file.")));
@@ -225,12 +227,12 @@ public final class CertificateExpiryDetector implements Detector {
         return (until.isBefore(seen.at()) ? " expired on " : " will expire on ") + Utc.day(until) + ".";
     }
 
-    private static boolean isRenewalDue(Instant until, ClusterState seen) {
-        return until.isBefore(seen.at().plus(ClusterCertificates.RENEWAL_WINDOW));
+    private static boolean isRenewalDue(Instant from, Instant until, ClusterState seen) {
+        return CertificateExpiry.Stage.of(from, until, seen.at()) != CertificateExpiry.Stage.FRESH;
     }
 
-    private static boolean expiresSoon(Instant until, ClusterState seen) {
-        return !until.isBefore(seen.at()) && until.isBefore(seen.at().plus(ClusterCertificates.RENEWAL_WINDOW));
+    private static boolean expiresSoon(Instant from, Instant until, ClusterState seen) {
+        return !until.isBefore(seen.at()) && isRenewalDue(from, until, seen);
     }
 
     private static List<MemberCertificate> filter(

@@ -244,7 +244,8 @@ public final class CertificateMismatchDetector implements Detector {
 
     /// Explains why the bot fails at this member's client port.
     private static Optional<Finding> checkClientPort(ObservedMember member) {
-        if (!member.isSilent(EndpointView.Silence.TLS) || !(member.vitals().clientPort() instanceof Contact.Tls tls)) {
+        var fails = member.isSilent(EndpointView.Silence.TLS) || member.takesNoNewClient();
+        if (!fails || !(member.vitals().clientPort() instanceof Contact.Tls tls)) {
             return Optional.empty();
         }
         var server = MemberCertificate.find(member, Role.SERVER)

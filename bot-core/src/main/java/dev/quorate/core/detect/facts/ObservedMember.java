@@ -2,6 +2,7 @@ package dev.quorate.core.detect.facts;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -129,6 +130,11 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     /// Whether it has just read through the quorum.
     public boolean isServing() {
         return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
+    }
+
+    /// Whether it answers the bot, and a client that connects for the first time fails.
+    public boolean takesNoNewClient() {
+        return new ClientAccess(seen).findObstacle(view).isPresent();
     }
 
     public boolean isSilent(EndpointView.Silence kind) {

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.start;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
@@ -91,9 +92,10 @@ public final class RestartRiskDetector implements Detector {
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
                 .filter(ObservedHost::isMember)
-                .flatMap(host -> host.isUp()
-                        ? host.unit().stream().flatMap(unit -> detectOnHost(host, unit))
-                        : detectBadKey(host).stream())
+                .flatMap(host -> detectBadKey(host)
+                        .map(Stream::of)
+                        .orElseGet(() -> host.unit().filter(_ -> host.isUp()).stream()
+                                .flatMap(unit -> detectOnHost(host, unit))))
                 .toList();
     }
 
@@ -102,12 +104,22 @@ public final class RestartRiskDetector implements Detector {
         var at = host.address();
         return host.inspection()
                 .flatMap(HostExam::nextStart)
-                .filter(_ -> host.endpoints().allMatch(EndpointView.Silent.class::isInstance))
+                .filter(_ -> host.endpoints()
+                        .allMatch(view -> view instanceof EndpointView.Silent || failsHandshakes(view, host)))
                 .flatMap(preflight -> preflight.lacks().stream().findFirst())
                 .map(lack -> UNUSABLE_CERTIFICATE
                         .on(at, "etcd on " + at + " accepts no new connections: " + lack.why() + ".")
                         .meaning("No data is harmed. Do not restart etcd: it would not come back.")
                         .curedBy(new Cure.ByHand(lack.cure())));
+    }
+
+    /// The bot may still get in, by resuming an earlier TLS session.
+    private static boolean failsHandshakes(EndpointView view, ObservedHost host) {
+        return host.seen()
+                .exam()
+                .of(view.endpoint())
+                .filter(vitals -> vitals.clientPort().equals(new Contact.Failed(Contact.Failed.Cause.NO_CERTIFICATE)))
+                .isPresent();
     }
 
     /// The first cause often brings on the later ones: a missing file of settings also hides the data directory.

@@ -61,6 +61,7 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
         return switch (part) {
             case CONNECTION -> port instanceof Contact.Untried || port instanceof Contact.Unreachable;
             case HANDSHAKE -> port instanceof Contact.Open || lacksPart(read, Vitals.Part.CONNECTION);
+            case NEW_CLIENT -> port instanceof Contact.Failed || port instanceof Contact.Untried;
             case DENIAL -> read.denial().isEmpty();
             case METRICS -> read.samples().isEmpty();
             case KUBERNETES, USAGE, KEY_HISTORY, GATEWAY, LAUNCH -> false;

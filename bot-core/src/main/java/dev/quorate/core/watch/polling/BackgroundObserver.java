@@ -1,7 +1,10 @@
 package dev.quorate.core.watch.polling;
 
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.OpenRun;
@@ -11,6 +14,8 @@ import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Detail;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +37,8 @@ public final class BackgroundObserver {
     private record Situation(boolean serves, Set<String> down, Set<String> losses, List<OpenRun.State> runs) {
         static Situation of(PollResult poll) {
             return new Situation(
-                    poll.seen().health() instanceof ClusterHealth.Clear,
-                    PollResult.downHosts(poll.seen()),
+                    poll.seen().health() instanceof ClusterHealth.Clear && !new ClientAccess(poll.seen()).isOutage(),
+                    poll.unavailableHosts(),
                     poll.losses(),
                     poll.seen().exam().underWay().map(OpenRun::state).stream().toList());
         }
@@ -133,8 +138,11 @@ public final class BackgroundObserver {
     private ClusterState observeWithHosts(PollResult poll) throws InterruptedException {
         var focus = poll.hasQuorumRead() ? poll.planned().focus() : List.<HostFocus>of();
         var purpose = new Purpose.ForAnswer(focus, environment.remembering());
-        var seen = new Observer(environment.clock())
-                .observe(cluster, purpose, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
+        var details = EnumSet.of(Detail.ALL_STORED_DATA, Detail.VITALS);
+        if (!new ClientAccess(poll.seen()).closedHosts().isEmpty()) {
+            details.add(Detail.NEXT_START);
+        }
+        var seen = keepClosedMembers(poll, new Observer(environment.clock()).observe(cluster, purpose, details));
         var polled = poll.seen().exam();
         var vitals = new HashMap<>(seen.exam().endpoints());
         vitals.replaceAll((url, read) ->
@@ -142,6 +150,26 @@ public final class BackgroundObserver {
         return seen.with(
                 new Examination(seen.exam().hosts(), vitals, environment.runs().apply(seen.name()), history.past())
                         .withOwnKeys(seen.exam().ownKeys()));
+    }
+
+    /// This observation opens connections of its own, so only the poll can see that a closed member still serves.
+    private static ClusterState keepClosedMembers(PollResult poll, ClusterState seen) {
+        var access = new ClientAccess(poll.seen());
+        var views = new ArrayList<>(seen.endpoints());
+        var vitals = new HashMap<>(seen.exam().endpoints());
+        for (var polled : poll.seen().answered()) {
+            var url = polled.endpoint();
+            if (access.findObstacle(polled).isPresent()) {
+                views.replaceAll(view ->
+                        view instanceof EndpointView.Silent && view.endpoint().equals(url) ? polled : view);
+                var known = poll.seen().exam().of(url).orElseThrow();
+                vitals.merge(
+                        url,
+                        known,
+                        (read, _) -> read.clientPort() instanceof Contact.Tls ? read : read.completedBy(known));
+            }
+        }
+        return seen.with(views).with(seen.exam().withEndpoints(vitals));
     }
 
     /// Takes the older of the watch's samples, since the newer one may be seconds old. The background observation

@@ -1,8 +1,10 @@
 package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Continuity;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
@@ -38,10 +40,6 @@ public final class EndpointPoller {
 
     private static final Logger LOG = LoggerFactory.getLogger(EndpointPoller.class);
     private static final Duration DEADLINE = Duration.ofSeconds(2);
-    /// etcd logs each handshake that only reads its certificate as a rejected connection.
-    private static final Duration HANDSHAKE_INTERVAL = Duration.ofHours(1);
-
-    private static final Duration MIN_HANDSHAKE_INTERVAL = Duration.ofMinutes(1);
 
     /// Between two samples while one shows load, so that a single bad one calls nobody.
     private static final Duration LOAD_SAMPLE_INTERVAL = Duration.ofSeconds(30);
@@ -61,7 +59,8 @@ public final class EndpointPoller {
     private Duration lastHistoryCheck = Duration.ZERO;
     private volatile PollScheduler.QueueTicket ticket = new PollScheduler.QueueTicket();
 
-    private Optional<Duration> lastHandshakes = Optional.empty();
+    private final PeerCertificateSchedule peerCertificates = new PeerCertificateSchedule();
+    private final NewClientProber newClients;
 
     /// The first sample waits for `firstSample`, so that those of many clusters do not come at once.
     public EndpointPoller(
@@ -77,6 +76,8 @@ public final class EndpointPoller {
         this.history = history;
         this.pollScheduler = pollScheduler;
         sampleDue = environment.clock().elapsed().plus(firstSample);
+        newClients = new NewClientProber(
+                cluster.etcd(), pollScheduler, environment.clock(), pollScheduler.firstConnectionDelay(firstSample));
     }
 
     /// With `fresh`, the metrics are read even if they are not due. A cluster that `isSuspect` does not queue with the
@@ -96,6 +97,9 @@ public final class EndpointPoller {
         var now = environment.clock().elapsed();
         var changed = revisions.hasDropped(polled)
                 || lastPoll.filter(before -> !before.signs().equals(signature)).isPresent();
+        if (changed) {
+            peerCertificates.noteChange(now);
+        }
         if (fresh || changed) {
             sampleDue = now;
         }
@@ -103,21 +107,25 @@ public final class EndpointPoller {
                 ? pollScheduler.trySample(
                         (changed || isSuspect) ? PollScheduler.Priority.SUSPECT : kind,
                         polled.answered().size(),
-                        () -> readVitals(polled, changed))
+                        () -> readVitals(polled))
                 : Optional.<Map<Url, Vitals>>empty();
+        var known = lastPoll.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
+        var vitals = newClients.probe(polled, sample.orElse(known));
         PollResult result;
         if (sample.isPresent()) {
-            result = evaluateAnew(polled, runs, signature, sample.get(), true);
+            result = evaluateAnew(polled, runs, signature, vitals, true);
             var isUnderLoad =
                     result.findings().stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD);
             sampleDue = now.plus(isUnderLoad ? LOAD_SAMPLE_INTERVAL : pollScheduler.sampleInterval());
         } else if (changed
                 || lastPoll.isEmpty()
                 || hasLostData()
+                || hasNewPortState(
+                        polled.with(new Examination(Map.of(), vitals)),
+                        lastPoll.get().seen())
                 || isHistoryCheckDue(polled, now)
                 || hasNewSnapshotState(lastPoll.get().seen())) {
-            var known = lastPoll.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
-            result = evaluateAnew(polled, runs, signature, known, false);
+            result = evaluateAnew(polled, runs, signature, vitals, false);
         } else {
             result = reuseFindings(polled, lastPoll.get());
         }
@@ -133,6 +141,12 @@ public final class EndpointPoller {
     /// Whether the findings on load are too old to be judged by.
     public boolean isSampleOverdue() {
         return environment.clock().elapsed().minus(sampleDue).compareTo(LOAD_SAMPLE_INTERVAL) > 0;
+    }
+
+    /// Whether a new connection has shown something else than before, or a certificate has expired meanwhile.
+    private static boolean hasNewPortState(ClusterState now, ClusterState before) {
+        return !now.exam().endpoints().equals(before.exam().endpoints())
+                || !new ClientAccess(now).closedHosts().equals(new ClientAccess(before).closedHosts());
     }
 
     private boolean hasNewSnapshotState(ClusterState known) {
@@ -172,6 +186,7 @@ public final class EndpointPoller {
         lastHistoryCheck = environment.clock().elapsed();
         var seen = withPast(read.with(revisions.lastSighting()));
         var findings = Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past())));
+        peerCertificates.update(seen, lastHistoryCheck);
         return toResult(seen, findings, signature, findDefragmenting(seen));
     }
 
@@ -243,11 +258,11 @@ public final class EndpointPoller {
     }
 
     /// A member that defragments serves its metrics and nothing else, so one that is late is asked too.
-    private Map<Url, Vitals> readVitals(ClusterState polled, boolean changed) throws InterruptedException {
+    private Map<Url, Vitals> readVitals(ClusterState polled) throws InterruptedException {
         if (polled.answered().isEmpty() && polled.endpoints().size() > 1) {
             return Map.of();
         }
-        var ports = readCertificatesIfDue(polled, changed);
+        var ports = readCertificatesIfDue(polled);
         var read = new ConcurrentHashMap<Url, Vitals>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             threads.invokeAll(polled.endpoints().stream()
@@ -267,17 +282,13 @@ public final class EndpointPoller {
         };
     }
 
-    /// A change may be a restart with new certificates.
-    private Examination readCertificatesIfDue(ClusterState polled, boolean changed) throws InterruptedException {
+    private Examination readCertificatesIfDue(ClusterState polled) throws InterruptedException {
         var now = environment.clock().elapsed();
-        var due = lastHandshakes
-                .map(then -> now.minus(then).compareTo(changed ? MIN_HANDSHAKE_INTERVAL : HANDSHAKE_INTERVAL) >= 0)
-                .orElse(true);
         var urls = polled.endpoints().stream().map(EndpointView::endpoint);
-        if (!due || urls.noneMatch(url -> url.scheme().equals("https"))) {
+        if (!peerCertificates.isDue(now) || urls.noneMatch(url -> url.scheme().equals("https"))) {
             return Examination.NONE;
         }
-        lastHandshakes = Optional.of(now);
+        peerCertificates.noteRead(now);
         var read = observer.observe(cluster, new Purpose.MoreDetails(polled), Set.of(Detail.CERTIFICATES));
         return read.exam();
     }
@@ -287,8 +298,15 @@ public final class EndpointPoller {
                 .filter(withPorts -> withPorts.latest().isPresent())
                 .orElseGet(() -> cluster.etcd().readVitals(endpoint, Set.of(Vitals.Part.METRICS), DEADLINE));
         return lastPoll.flatMap(before -> before.seen().exam().of(endpoint))
-                .map(read::following)
+                .map(known -> keepNewClientResult(read.following(known), known))
                 .orElse(read);
+    }
+
+    /// The handshake of a diagnosis is hurried, so only a certificate that it shows replaces what a new client saw.
+    private static Vitals keepNewClientResult(Vitals read, Vitals known) {
+        return read.clientPort() instanceof Contact.Tls
+                ? read
+                : read.completedBy(new Vitals(read.credentials(), known.clientPort(), Optional.empty(), List.of()));
     }
 
     private static String changeSignature(ClusterState seen, List<OpenRun> runs) {

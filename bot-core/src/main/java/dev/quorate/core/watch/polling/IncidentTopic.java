@@ -49,6 +49,6 @@ public record IncidentTopic(String name) {
         if (code.startsWith("quota-") || code.equals("never-compacted")) {
             return SPACE;
         }
-        return code.contains("certificate") ? CERTIFICATES : new IncidentTopic(code);
+        return Findings.isAboutCertificates(finding) ? CERTIFICATES : new IncidentTopic(code);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch.polling;
 
+import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -84,6 +85,20 @@ public record PollResult(
                     .forEach(view -> down.add(view.endpoint().host()));
         }
         return down;
+    }
+
+    /// The addresses of the members that are down, or take no new client.
+    public NavigableSet<String> unavailableHosts() {
+        var hosts = downHosts(seen);
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            var access = new ClientAccess(seen);
+            clear.members().stream()
+                    .filter(member -> seen.answeringAs(member.id())
+                            .flatMap(access::findObstacle)
+                            .isPresent())
+                    .forEach(member -> hosts.add(member.where()));
+        }
+        return hosts;
     }
 
     public static boolean areAllHealthy(ClusterState seen) {

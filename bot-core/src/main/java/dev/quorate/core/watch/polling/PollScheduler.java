@@ -20,6 +20,9 @@ public final class PollScheduler {
     /// A member's metrics need a handshake, and are a hundred times the size of all else that is read.
     private static final int SAMPLES_A_SECOND = 5;
 
+    /// Each needs a full handshake. As many again are left for the clusters in which one has failed.
+    private static final int NEW_CONNECTIONS_A_SECOND = 10;
+
     private static final int SAMPLES_AT_ONCE = 60;
     private static final int POLLS_BETWEEN_SAMPLES = 3;
     private static final int CONNECTED_AT_ONCE = 48;
@@ -81,15 +84,63 @@ public final class PollScheduler {
     private final Duration sampleCycle;
     private final Duration pollInterval;
     private final Clock clock;
-    private double samplesLeft = SAMPLES_AT_ONCE;
-    private Duration budgetRefilledAt;
+    private final Duration connectionCycle;
+    private final Budget samples;
+    private final Budget suspectConnections;
 
-    public PollScheduler(long endpoints, Duration pollInterval, Clock clock) {
+    /// A rate, of which unused time saves up to `SAMPLES_AT_ONCE`.
+    private static final class Budget {
+        private final int perSecond;
+        private final Clock clock;
+        private double left = SAMPLES_AT_ONCE;
+        private Duration refilledAt;
+
+        Budget(int perSecond, Clock clock) {
+            this.perSecond = perSecond;
+            this.clock = clock;
+            refilledAt = clock.elapsed();
+        }
+
+        synchronized boolean take(int count, int credit) {
+            var now = clock.elapsed();
+            left = Math.min(SAMPLES_AT_ONCE, left + now.minus(refilledAt).toMillis() * perSecond / 1000.0);
+            refilledAt = now;
+            if (left + credit <= 0) {
+                return false;
+            }
+            left -= count;
+            return true;
+        }
+    }
+
+    public PollScheduler(int clusters, long endpoints, Duration pollInterval, Clock clock) {
+        connectionCycle = Duration.ofSeconds(clusters).dividedBy(NEW_CONNECTIONS_A_SECOND);
         // A fifth is left for the samples that a change asks for.
         sampleCycle = Duration.ofMillis(1250 * endpoints / SAMPLES_A_SECOND);
         this.pollInterval = pollInterval;
         this.clock = clock;
-        budgetRefilledAt = clock.elapsed();
+        samples = new Budget(SAMPLES_A_SECOND, clock);
+        suspectConnections = new Budget(NEW_CONNECTIONS_A_SECOND, clock);
+    }
+
+    /// How long a cluster waits between two new connections. Half a poll is taken off, since the next poll opens it.
+    Duration betweenNewConnections() {
+        return Collections.max(List.of(connectionCycle, pollInterval)).minus(pollInterval.dividedBy(2));
+    }
+
+    /// Returns when the cluster with this first sample opens its first new connection.
+    Duration firstConnectionDelay(Duration firstSample) {
+        return Duration.ofMillis(firstSample.toMillis() % Math.max(1, connectionCycle.toMillis()));
+    }
+
+    /// Whether no poll waits, so that routine work may go on.
+    boolean hasTimeForRoutine() {
+        return !connectedTurns.hasQueuedThreads() && !firstPollTurns.hasQueuedThreads() && !mustYield();
+    }
+
+    /// Whether so many members may be tried again in a cluster where a new connection has failed.
+    boolean mayConnectToSuspects(int members) {
+        return suspectConnections.take(members, 0);
     }
 
     public Duration sampleInterval() {
@@ -131,11 +182,11 @@ public final class PollScheduler {
         // Unlike `tryAcquire()`, this does not pass those that wait.
         var hasTurn = kind.isUrgent()
                 ? turns.tryAcquire(TURN_LENGTH.toMillis(), TimeUnit.MILLISECONDS)
-                : !connectedTurns.hasQueuedThreads() && !mustYield() && turns.tryAcquire(0, TimeUnit.SECONDS);
+                : hasTimeForRoutine() && turns.tryAcquire(0, TimeUnit.SECONDS);
         if (!hasTurn) {
             return Optional.empty();
         }
-        if (!takeSampleBudget(members, kind.isUrgent() ? SAMPLES_AT_ONCE : 0)) {
+        if (!samples.take(members, kind.isUrgent() ? SAMPLES_AT_ONCE : 0)) {
             turns.release();
             return Optional.empty();
         }
@@ -152,18 +203,6 @@ public final class PollScheduler {
         } finally {
             diagnosisTurns.release();
         }
-    }
-
-    private synchronized boolean takeSampleBudget(int members, int credit) {
-        var now = clock.elapsed();
-        samplesLeft = Math.min(
-                SAMPLES_AT_ONCE, samplesLeft + now.minus(budgetRefilledAt).toMillis() * SAMPLES_A_SECOND / 1000.0);
-        budgetRefilledAt = now;
-        if (samplesLeft + credit <= 0) {
-            return false;
-        }
-        samplesLeft -= members;
-        return true;
     }
 
     private <T> T runInTurn(Semaphore turns, Priority kind, Work<T> work) throws InterruptedException {

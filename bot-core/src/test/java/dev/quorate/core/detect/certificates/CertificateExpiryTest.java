@@ -28,6 +28,7 @@ final class CertificateExpiryTest {
                         CertificateExpiry.Kind.PEER_PORT,
                         new Subject.Host(Scene.address(2)),
                         Ward.KUBEADM + "peer.crt",
+                        Ward.chain("expiring").from(),
                         Ward.chain("expiring").until()));
     }
 

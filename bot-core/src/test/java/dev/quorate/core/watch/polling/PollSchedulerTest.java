@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 final class PollSchedulerTest {
     private final SettableClock clock = new SettableClock(Instant.EPOCH);
-    private final PollScheduler pollScheduler = new PollScheduler(3000, Duration.ofSeconds(10), clock);
+    private final PollScheduler pollScheduler = new PollScheduler(1, 3000, Duration.ofSeconds(10), clock);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore begun = new Semaphore(0);
 
@@ -132,7 +132,7 @@ final class PollSchedulerTest {
 
     @Test
     void a_starved_bot_begins_no_further_looks_and_slows_the_routine_ones() throws InterruptedException {
-        var starved = new PollScheduler(3000, Duration.ofSeconds(10), new Starved());
+        var starved = new PollScheduler(1, 3000, Duration.ofSeconds(10), new Starved());
         for (var n = 0; n < 10; n++) {
             var _ = threads.submit(() -> starved.observeInTurn(PollScheduler.Priority.OUTAGE, this::hangUntilTheEnd));
         }
