@@ -1,6 +1,7 @@
 package dev.quorate.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The requests to Alertmanager and to a dead man's switch, and what people read when they fail.
 final class PagingClientsTest {
@@ -91,6 +93,21 @@ final class PagingClientsTest {
     }
 
     @Test
+    void a_configured_namespace_stays_because_routes_match_it() throws Exception {
+        var warning = new Pager.Alert(
+                Map.of("namespace", "quorate/warnings"), Map.of(), Optional.empty(), ALERT.startsAt(), ALERT.endsAt());
+        var _ = new AlertmanagerClient(client, URI.create(base), Optional.empty(), Map.of("namespace", "monitoring"))
+                .send(List.of(warning));
+        assertThat(requests.getFirst().body()).contains("\"namespace\":\"monitoring\"");
+    }
+
+    @Test
+    void the_answer_tells_alertmanagers_time() throws Exception {
+        var before = Instant.now().minusSeconds(1);
+        assertThat(at("", "Bearer abc").send(List.of()).orElseThrow()).isBetween(before, Instant.now());
+    }
+
+    @Test
     void no_alert_is_one_request_and_many_are_split() throws Exception {
         at("", "Bearer abc").send(List.of());
         at("", "Bearer abc").send(Collections.nCopies(201, ALERT));
@@ -134,6 +151,50 @@ final class PagingClientsTest {
         assertThatThrownBy(heartbeat::sendHeartbeat).hasMessageContaining("404").hasMessageNotContaining("s3cret");
         server.stop(0);
         assertThatThrownBy(heartbeat::sendHeartbeat).hasMessage(base + " does not accept connections");
+    }
+
+    private HeartbeatUrl heartbeatAnsweredWith(String body) {
+        answer = call -> {
+            try (call) {
+                call.getResponseHeaders().add("Content-Type", "text/html");
+                call.sendResponseHeaders(200, 0);
+                call.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            }
+        };
+        return new HeartbeatUrl(client, () -> base + "/s3cret", Duration.ofMinutes(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        OK (not found)                                       | does not know the check
+        OK (rate limited)                                    | too often
+        {"ok":false,"msg":"Monitor s3cret is not active."}   | refuses the heartbeat
+        <!DOCTYPE html><title>s3cret</title>                 | a web page
+        <html lang=en>                                       | a web page
+        """)
+    void a_heartbeat_that_the_service_drops_with_status_200_is_a_failure(String body, String words) {
+        assertThatThrownBy(heartbeatAnsweredWith(body + "\n")::sendHeartbeat)
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll(base, words)
+                .hasMessageNotContaining("s3cret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "OK", "Got it, thanks!", "{\"ok\":true}", "{\"last\":{\"ok\":false}}", "{\"ok\":", "\0ÿ"})
+    void any_other_answer_with_status_200_is_a_heartbeat(String body) {
+        assertThatCode(heartbeatAnsweredWith(body)::sendHeartbeat).doesNotThrowAnyException();
+    }
+
+    @Test
+    void only_the_beginning_of_an_endless_answer_is_read() {
+        var heartbeat = heartbeatAnsweredWith("");
+        answer = call -> {
+            call.sendResponseHeaders(200, 0);
+            call.getResponseBody().write(new byte[8192]);
+            call.getResponseBody().flush();
+        };
+        assertThatCode(heartbeat::sendHeartbeat).doesNotThrowAnyException();
     }
 
     @Test

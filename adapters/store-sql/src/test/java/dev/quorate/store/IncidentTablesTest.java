@@ -36,6 +36,7 @@ final class IncidentTablesTest {
             .with(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""))
             .with(AT, new IncidentEvent.PlanAsked(RUN, "7f3a91c2", "replace", "alice"))
             .with(AT, new IncidentEvent.Continued())
+            .with(AT, new IncidentEvent.Repeated(2))
             .with(AT.plusSeconds(60), new IncidentEvent.Closed(AT, "prod is healthy."));
     private static final Incident RETURNED =
             opened("", "returned").with(AT, new IncidentEvent.Closed(AT, "")).with(AT, new IncidentEvent.Returned(AT));

@@ -16,6 +16,10 @@ public sealed interface IncidentEvent {
         }
     }
 
+    /// Follows `Opened` if people were called for an incident on the same topic that ended within the last hour.
+    /// `count` is 1 for the second incident of such a series.
+    record Repeated(int count) implements IncidentEvent {}
+
     /// What the rooms were told. `cause` is empty if this message names none, and `text` is all of it.
     record Diagnosed(String headline, String cause, String nextStep, String text) implements IncidentEvent {}
 

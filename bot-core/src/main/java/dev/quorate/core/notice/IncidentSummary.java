@@ -124,6 +124,7 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
                 switch (entry.event()) {
                     case IncidentEvent.Opened opened ->
                         "The fault was first seen at " + Utc.clock(opened.since()) + ".";
+                    case IncidentEvent.Repeated _ -> "An incident on the same topic had ended within the last hour.";
                     case IncidentEvent.Diagnosed(var headline, var cause, _, _) ->
                         (headline + " " + cause).strip();
                     case IncidentEvent.Called(_, var urgency, var people) ->

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// A system that wakes people, such as Alertmanager. An alert is known by its labels, and may be sent many times.
 public interface Pager {
 
-    /// An alert is resolved once `endsAt` has passed.
+    /// An alert is resolved once `endsAt` has passed by the pager's clock.
     record Alert(
             Map<String, String> labels,
             Map<String, String> annotations,
@@ -24,5 +24,7 @@ public interface Pager {
 
     /// Sends the alerts within a few seconds, or throws. An empty list only tests the way. The exception's message is
     /// a clause for people that names the server, and holds no secret.
-    void send(List<Alert> alerts) throws IOException, InterruptedException;
+    ///
+    /// Returns the time of the answer by the pager's own clock, rounded down, if the pager tells it.
+    Optional<Instant> send(List<Alert> alerts) throws IOException, InterruptedException;
 }

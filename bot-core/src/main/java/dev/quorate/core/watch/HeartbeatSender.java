@@ -11,10 +11,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Feeds a dead man's switch for as long as the watch would notice an outage.
 final class HeartbeatSender {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSender.class);
+
+    /// Healthchecks.io drops what exceeds five requests a minute, so faster retries would keep up that failure.
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(20);
 
     private final DeadMansSwitch receiver;
     private final Collection<ClusterWatch> watches;
@@ -40,22 +44,26 @@ final class HeartbeatSender {
 
     /// Returns how soon the next round is due.
     Duration runRound() throws InterruptedException {
-        var now = whyNotObserving();
-        if (now.isEmpty()) {
-            try {
-                receiver.sendHeartbeat();
-            } catch (IOException e) {
-                now = Optional.of(String.valueOf(e.getMessage()));
-            }
+        var withheld = whyNotObserving();
+        var failure = withheld.isPresent() ? withheld : send();
+        if (!failure.equals(lastFailure)) {
+            failure.ifPresentOrElse(
+                    why -> LOG.atLevel(withheld.isPresent() ? Level.INFO : Level.WARN)
+                            .log("no heartbeat is sent: {}", why),
+                    () -> LOG.info("heartbeats are sent"));
         }
-        if (!now.equals(lastFailure)) {
-            now.ifPresentOrElse(
-                    why -> LOG.info("no heartbeat is sent: {}", why), () -> LOG.info("heartbeats are sent"));
+        lastFailure = failure;
+        var retry = withheld.isPresent() ? sharedParts.pollInterval() : RETRY_INTERVAL;
+        return failure.isPresent() ? Collections.min(List.of(retry, receiver.interval())) : receiver.interval();
+    }
+
+    private Optional<String> send() throws InterruptedException {
+        try {
+            receiver.sendHeartbeat();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
-        lastFailure = now;
-        return now.isPresent()
-                ? Collections.min(List.of(sharedParts.pollInterval(), receiver.interval()))
-                : receiver.interval();
     }
 
     /// Returns why the watch might miss an outage now. One cluster that cannot be reached has its own call, so that

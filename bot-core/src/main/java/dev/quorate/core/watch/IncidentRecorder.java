@@ -119,7 +119,9 @@ public final class IncidentRecorder {
         var now = clock.now();
         var unique = sourceOf(opened) + " " + opened.topic() + " " + now + " "
                 + recentIncidents().size();
-        return publishChange(Incident.of(IncidentId.of(opened.since(), unique), now, opened));
+        var repeated = PagerAlerts.findRepetition(opened, recentIncidents());
+        var incident = publishChange(Incident.of(IncidentId.of(opened.since(), unique), now, opened));
+        return repeated.map(event -> publishChange(incident.with(now, event))).orElse(incident);
     }
 
     /// Returns the incident with the event. Returns empty, and adds nothing, if the incident is over; only its return

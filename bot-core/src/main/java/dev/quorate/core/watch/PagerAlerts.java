@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 
 /// The alerts of incidents. Each call in the chat is one alert, so that a fault which gets worse pages again. It keeps
 /// its labels until the incident ends. They hold no id, so that silences work, and two bots send the same alert.
+///
+/// Alertmanager notices an end only at its next `group_interval`, and takes the same labels before that for the old
+/// alert. So an incident that soon follows another has the label `repeat`.
 public final class PagerAlerts {
 
     /// The labels that the configuration cannot set.
@@ -30,7 +34,36 @@ public final class PagerAlerts {
     /// A quorum that comes and goes calls each time. The alerts of older calls expire.
     private static final int MAX_CALLS = 10;
 
+    /// kube-prometheus mutes a warning while a critical alert with the same `alertname` and `namespace` fires, and
+    /// two missing labels are the same. No namespace of Kubernetes has this name, so no team's route takes the
+    /// warnings.
+    private static final String NAMESPACE_OF_WARNINGS = "quorate/warnings";
+
     private PagerAlerts() {}
+
+    /// Empty unless one of the `recent` incidents has had alerts that those of the new one could be taken for. It is
+    /// recorded, because the labels must outlast the memory of those incidents.
+    static Optional<IncidentEvent.Repeated> findRepetition(IncidentEvent.Opened opened, List<Incident> recent) {
+        return recent.stream()
+                .filter(earlier -> IncidentRecorder.sourceOf(earlier.opened()).equals(IncidentRecorder.sourceOf(opened))
+                        && earlier.opened().topic().equals(opened.topic())
+                        && !earlier.eventsOf(IncidentEvent.Called.class).isEmpty())
+                .map(PagerAlerts::countRepetitions)
+                .max(Comparator.naturalOrder())
+                .map(count -> new IncidentEvent.Repeated(count + 1));
+    }
+
+    private static int countRepetitions(Incident incident) {
+        var repeated = incident.eventsOf(IncidentEvent.Repeated.class);
+        return repeated.isEmpty() ? 0 : repeated.getFirst().event().count();
+    }
+
+    /// Whether both alerts are about the same topic of the same cluster.
+    static boolean haveSameSubject(Pager.Alert one, Pager.Alert other) {
+        return Stream.of("cluster", "topic")
+                .allMatch(name ->
+                        Objects.equals(one.labels().get(name), other.labels().get(name)));
+    }
 
     /// Of two alerts with the same labels, the one that fires is kept. `validUntil` is the end of those that fire.
     static List<Pager.Alert> toAlerts(List<Incident> incidents, Optional<WebPageAddress> page, Instant validUntil) {
@@ -59,13 +92,15 @@ public final class PagerAlerts {
             var call = calls.get(index);
             var start = index == 0 ? incident.opened().since() : call.at();
             var end = index >= firstFiring ? validUntil : ends.getLast().at();
-            var labels = createLabels(incident.opened(), call.event().urgency(), index + 1);
+            var labels = createLabels(incident, call.event().urgency(), index + 1);
             alerts.add(new Pager.Alert(labels, annotations, link, Collections.min(List.of(start, end)), end));
         }
         return alerts;
     }
 
-    private static Map<String, String> createLabels(IncidentEvent.Opened opened, Urgency urgency, int call) {
+    private static Map<String, String> createLabels(Incident incident, Urgency urgency, int call) {
+        var opened = incident.opened();
+        var repetitions = countRepetitions(incident);
         var labels = new HashMap<>(Map.of(
                 "alertname",
                 urgency == Urgency.OUTAGE ? "QuorateOutage" : "QuorateIncident",
@@ -78,7 +113,11 @@ public final class PagerAlerts {
                 "topic",
                 opened.topic(),
                 "call",
-                String.valueOf(call)));
+                String.valueOf(call),
+                "repeat",
+                repetitions == 0 ? "" : String.valueOf(repetitions),
+                "namespace",
+                urgency == Urgency.WARNING ? NAMESPACE_OF_WARNINGS : ""));
         labels.values().removeIf(String::isEmpty);
         return labels;
     }

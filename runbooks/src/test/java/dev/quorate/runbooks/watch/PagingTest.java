@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a pager and a dead man's switch get from the watch.
 final class PagingTest {
@@ -112,11 +114,115 @@ final class PagingTest {
         assertThat(alert().labels()).containsEntry("call", "2");
     }
 
+    private void losesQuorum() throws InterruptedException {
+        List.of(2, 3).forEach(bot.cluster()::kill);
+        bot.seconds(20);
+    }
+
+    /// Ends with the round that closes the incident.
+    private void recovers() throws InterruptedException {
+        List.of(2, 3).forEach(bot.cluster()::revive);
+        bot.seconds(20);
+        assertThat(bot.messages().getLast().stage()).isEqualTo(Notice.Incident.Stage.OVER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, -2, 600, -600, 7200, -7200})
+    void an_alert_fires_and_ends_at_once_although_the_clocks_differ(int secondsAhead) throws InterruptedException {
+        bot.pager.botAhead = Duration.ofSeconds(secondsAhead);
+        bot.seconds(10);
+        losesQuorum();
+        assertThat(alert().startsAt()).isBeforeOrEqualTo(bot.pager.now());
+        recovers();
+        assertThat(bot.pager.firing()).isEmpty();
+        bot.seconds(600);
+        assertThat(bot.pager.pages).hasSize(1);
+    }
+
     @Test
-    void a_warning_pages_as_one() throws InterruptedException {
+    void an_end_is_repeated_for_five_minutes_so_a_pager_that_tells_no_time_takes_it_too() throws InterruptedException {
+        bot.pager.tellsTime = false;
+        bot.pager.botAhead = Duration.ofMinutes(4);
+        bot.restarts();
+        losesQuorum();
+        recovers();
+        bot.seconds(250);
+        assertThat(bot.pager.firing()).isEmpty();
+        bot.seconds(60);
+        assertThat(bot.pager.lastSent).isEmpty();
+    }
+
+    @Test
+    void each_outage_soon_after_another_pages_again_and_keeps_the_labels_that_routes_match()
+            throws InterruptedException {
+        bot.pager.groupInterval = Duration.ofMinutes(5);
+        for (var time = 0; time < 3; time++) {
+            losesQuorum();
+            recovers();
+        }
+        assertThat(bot.pager.pages)
+                .extracting(page -> page.labels().get("repeat"))
+                .containsExactly(null, "1", "2");
+        var first = bot.pager.pages.getFirst().labels();
+        assertThat(bot.pager.pages).allSatisfy(page -> assertThat(page.labels()).containsAllEntriesOf(first));
+
+        bot.passes(Duration.ofMinutes(61));
+        losesQuorum();
+        assertThat(alert().labels()).isEqualTo(first);
+    }
+
+    @Test
+    void a_second_outage_keeps_its_labels_when_the_first_is_long_forgotten() throws InterruptedException {
+        losesQuorum();
+        recovers();
+        losesQuorum();
+        bot.passes(Duration.ofMinutes(70));
+        bot.restarts();
+        bot.seconds(20);
+        assertThat(alert().labels()).containsEntry("repeat", "1");
+        assertThat(bot.pager.pages).hasSize(2);
+    }
+
+    @Test
+    void an_outage_pages_again_in_an_incident_that_has_returned() throws InterruptedException {
+        bot.pager.groupInterval = Duration.ofMinutes(5);
+        bot.cluster().kill(2);
+        bot.seconds(20);
+        losesQuorum();
+        recovers();
+        bot.cluster().kill(2);
+        bot.seconds(20);
+        losesQuorum();
+        assertThat(bot.pager.pages)
+                .extracting(page -> page.labels().get("call"))
+                .containsExactly("1", "2", "3");
+        assertThat(alert().labels()).containsEntry("alertname", "QuorateOutage").doesNotContainKey("repeat");
+    }
+
+    @Test
+    void a_repeated_end_does_not_resolve_what_a_bot_without_the_store_sends_for_the_next_outage() throws Exception {
+        losesQuorum();
+        var ofOtherBot = alert();
+        recovers();
+        losesQuorum();
+        var _ = bot.pager.send(List.of(ofOtherBot));
+        bot.seconds(60);
+        assertThat(bot.pager.firing()).contains(ofOtherBot);
+    }
+
+    @Test
+    void a_warning_pages_as_one_in_a_namespace_that_no_critical_alert_has() throws InterruptedException {
         bot.site().etcd().slowDisks.add("10.0.1.2");
         bot.passes(Duration.ofMinutes(5));
-        assertThat(alert().labels()).containsEntry("severity", "warning").containsEntry("topic", "load");
+        assertThat(alert().labels())
+                .isEqualTo(Map.of(
+                        "alertname", "QuorateIncident",
+                        "origin", "quorate",
+                        "severity", "warning",
+                        "namespace", "quorate/warnings",
+                        "cluster", "prod",
+                        "topic", "load",
+                        "call", "1"));
     }
 
     @Test
@@ -214,6 +320,16 @@ final class PagingTest {
         assertThat(heartbeatsInAMinute()).isEqualTo(6);
         List.of(1, 2, 3).forEach(bot.cluster()::kill);
         assertThat(heartbeatsInAMinute()).isEqualTo(6);
+    }
+
+    @Test
+    void status_shows_a_heartbeat_that_the_service_drops_until_it_takes_one() throws InterruptedException {
+        bot.pager.knowsCheck = false;
+        bot.seconds(10);
+        assertThat(bot.reply("alice", "status").text()).contains("does not know the check");
+        bot.pager.knowsCheck = true;
+        bot.seconds(10);
+        assertThat(bot.reply("alice", "status").text()).doesNotContain("heartbeat");
     }
 
     @Test

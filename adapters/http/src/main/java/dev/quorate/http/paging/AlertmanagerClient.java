@@ -6,6 +6,9 @@ import dev.quorate.core.port.Pager;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +32,7 @@ public final class AlertmanagerClient implements Pager {
 
     /// - `base`: with or without the path of the API
     /// - `authorization`: the value of that header
-    /// - `labels`: added to each alert
+    /// - `labels`: added to each alert. They win over its own, because the operator's routes rely on them
     public AlertmanagerClient(
             WebClient client, URI base, Optional<SecretSource> authorization, Map<String, String> labels) {
         this.client = client;
@@ -43,16 +46,18 @@ public final class AlertmanagerClient implements Pager {
     }
 
     @Override
-    public void send(List<Alert> alerts) throws IOException, InterruptedException {
+    public Optional<Instant> send(List<Alert> alerts) throws IOException, InterruptedException {
         var from = 0;
+        Optional<Instant> answeredAt;
         do {
             var to = Math.min(alerts.size(), from + MAX_BATCH_SIZE);
-            post(toJson(alerts.subList(from, to)));
+            answeredAt = post(toJson(alerts.subList(from, to)));
             from = to;
         } while (from < alerts.size());
+        return answeredAt;
     }
 
-    private void post(String body) throws IOException, InterruptedException {
+    private Optional<Instant> post(String body) throws IOException, InterruptedException {
         var login = authorization.isEmpty()
                 ? Optional.<String>empty()
                 : Optional.of(authorization.get().read());
@@ -69,6 +74,15 @@ public final class AlertmanagerClient implements Pager {
         if (type.toLowerCase(Locale.ROOT).contains("html")) {
             throw new IOException(server() + " answers with a web page, not as Alertmanager's API");
         }
+        return answer.headers().firstValue("Date").flatMap(AlertmanagerClient::parseDate);
+    }
+
+    private static Optional<Instant> parseDate(String header) {
+        try {
+            return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(header, Instant::from));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
     }
 
     private String toJson(List<Alert> alerts) throws IOException {
@@ -78,8 +92,8 @@ public final class AlertmanagerClient implements Pager {
                     .put("startsAt", alert.startsAt().toString())
                     .put("endsAt", alert.endsAt().toString());
             var named = node.putObject("labels");
-            labels.forEach(named::put);
             alert.labels().forEach(named::put);
+            labels.forEach(named::put);
             alert.annotations().forEach(node.putObject("annotations")::put);
             alert.link().ifPresent(link -> node.put("generatorURL", link));
         }

@@ -18,8 +18,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Sends one request at a time, each within a deadline for the whole exchange. It follows no redirect, and keeps
-/// nothing of an answer's body. A failure names only the server, since a URL's path may be a secret.
+/// Sends one request at a time, each within a deadline for the whole exchange. It follows no redirect, and reads
+/// only the beginning of an answer's body. A failure names only the server, since a URL's path may be a secret.
 public final class WebClient implements AutoCloseable {
     public static final Duration DEADLINE = Duration.ofSeconds(5);
 
@@ -41,10 +41,9 @@ public final class WebClient implements AutoCloseable {
     }
 
     /// Returns an answer with a status of 2xx, or throws.
-    HttpResponse<Void> send(URI url, UnaryOperator<HttpRequest.Builder> request)
+    HttpResponse<String> send(URI url, UnaryOperator<HttpRequest.Builder> request)
             throws IOException, InterruptedException {
-        var answer = client.sendAsync(
-                request.apply(network.newRequest(url)).build(), HttpResponse.BodyHandlers.discarding());
+        var answer = client.sendAsync(request.apply(network.newRequest(url)).build(), _ -> new BodyBeginning());
         try {
             var response = answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() / 100 != 2) {
@@ -77,7 +76,7 @@ public final class WebClient implements AutoCloseable {
                 + network.proxyFor(url).map(proxy -> " (through " + proxy + ")").orElse("");
     }
 
-    private static String explainStatus(HttpResponse<Void> response) {
+    private static String explainStatus(HttpResponse<String> response) {
         return switch (response.statusCode()) {
             case 301, 302, 303, 307, 308 -> ", a redirect, which I do not follow";
             case 401, 403 -> ", so it refuses my credentials";
