@@ -44,6 +44,12 @@ find_tinyproxy() {
   echo "$folder/usr/bin/tinyproxy"
 }
 
+# Prints the path of the library that shifts a program's clock.
+find_faketime() {
+  local pattern='/usr/lib/*/faketime/libfaketimeMT.so.1'
+  compgen -G "$pattern" || { install_missing libfaketime && compgen -G "$pattern"; }
+}
+
 # shellcheck source=deploy/tools/java.bash
 source "$root/deploy/tools/java.bash"
 

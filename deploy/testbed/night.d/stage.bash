@@ -5,6 +5,8 @@ bot_address=127.0.0.1:9390
 prometheus_address=127.0.0.1:9090
 alertmanager_address=127.0.0.1:9093
 pager_address=127.0.0.1:9099
+bot_ahead_seconds=2
+faketime_files=()
 
 fetch() { curl -sf -m "$wait_seconds" --noproxy '*' "$@"; }
 
@@ -30,16 +32,30 @@ http: {listen: "$bot_address", metrics-token-file: $work/metrics-token, alerts-t
 alertmanager: {url: "http://$alertmanager_address", labels: {team: storage}}
 heartbeat: {url: "http://$pager_address/heartbeat", every: 10s}
 YAML
+  # Only the time of day is shifted. With the library's fix for the monotonic clock, Java's timed waits would spin.
+  install -m 700 /dev/stdin "$work/quorate-ahead" <<SH
+#!/bin/sh
+LD_PRELOAD='$(find_faketime)' FAKETIME=+$bot_ahead_seconds FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 exec '$program' "\$@"
+SH
 }
 
+# libfaketime leaves two files for each bot.
+clean_up() { rm -f "${faketime_files[@]}"; }
+
 start_watching_bot() {
-  start_bot
+  local before bots_time
+  program=$work/quorate-ahead start_bot
+  faketime_files+=("/dev/shm/faketime_shm_$bot" "/dev/shm/sem.faketime_sem_$bot")
   await fetch -o /dev/null "http://$bot_address/readyz"
+  before=$EPOCHSECONDS
+  bots_time=$(fetch -o /dev/null -D - "http://$bot_address/readyz" | sed -n 's/^date: \(.*\)\r/\1/Ip')
+  (($(date -d "$bots_time" +%s) >= before + bot_ahead_seconds)) || wrong "the bot's clock is not ahead: $bots_time"
   listen
   sign_in
 }
 
 # Stands for PagerDuty and for a dead man's switch. It keeps each request as one line: its path, and its body.
+# While the file check-deleted exists, it answers as Healthchecks.io does for an unknown check.
 start_pager() {
   : >"$work/pager.log"
   perl -MIO::Socket::INET -e '$| = 1; $server = IO::Socket::INET->new(LocalAddr => shift, Listen => 9, ReuseAddr => 1) or die $!;
@@ -49,31 +65,46 @@ start_pager() {
       while (<$call>) { last unless /\S/; $length = $1 if /^content-length: (\d+)/i }
       read $call, $body, $length;
       print "$path ", $body =~ tr/\n//dr, "\n";
-      print $call "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
-      close $call }' "$pager_address" >>"$work/pager.log" &
+      print $call "HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n", -e $ARGV[0] ? "OK (not found)" : "OK";
+      close $call }' "$pager_address" "$work/check-deleted" >>"$work/pager.log" &
 }
 
-# Prints each alert that the pager was sent.
-pages() { sed -n 's|^/page ||p' "$work/pager.log" | jq -cR 'fromjson? | .alerts[]'; }
+# Prints each alert that a receiver was sent, with the key by which a pager tells one page from another.
+# shellcheck disable=SC2120  # night names other receivers
+pages() { sed -n "s|^/${1:-pager} ||p" "$work/pager.log" | jq -cR 'fromjson? | .alerts[] + {groupKey}'; } # [RECEIVER]
 
-is_paged() { [[ -n $(pages | jq "select($1)") ]]; } # CONDITION for jq
+is_paged() { [[ -n $(pages "${2:-pager}" | jq "select($1)") ]]; } # CONDITION for jq [RECEIVER]
 
 heartbeats() { grep -c '^/heartbeat' "$work/pager.log" || true; }
 
-# It sends the bot every alert, also its own, and repeats each every 20 s. Neither must show in the room.
+manuals_route() { sed -n '/^route:$/,/^```$/ { /^    /p; }' "$root/docs/operating/incidents.md"; }
+
+# The manual's route stands among the routes, the times and the inhibit rules that kube-prometheus has by default.
+# `unhurried` gets the same route with the default group_interval, which outlasts the time between two outages.
+# The bot gets every alert, also its own, and each again every 20 s. Neither must show in the room.
 start_alertmanager() {
   cat >"$work/alertmanager.yaml" <<YAML
+inhibit_rules:
+  - {source_matchers: [severity = critical], target_matchers: [severity =~ warning|info], equal: [namespace, alertname]}
+  - {source_matchers: [severity = warning], target_matchers: [severity = info], equal: [namespace, alertname]}
+  - {source_matchers: [alertname = InfoInhibitor], target_matchers: [severity = info], equal: [namespace]}
 route:
-  receiver: quorate
-  group_by: [alertname]
-  group_wait: 2s
-  group_interval: 5s
-  repeat_interval: 20s
+  receiver: nobody
+  group_by: [namespace]
+  group_wait: 30s
+  group_interval: 5m
+  repeat_interval: 12h
   routes:
-    - {receiver: pager, matchers: ['team = storage'], group_by: ['...'], repeat_interval: 4h, continue: true}
-    - {receiver: quorate}
+    - {receiver: quorate, group_by: [alertname], group_wait: 2s, group_interval: 5s, repeat_interval: 20s, continue: true}
+$(manuals_route | sed 's/receiver: pager/receiver: unhurried/; s/group_interval: .*/continue: true/')
+$(manuals_route)
+    - {receiver: nobody, matchers: [alertname = Watchdog]}
+    - {receiver: nobody, matchers: [alertname = InfoInhibitor]}
+    - {receiver: nobody, matchers: [severity = critical]}
 receivers:
-  - {name: pager, webhook_configs: [{url: "http://$pager_address/page"}]}
+  - {name: nobody}
+  - {name: pager, webhook_configs: [{url: "http://$pager_address/pager"}]}
+  - {name: unhurried, webhook_configs: [{url: "http://$pager_address/unhurried"}]}
   - name: quorate
     webhook_configs:
       - url: http://$bot_address/alerts
