@@ -152,12 +152,14 @@ tests:
         exp_samples:
           - {labels: '{alertname="QuorateRunNeedsPerson", job="quorate", cluster="eu"}', value: 1}
 
-  - name: a certificate with 14 days and 5 minutes left, and a proof that turns 8 days old
+  - name: a certificate with 14 days and 5 minutes left, a new one that lives for a day, and a proof that turns 8 days old
     interval: 1m
     input_series:
       - {series: 'up{job="quorate", instance="a"}', values: 1x70}
       - {series: 'quorate_ready{job="quorate", instance="a"}', values: 1x70}
       - {series: 'quorate_certificate_expiry_timestamp_seconds{job="quorate", instance="a", cluster="eu", kind="peer_port"}', values: 1209900x70}
+      - {series: 'quorate_findings{job="quorate", instance="a", cluster="eu", code="certificate-expiring", severity="note"}', values: 1x70}
+      - {series: 'quorate_certificate_expiry_timestamp_seconds{job="quorate", instance="a", cluster="us", kind="peer_port"}', values: 86400x70}
       - {series: 'quorate_last_proven_restore_timestamp_seconds{job="quorate", instance="a", cluster="eu"}', values: -691200x70}
       - {series: 'quorate_last_proven_restore_timestamp_seconds{job="quorate", instance="a", cluster="us"}', values: 0x70}
     promql_expr_test:
@@ -207,4 +209,4 @@ tests:
         alertname: QuorateClusterDown
         exp_alerts:
           - exp_labels: {job: quorate, cluster: k8s, exported_cluster: eu, severity: critical, origin: quorate}
-            exp_annotations: {summary: etcd cluster eu refuses writes or has no quorum. Ask Quorate to `diagnose`.}
+            exp_annotations: {summary: etcd cluster eu refuses writes, takes no new clients or has no quorum. Ask Quorate to `diagnose`.}

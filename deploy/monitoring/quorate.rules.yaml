@@ -48,7 +48,7 @@ groups:
         for: 1m
         labels: {severity: critical, origin: quorate}
         annotations:
-          summary: etcd cluster {{ or $labels.exported_cluster $labels.cluster }} refuses writes or has no quorum. Ask Quorate to `diagnose`.
+          summary: etcd cluster {{ or $labels.exported_cluster $labels.cluster }} refuses writes, takes no new clients or has no quorum. Ask Quorate to `diagnose`.
       - alert: QuorateClusterUnseen
         expr: max by (job, cluster, exported_cluster) (quorate_cluster_state{state="unknown"}) == 1 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
         for: 5m
@@ -67,8 +67,11 @@ groups:
         labels: {severity: warning, origin: quorate}
         annotations:
           summary: A run on {{ or $labels.exported_cluster $labels.cluster }} is halted before its last step and waits for a person. Ask Quorate for `status`.
+      # The findings follow a certificate's lifetime, so one that is renewed every day does not fire.
       - alert: QuorateCertificateExpires
-        expr: min by (job, cluster, exported_cluster, kind) (quorate_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+        expr: |
+          min by (job, cluster, exported_cluster, kind) (quorate_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+          and on (job, cluster, exported_cluster) quorate_findings{code=~"(bot-)?certificate-expir(ing|ed)"} > 0
         labels: {severity: warning, origin: quorate}
         annotations:
           summary: A certificate ({{ $labels.kind }}) of {{ or $labels.exported_cluster $labels.cluster }} expires in less than 14 days, or has expired. Ask Quorate for `certificates`.
