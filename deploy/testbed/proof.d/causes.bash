@@ -12,7 +12,7 @@ causes=(
   'one_unseen   would lose quorum|another one is down'
   'healthy      is up and voting'
   'quorum       not lost its quorum|has a quorum'
-  'no_quorum    read from a quorum|no quorum|no healthy member|have their data and have been started|\[(no-quorum|majority-lost)]'
+  'no_quorum    read from a quorum|no quorum|no healthy member|have their data and have been started|\[(no-quorum|quorum-unknown|majority-lost)]'
   'more_data    data that (the cluster|it) lacks|holds more than|has newer data|has newer data than|\[data-ahead]'
   'lost_disk    holds no data|holds no etcd data|has no etcd data|data is gone|is empty or from before a restore|hold different data|\[data-differs]'
   'unreadable   cannot compare the data|cannot tell whether the cluster has all|could not be read|could not read the data'

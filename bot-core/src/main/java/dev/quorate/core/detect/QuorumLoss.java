@@ -151,8 +151,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             return QUORUM_UNKNOWN
                     .inCluster("No member accepts my connections, so I cannot tell whether the cluster has a quorum.")
                     .shownBy(describeCopies())
-                    .meaning("Clients that are already connected may still work. Stop no member before you know the"
-                            + " cause.");
+                    .meaning("Do not stop a member that runs, because clients that are already connected may still"
+                            + " work.");
         }
         var finding = NO_QUORUM.inCluster("The cluster has no quorum.").shownBy(describeCopies());
         if (found.stream().anyMatch(Finding::matters)) {

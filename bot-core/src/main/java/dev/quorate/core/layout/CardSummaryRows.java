@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Remark;
@@ -140,7 +141,10 @@ record CardSummaryRows(Card card) {
         var summary = new CardRow(RISK_LABEL, Line.fromProse(new PlanRiskText(plan()).describeRisk()))
                 .quoting(findRemark(Remark.Kind.DEPENDENTS).stream().toList());
         var rows = new ArrayList<>(riskRowsAround(summary));
-        rows.add(new CardRow("Now", Line.of(CardSymbols.drawMembers(plan().start()))));
+        rows.add(new CardRow(
+                "Now",
+                Line.of(HealthText.describeHiddenQuorum(plan(), plan().start().quorum())
+                        .orElseGet(() -> CardSymbols.drawMembers(plan().start())))));
         rows.add(new CardRow("After", Line.of(CardSymbols.drawMembers(after))));
         return rows;
     }
@@ -270,9 +274,10 @@ record CardSummaryRows(Card card) {
         var expected = plan().membersAfter(card.verified());
         return card.now()
                 .quorum()
-                .map(seen -> !card.mark().isUndo() && seen.equals(expected.quorum())
-                        ? CardSymbols.drawMembers(expected)
-                        : CardSymbols.drawMembers(seen))
+                .map(seen -> HealthText.describeHiddenQuorum(plan(), seen)
+                        .orElseGet(() -> !card.mark().isUndo() && seen.equals(expected.quorum())
+                                ? CardSymbols.drawMembers(expected)
+                                : CardSymbols.drawMembers(seen)))
                 .map(words -> new CardRow(card.state().isOver() ? "At the end" : "Now", Line.of(words)));
     }
 

@@ -11,8 +11,6 @@ import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
 
 /// Describes the health of a run's cluster in one sentence.
@@ -98,14 +96,26 @@ public final class HealthText {
                 .count();
     }
 
-    /// If etcd runs on most hosts, the bot may only have failed to connect.
     private static boolean hasNoQuorum(Fingerprint seen) {
-        var states = seen.facts().entrySet().stream()
-                .filter(fact -> fact.getKey().startsWith("run/"))
-                .map(Map.Entry::getValue)
-                .toList();
+        return Fingerprint.NO_QUORUM.equals(seen.facts().get("cluster")) && !mayHideQuorum(seen);
+    }
+
+    /// If etcd runs on most hosts, the bot may only have failed to connect.
+    private static boolean mayHideQuorum(Fingerprint seen) {
+        var running =
+                seen.hosts().stream().filter(host -> "up".equals(seen.facts().get("run/" + host)));
         return Fingerprint.NO_QUORUM.equals(seen.facts().get("cluster"))
-                && 2 * Collections.frequency(states, "up") <= seen.hosts().size();
+                && 2 * running.count() > seen.hosts().size();
+    }
+
+    /// Replaces the count of a plan that begins without a member that is seen healthy, although most of them run.
+    public static Optional<String> describeHiddenQuorum(Plan plan, Quorum count) {
+        return Optional.of("no member seen healthy")
+                .filter(_ -> count.healthy() == 0 && mayHideQuorum(plan.fingerprint()));
+    }
+
+    static String describeCount(Plan plan, Quorum count) {
+        return describeHiddenQuorum(plan, count).orElseGet(count::words);
     }
 
     /// Warns explicitly if one more failure would stop the cluster.

@@ -43,8 +43,9 @@ public final class PlanPlainText {
 
     private static void addBody(Plan plan, StringJoiner lines) {
         var forecast = plan.forecast();
-        lines.add("risk: " + plan.risk().word() + " - " + forecast.first().words() + " -> at worst "
-                + forecast.worst().during().words() + " -> after "
+        lines.add("risk: " + plan.risk().word() + " - " + HealthText.describeCount(plan, forecast.first())
+                + " -> at worst "
+                + HealthText.describeCount(plan, forecast.worst().during()) + " -> after "
                 + forecast.last().words());
         lines.add("cluster " + plan.ask().cluster() + " (" + plan.clusterId() + "), etcd " + plan.versions()
                 + ", state " + Fingerprint.sha256(plan.fingerprint().hex()).substring(0, 8));

@@ -48,7 +48,7 @@ public final class RunBriefingText {
         var quorum = lastVerification(entries)
                 .map(RunEvent.Verified::quorum)
                 .orElseGet(run.plan().forecast()::first);
-        return quorum.words() + ", " + Utc.clock(lastObservedAt(run, entries));
+        return HealthText.describeCount(run.plan(), quorum) + ", " + Utc.clock(lastObservedAt(run, entries));
     }
 
     /// Returns when that quorum was seen.

@@ -45,7 +45,7 @@ public record RunSummary(RunProgress run) {
                 .filter(seat -> !seat.healthy())
                 .map(seat -> seat.peerUrl().host())
                 .collect(Collectors.joining(", "));
-        return (down.isEmpty() ? "" : down + " down; ") + start.quorum().words();
+        return (down.isEmpty() ? "" : down + " down; ") + HealthText.describeCount(run.plan(), start.quorum());
     }
 
     private String describeResult() {

@@ -159,6 +159,7 @@ final class FaultDiagnoser {
         var kinds = withHosts.marks().keySet().stream().map(FaultKeys::kindOf).toList();
         return news.isEmpty()
                 || kinds.contains(FaultKeys.LOST_DATA)
+                || (news.contains(FaultKeys.NO_NEW_CLIENTS) && kinds.contains(FaultKeys.QUORUM))
                 || news.stream().map(FaultKeys::kindOf).anyMatch(kinds::contains);
     }
 

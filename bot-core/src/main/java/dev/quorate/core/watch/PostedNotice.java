@@ -66,6 +66,10 @@ record PostedNotice(
         if (faultKey.equals(FaultKeys.ONLY_ALERTS)) {
             return isOpen();
         }
+        // A bot that has lost its own connections is one more new client.
+        if (faultKey.equals(FaultKeys.ACCESS_DENIED) && marks.contains(FaultKeys.NO_NEW_CLIENTS)) {
+            return true;
+        }
         // Earlier releases have stored only the address.
         return marks.contains(faultKey)
                 || (!faultKey.startsWith(FaultKeys.HALTED) && marks.contains(FaultKeys.hostOf(faultKey)));

@@ -113,7 +113,8 @@ class CheckTest {
                 row("still down", new ClusterCheck.StillDown(TWO), dead(), "holds", "is down: connection refused"),
                 row("answers again", new ClusterCheck.StillDown(TWO), Scene.of(3), "never", "answers again"),
                 row("gone", new ClusterCheck.StillDown(TWO), Scene.of(3).gone(2), "never", "no longer in the cluster"),
-                row("no quorum", new ClusterCheck.StillDown(TWO), lost(), "not", "the cluster has no quorum"),
+                row("no quorum", new ClusterCheck.StillDown(TWO), alone(List.of()), "not", "the cluster has no quorum"),
+                row("no connection", new ClusterCheck.StillDown(TWO), lost(), "not", "I cannot connect to any member"),
                 row("holds nothing more", withoutMore(), data(1), "holds", "the cluster has all its data"),
                 row("has newer data", withoutMore(), data(298), "never", "10.0.1.2 has revision 298 (last written"),
                 row("not read", withoutMore(), dead(), "not", "I cannot read the revision"),
@@ -146,7 +147,12 @@ class CheckTest {
                         "holds",
                         "is removed, and the cluster now has 2 members"),
                 row("listed though dead", new ClusterCheck.Absent(TWO), dead(), "not", "10.0.1.2 is still a member"),
-                row("absence is not seen through a lost quorum", new ClusterCheck.Absent(TWO), lost(), "not", "quorum"),
+                row(
+                        "absence is not seen through a lost quorum",
+                        new ClusterCheck.Absent(TWO),
+                        lost(),
+                        "not",
+                        "cannot connect"),
                 row(
                         "joined as learner",
                         new ClusterCheck.Joined(PEER, true),
@@ -440,7 +446,7 @@ class CheckTest {
                         new DataCheck.LossAccepted(Scene.CLUSTER, Scene.AT),
                         gone(),
                         "not",
-                        "quorum"),
+                        "cannot connect"),
                 row("no alarm", new DataCheck.NotCorrupt(), Scene.of(3), "holds", "no CORRUPT alarm"),
                 row(
                         "the alarm",

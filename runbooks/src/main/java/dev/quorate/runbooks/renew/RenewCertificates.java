@@ -76,7 +76,7 @@ public final class RenewCertificates extends BuiltInRunbook {
                 .or(() -> refusals.refuseIf(
                         cluster.isEmpty(),
                         RefusalCode.CLUSTER_MISMATCH,
-                        "There is no quorum, and the hosts do not agree on a cluster id."
+                        "No member serves me, and the hosts do not agree on a cluster id."
                                 + " New certificates could connect members that do not belong together.",
                         Remedy.diagnose()));
         return refusal.isPresent()

@@ -190,8 +190,8 @@ class SurvivorWithoutVoteTest {
             assertThat(runs(bot, ASK)).startsWith("stopped");
 
             assertThat(aborts(bot))
-                    .isEqualTo("aborted: All changes were undone. The cluster has no quorum now, so reads and writes"
-                            + " fail.\netcd stays locked on 10.0.1.3, so only a plan can start it.");
+                    .isEqualTo("aborted: All changes were undone. I cannot connect to any member now."
+                            + "\netcd stays locked on 10.0.1.3, so only a plan can start it.");
 
             assertThat(bot.cluster.memberOn(2)).isEqualTo(member);
             assertThat(revisionOnDisk(bot)).isEqualTo(revision);

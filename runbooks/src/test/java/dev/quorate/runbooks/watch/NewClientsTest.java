@@ -136,4 +136,21 @@ final class NewClientsTest {
             assertThat(bot.message().stage()).isNotEqualTo(Notice.Incident.Stage.OVER);
         }
     }
+
+    @Test
+    void neither_an_election_nor_the_loss_of_the_bots_own_connections_calls_again() throws Exception {
+        try (var bot = new WatchingBot(true, "prod")) {
+            close(bot, Contact.Failed.Cause.NO_CERTIFICATE, 1, 2, 3);
+            bot.seconds(60);
+            bot.site().etcd().lateReads.set(1000);
+            bot.seconds(10);
+            bot.site().etcd().lateReads.set(0);
+            bot.seconds(30);
+            bot.site().etcd().denies = true;
+            bot.restarts();
+            bot.seconds(60);
+
+            assertThat(bot.calls()).hasSize(1);
+        }
+    }
 }

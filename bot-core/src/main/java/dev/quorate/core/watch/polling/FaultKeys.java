@@ -41,8 +41,12 @@ public final class FaultKeys {
         return isOutage(faultKey) || isLostData(faultKey);
     }
 
-    /// An outage that looks different from one observation to the next is still one.
+    /// An outage that looks different from one observation to the next is still one. Closed ports are apart, or an
+    /// election behind them would count as a quorum that has long been lost.
     public static String kindOf(String faultKey) {
+        if (faultKey.equals(NO_NEW_CLIENTS)) {
+            return faultKey;
+        }
         return isOutage(faultKey) ? QUORUM : isLostData(faultKey) ? LOST_DATA : faultKey;
     }
 
