@@ -2,6 +2,7 @@ package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.question.RebootQuestion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,6 +71,10 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
             return parsed;
         }
         var text = sanitize(typed);
+        // Any other answer, such as that the cluster is healthy, would pass for a yes.
+        if (grammar.findCommand(text).filter(FreeTextParser::asksAboutReboot).isPresent()) {
+            return parseCorrected(text, parsed).orElse(parsed);
+        }
         var sentence = Sentence.of(text, known);
         var replies = new FreeTextReplies(grammar, known, sentence.cluster());
         var planRequests = new PlanRequestMatcher(sentence, replies);
@@ -98,6 +103,10 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                         .filter(_ -> questions.isSmallTalk()))
                 .or(() -> guessIntent(text, questions))
                 .orElse(parsed);
+    }
+
+    private static boolean asksAboutReboot(CommandDefinition command) {
+        return command.meaning() instanceof CommandDefinition.ClusterQuestion(RebootQuestion _);
     }
 
     private static String sanitize(String typed) {

@@ -9,8 +9,8 @@ final class HelpText {
     static final List<String> SECTIONS = List.of(
             CommandDefinition.QUESTIONS_HEADING, CommandDefinition.PLANS_HEADING, CommandDefinition.DECISIONS_HEADING);
 
-    /// The whole list must fit one message of Discord, so its few long commands push their summaries aside.
-    private static final int MAX_COLUMN_WIDTH = 17;
+    /// The whole list must fit one message of Discord, so the longer commands push their summaries aside.
+    private static final int MAX_COLUMN_WIDTH = 12;
 
     private HelpText() {}
 

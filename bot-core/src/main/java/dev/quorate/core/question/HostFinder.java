@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Target;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +20,18 @@ public final class HostFinder {
 
     /// `word` is an address, a host's own name, a member's name or its hex id.
     public static Optional<Address> find(ClusterState seen, Target target) {
+        return findAll(seen, target).findFirst();
+    }
+
+    /// Returns every host that the word can mean, for an answer that must not guess. A host's address means only it.
+    public static List<Address> findMeant(ClusterState seen, Target target) {
+        var hosts = findAll(seen, target).distinct().toList();
+        return !hosts.isEmpty() && hosts.getFirst().value().equalsIgnoreCase(target.word())
+                ? List.of(hosts.getFirst())
+                : hosts;
+    }
+
+    private static Stream<Address> findAll(ClusterState seen, Target target) {
         var word = target.word();
         var id = MemberId.parse(word.replaceFirst("^0x", ""));
         var listed = listedMembers(seen)
@@ -34,9 +47,7 @@ public final class HostFinder {
                 .map(EndpointView::endpoint)
                 .filter(url -> url.brief().equalsIgnoreCase(word))
                 .map(Url::address);
-        return Stream.of(byAddress, byEndpoint, listed, onHosts)
-                .flatMap(hosts -> hosts)
-                .findFirst();
+        return Stream.of(byAddress, byEndpoint, listed, onHosts).flatMap(hosts -> hosts);
     }
 
     private static boolean hasNameOrId(HostView host, String word, Optional<MemberId> id) {

@@ -2,6 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.finding.Question;
 import java.util.List;
+
 /// All questions about a cluster, in the order in which help lists them.
 
 public final class Questions {
@@ -17,6 +18,7 @@ public final class Questions {
                 new SizeQuestion(),
                 new SpaceQuestion(),
                 new CertificatesQuestion(),
-                new VersionQuestion());
+                new VersionQuestion(),
+                new RebootQuestion());
     }
 }

@@ -41,23 +41,40 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
         It connects to every endpoint, host and chat, and runs the preflight checks of the repairs.
             Exits 1 if a check fails.
 
-        `check upgrade VERSION [CLUSTER]` tests whether etcd can be upgraded. Exits 1 if it cannot yet.\
+        `check upgrade VERSION [CLUSTER]` tests whether etcd can be upgraded. Exits 1 if it cannot yet.
+        `check reboot HOST` tells whether a host may be rebooted now. Exits 0 for yes, 1 for no, 2 if HOST is unknown,
+        and 3 if --wait ends without a yes. It takes all options but --syntax.
+        The other forms take only --config, --json and --syntax.\
         """, CheckCommand::of)
             .withOptions(SYNTAX, Option.CONFIG, Option.JSON)
+            .withOptions(CheckRebootCommand.OPTIONS)
             .withOperands(FILES)
-            .withExamples("check", "check etcd.service etcd.env", "check upgrade 3.6");
+            .withExamples(
+                    "check", "check etcd.service etcd.env", "check upgrade 3.6", "check reboot 10.0.1.2 --wait 15m");
 
     /// The timeout of each observation.
     static final Duration OBSERVATION_TIMEOUT = Duration.ofSeconds(10);
 
     private static Command of(Arguments given, Clock clock, CommandOutput commandOutput) {
+        var words = given.operandValues(FILES);
+        if (!words.isEmpty() && words.getFirst().equals("reboot")) {
+            // Its exit code 0 would pass for a yes.
+            if (given.has(SYNTAX)) {
+                throw given.usageError("`check reboot` does not take --syntax.");
+            }
+            return CheckRebootCommand.of(given, words.subList(1, words.size()), clock, commandOutput);
+        }
+        for (var option : CheckRebootCommand.OPTIONS) {
+            if (given.has(option)) {
+                throw given.usageError(option.longName() + " is only for `check reboot HOST`.");
+            }
+        }
         if (given.has(SYNTAX)) {
             return () -> {
                 var _ = ConfigurationFile.read(given.configFile());
                 return ExitCode.GOOD;
             };
         }
-        var words = given.operandValues(FILES);
         if (!words.isEmpty() && words.getFirst().equals("upgrade")) {
             return CheckUpgradeCommand.of(given, words.subList(1, words.size()), clock, commandOutput);
         }

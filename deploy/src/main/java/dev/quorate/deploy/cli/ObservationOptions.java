@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What `health` and `diagnose` observe, and how they print it. `config` is empty where none was named.
+/// What `health`, `diagnose` and `check reboot` observe, and how they print it. `config` is empty where none was
+/// named.
 public record ObservationOptions(
         Optional<Path> config,
         Optional<String> cluster,
@@ -18,7 +19,7 @@ public record ObservationOptions(
         boolean json) {
     private static final Option<Boolean> WATCH = Option.flag("--watch", "Repeat every 2 s, and print each change.");
 
-    private static final Option<String> JUMP = Option.text(
+    static final Option<String> JUMP = Option.text(
             "--jump",
             "BASTION",
             "Reach the endpoints through this SSH jump host, written as for ssh -J. Default: the ProxyJump in"

@@ -2,7 +2,6 @@ package dev.quorate.deploy.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.chat.console.FindingsJson;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -12,30 +11,16 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
-import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Inventory;
-import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
-import dev.quorate.deploy.cli.io.Usage;
-import dev.quorate.deploy.config.Configuration;
-import dev.quorate.deploy.config.ConfigurationFile;
-import dev.quorate.deploy.setup.ClusterDiscovery;
 import dev.quorate.deploy.setup.SetupException;
-import dev.quorate.deploy.setup.SetupWizard;
-import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
-import dev.quorate.deploy.wiring.HostsWithoutSsh;
-import dev.quorate.deploy.wiring.JavaLoggingBridge;
-import dev.quorate.deploy.wiring.RedactingEtcd;
 import dev.quorate.deploy.wiring.SystemResolver;
-import dev.quorate.deploy.yaml.ConfigException;
-import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -63,62 +48,8 @@ record StandaloneQuestionRunner(
     }
 
     int run() throws InterruptedException, SetupException {
-        JavaLoggingBridge.redirect();
-        var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
-        var unconfigured = call.config().isEmpty() && SetupWizard.isConfigBlank(Usage.DEFAULT_CONFIG);
-        var hints = call.hints();
-        if (hints.namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
-            var named = hints.endpoints().or(() -> endpoint);
-            var connectionOptions = named.map(hints::withEndpoint).orElse(hints);
-            return run(new ClusterDiscovery(connectionOptions, System.getenv(), streams.dialog(), clock)
-                    .find(call.jump()));
-        }
-        if (call.jump().isPresent()) {
-            return streams.usageError(
-                    "quorate: --jump needs --endpoints. For a configured cluster, set `ssh.jump` in the"
-                            + " configuration.");
-        }
-        var config = call.config().orElse(Usage.DEFAULT_CONFIG);
-        try {
-            return run(ConfigurationFile.read(config));
-        } catch (ConfigException e) {
-            if (ConfigurationFile.belongsToAnotherUser(config)) {
-                return streams.usageError("quorate: Only root and the bot's user can use the keys in "
-                        + TextEscaper.escapeLine(config.toString()) + ". Ask the running bot instead:\n  "
-                        + Usage.commandLineFor("chat -c " + question.phrase().head(), config));
-            }
-            return streams.usageError(e.getMessage() + "\nWithout that file: `quorate "
-                    + question.phrase().head() + " --endpoints HOST`, or `quorate chat -c "
-                    + question.phrase().head() + "`.");
-        }
-    }
-
-    private int run(ClusterDiscovery.FoundCluster found) throws InterruptedException {
-        try (var etcd = new EtcdApiRouter(found.access(), clock)) {
-            var connected = new ConnectedCluster(
-                    new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
-                    new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),
-                    new HostsWithoutSsh(clock));
-            if (found.access().tunnel().isPresent()) {
-                // Opens the connections first. The time of an SSH login must not be mistaken for a silent member.
-                try (var _ = streams.showProgress("connecting through SSH")) {
-                    connected.testEndpoints(clock, ClusterDiscovery.TUNNEL_DEADLINE);
-                }
-            }
-            return answerForClusters(List.of(connected));
-        }
-    }
-
-    private int run(Configuration configuration) throws InterruptedException {
-        try (var connections = new ClusterConnections(configuration, clock)) {
-            var wanted = connections.selectByName(call.cluster(), call.config().orElse(Usage.DEFAULT_CONFIG));
-            // Warms up: a process's first observation waits for class loading, which must not be mistaken for a
-            // silent member.
-            try (var _ = streams.showProgress("checking")) {
-                wanted.getFirst().testEndpoints(clock, WATCH_INTERVAL);
-            }
-            return answerForClusters(wanted);
-        }
+        return new StandaloneClusters(question.phrase().head(), call, clock, streams)
+                .withClusters((clusters, _) -> answerForClusters(clusters));
     }
 
     private int answerForClusters(List<ConnectedCluster> connectedClusters) throws InterruptedException {

@@ -101,6 +101,11 @@ final class ReleasedCommandsTest {
                             .awaitAnswer()
                             .toString())
                     .doesNotContain("I do not know this command");
+            assertThat(stage.person(DiscordStage.BOB)
+                            .commands(DiscordStage.OPS, "quorate-check-reboot", "member", "x")
+                            .awaitAnswer()
+                            .toString())
+                    .doesNotContain("I do not know this command");
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.quorate.deploy.cli.io;
 
-/// The program's exit codes. The chat client has two more: 3 when it timed out waiting, and 4 when a run stopped and
-/// needs a person.
+/// The program's exit codes. The chat client has one more: 4 when a run stopped and needs a person.
 public final class ExitCode {
     public static final int GOOD = 0;
 
@@ -10,6 +9,9 @@ public final class ExitCode {
 
     /// Wrong usage or configuration.
     public static final int USAGE = 2;
+
+    /// The time to wait is over.
+    public static final int TIMED_OUT = 3;
 
     private ExitCode() {}
 }

@@ -2,16 +2,22 @@ package dev.quorate.deploy.cli.io;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// An option of a command. `names` ends with the long name, and `label` stands for the value in the help.
-public record Option<T>(List<String> names, String label, Class<T> type, String help) {
+/// An option of a command. `names` ends with the long name, and `label` stands for the value in the help. With a
+/// `fallback`, the value may be left out.
+public record Option<T>(List<String> names, String label, Class<T> type, String help, Optional<String> fallback) {
     public static final Option<Path> CONFIG =
             file("--config", "The configuration file. Default: " + Usage.DEFAULT_CONFIG + ".");
     public static final Option<Boolean> JSON = flag("--json", "Print one JSON object per line.");
 
     public Option {
         names = List.copyOf(names);
+    }
+
+    public Option(List<String> names, String label, Class<T> type, String help) {
+        this(names, label, type, help, Optional.empty());
     }
 
     public static <T> Option<T> of(String name, String label, Class<T> type, String help) {
@@ -30,15 +36,20 @@ public record Option<T>(List<String> names, String label, Class<T> type, String 
         return of(name, "", Boolean.class, help);
     }
 
-    String longName() {
+    public Option<T> withFallback(String value) {
+        return new Option<>(names, label, type, help, Optional.of(value));
+    }
+
+    public String longName() {
         return names.getLast();
     }
 
     OptionSpec toSpec() {
-        return OptionSpec.builder(names.toArray(String[]::new))
+        var spec = OptionSpec.builder(names.toArray(String[]::new))
                 .paramLabel(label)
                 .type(type)
-                .description(help)
-                .build();
+                .description(help);
+        fallback.ifPresent(value -> spec.arity("0..1").fallbackValue(value));
+        return spec.build();
     }
 }

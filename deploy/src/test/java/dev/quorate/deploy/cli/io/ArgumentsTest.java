@@ -53,7 +53,7 @@ final class ArgumentsTest {
         "health, --config --json --watch " + ETCD,
         "diagnose, --config --json --watch --cluster " + ETCD,
         "serve, --config",
-        "check, --syntax --config --json",
+        "check, --syntax --config --json --wait --allow-unchecked --cluster --jump " + ETCD,
         "render, --form --config --json",
         "chat, --config --socket --room --as -c --command --json --no-wait --timeout",
         "record list, --since --cluster --limit --config --json",
@@ -176,6 +176,12 @@ final class ArgumentsTest {
         render p n4 10.0.1.4:2380     | render        | ADDRESS must be the IP address
         check upgrade                 | check         | `check upgrade` takes a version
         check upgrade soon            | check         | `check upgrade` takes a version
+        check reboot                  | check         | `check reboot` takes one address
+        check reboot a b              | check         | `check reboot` takes one address
+        check reboot --wait node2     | check         | --wait takes a time
+        check reboot a --wait 1M      | check         | --wait 1M is ambiguous
+        check reboot a --syntax       | check         | `check reboot` does not take --syntax.
+        check a.service --wait        | check         | --wait is only for `check reboot HOST`.
         completion csh                | completion    | SHELL must be one of: bash, zsh, fish.
         chat --config a --socket b    | chat          | Give either --config or --socket.
         chat --json                   | chat          | --json, --no-wait and --timeout need -c COMMAND.

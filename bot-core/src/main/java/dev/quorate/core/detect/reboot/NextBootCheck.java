@@ -1,0 +1,171 @@
+package dev.quorate.core.detect.reboot;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DependentUnits;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.reboot.RebootReason.StartUnchecked;
+import dev.quorate.core.detect.reboot.RebootReason.StartUnchecked.Gap;
+import dev.quorate.core.detect.start.StartGate;
+import dev.quorate.core.plan.Mask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// What etcd would do on a host after a boot. An etcd that is up must come back, as for `restart member`. One that is
+/// down must stay down, or pass the start gate. `members` are those on the host.
+record NextBootCheck(Address host, List<Member> members, ClusterState seen, ClusterHealth.Clear health) {
+    /// The states of `systemctl is-enabled` in which `systemctl enable` is missing, or has not outlasted a boot.
+    private static final Set<String> NOT_ENABLED =
+            Set.of("disabled", "enabled-runtime", "linked", "linked-runtime", "transient");
+
+    /// A bind mount has its directory in brackets.
+    private static final Pattern MEMORY_DEVICE = Pattern.compile("(tmpfs|ramfs|shm|/dev/z?ram\\d+)(\\[.*)?");
+
+    private static final Set<String> MEMORY_MOUNT_POINTS = Set.of("/run", "/dev/shm");
+
+    List<RebootReason> listReasons() {
+        var observed = ObservedHost.at(host, seen).orElse(null);
+        if (observed == null) {
+            return List.of(judgeUninspected());
+        }
+        var unit = observed.unit().orElse(null);
+        if (unit == null) {
+            var hasNoEtcd = members.isEmpty() && observed.view().facts().owner() instanceof HostView.Nobody;
+            return hasNoEtcd ? List.of() : List.of(new StartUnchecked(Gap.NO_UNIT));
+        }
+        var reasons = new ArrayList<>(mayBeUp(observed, unit) ? judgeRunning(observed, unit) : judgeDown(unit));
+        if (members.size() > 1) {
+            reasons.add(new StartUnchecked(Gap.SEVERAL_MEMBERS));
+        }
+        if (observed.hasWal()) {
+            observed.disks().stream()
+                    .map(disk -> new RebootReason.Mount(disk, isInMemory(disk)))
+                    .filter(mount ->
+                            mount.isInMemory() || !mount.disk().mountPoint().equals("/"))
+                    .forEach(reasons::add);
+        }
+        var isChecked = observed.isUp()
+                && reasons.stream().allMatch(reason -> reason.code().weight() == RebootCode.Weight.NOTE);
+        if (isChecked) {
+            reasons.add(RebootReason.Plain.START_CHECKED);
+        }
+        return reasons;
+    }
+
+    /// A host that answers neither etcd's port nor SSH is as good as off, and a reboot may be its cure.
+    private RebootReason judgeUninspected() {
+        if (!(seen.host(host).orElse(null) instanceof HostView.Unreached unreached)) {
+            return new RebootReason.NotInspected("it is not in my configuration");
+        }
+        var isDead = (unreached.obstacle() == HostView.Obstacle.UNREACHABLE
+                        || unreached.obstacle() == HostView.Obstacle.TIMEOUT)
+                && !members.isEmpty()
+                && members.stream()
+                        .allMatch(member -> seen.asked(member)
+                                && seen.answeringAs(member.id()).isEmpty());
+        return isDead ? new RebootReason.AlreadyDown(false) : new RebootReason.NotInspected(unreached.why());
+    }
+
+    /// A process that runs is taken for a working member, unless it is frozen or says that it is cut off. It may
+    /// only be hidden from the bot.
+    private boolean mayBeUp(ObservedHost observed, UnitFacts unit) {
+        var isFrozen = observed.inspection()
+                .flatMap(HostExam::process)
+                .filter(process -> process.state() != HostExam.EtcdProcess.State.RUNNING)
+                .isPresent();
+        var isCutOff = seen.findAnswerAt(host)
+                .filter(view -> !health.isFollowedBy(view.status()))
+                .isPresent();
+        return members.stream().anyMatch(health::healthy)
+                || (!members.isEmpty() && unit.running() && !isFrozen && !isCutOff);
+    }
+
+    private List<RebootReason> judgeRunning(ObservedHost observed, UnitFacts unit) {
+        var reasons = new ArrayList<RebootReason>();
+        BlockingFindings.findRestartBlocker(host, seen)
+                .map(finding -> new RebootReason.Found(RebootCode.WOULD_NOT_START, finding))
+                .or(() -> BlockingFindings.findHostBlocker(host, seen)
+                        .map(finding -> new RebootReason.Found(RebootCode.HOST_NOT_READY, finding)))
+                .ifPresent(reasons::add);
+        if (reasons.isEmpty()) {
+            findDoubt(observed).ifPresent(reasons::add);
+        }
+        // The detectors have already objected to a mask, and to a pod without its manifest.
+        if (!unit.masked() && !unit.isPod() && !isStartedByBoot(unit)) {
+            reasons.add(
+                    NOT_ENABLED.contains(unit.enablement())
+                            ? new RebootReason.NotEnabled(unit.name())
+                            : new StartUnchecked(Gap.STARTER_UNKNOWN));
+        }
+        observed.member()
+                .flatMap(member -> VersionStep.of(seen, member, host))
+                .filter(step -> step.kind() != VersionStep.Kind.NONE)
+                .map(step -> new RebootReason.VersionChanges(
+                        step.from(),
+                        step.to(),
+                        StartGate.judgeSettings(StartRequest.toRejoin(host, seen), seen) instanceof StartVerdict.Final))
+                .ifPresent(reasons::add);
+        return reasons;
+    }
+
+    private Optional<RebootReason> findDoubt(ObservedHost observed) {
+        if (!observed.isUp()
+                || ObservedMember.at(host, seen)
+                        .filter(ObservedMember::takesNoNewClient)
+                        .isPresent()) {
+            return Optional.of(RebootReason.Plain.NOT_SERVING);
+        }
+        var untried = observed.inspection().flatMap(HostExam::nextStart).map(StartTrial::untried);
+        return untried.filter(List::isEmpty).isPresent()
+                ? Optional.empty()
+                : Optional.of(new StartUnchecked(Gap.INCOMPLETE, untried.orElse(List.of())));
+    }
+
+    private List<RebootReason> judgeDown(UnitFacts unit) {
+        if (staysDown(unit)) {
+            return members.isEmpty() ? List.of() : List.of(new RebootReason.AlreadyDown(true));
+        }
+        return switch (StartGate.judge(StartRequest.toRejoin(host, seen), seen)) {
+            case StartVerdict.Safe _ -> members.isEmpty() ? List.of() : List.of(new RebootReason.AlreadyDown(false));
+            case StartVerdict.Final(_, var from, var to) ->
+                List.of(new RebootReason.AlreadyDown(false), new RebootReason.VersionChanges(from, to, true));
+            case StartVerdict.Unsafe(_, var why, _) -> List.of(new RebootReason.UnsafeStart(why));
+            case StartVerdict.Unknown(var why, _) -> List.of(new StartUnchecked(Gap.INCOMPLETE, List.of(why)));
+        };
+    }
+
+    /// A mask in /run ends with the boot, and so does a mask of ours.
+    private boolean staysDown(UnitFacts unit) {
+        if (unit.isStartLocked()) {
+            return true;
+        }
+        return unit.masked()
+                ? unit.enablement().equals("masked") && !Mask.isOurs(unit)
+                : NOT_ENABLED.contains(unit.enablement()) && !isStartedByBoot(unit);
+    }
+
+    /// An enabled unit that requires etcd starts it too.
+    private boolean isStartedByBoot(UnitFacts unit) {
+        return unit.enablement().equals("enabled")
+                || DependentUnits.findOnHost(host, seen).units().stream()
+                        .anyMatch(other -> other.enabled() && other.startsEtcd());
+    }
+
+    private static boolean isInMemory(HostExam.FileSystem disk) {
+        return MEMORY_DEVICE.matcher(disk.device()).matches() || MEMORY_MOUNT_POINTS.contains(disk.mountPoint());
+    }
+}
