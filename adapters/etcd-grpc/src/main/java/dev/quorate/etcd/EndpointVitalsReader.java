@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Reads the parts of an endpoint's vitals side by side, each over a connection of its own.
 record EndpointVitalsReader(
@@ -30,7 +31,8 @@ record EndpointVitalsReader(
         RootRoleProbe rootCheck,
         KeyspaceReader contents,
         DeadlineExecutor executor,
-        Clock clock) {
+        Clock clock,
+        AtomicReference<Optional<BotCertificateFiles>> lastFiles) {
 
     Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration within) {
         var deadline = GrpcDeadlines.after(within);
@@ -46,7 +48,8 @@ record EndpointVitalsReader(
         var usage = startIfWanted(
                 parts.contains(Vitals.Part.USAGE),
                 () -> Optional.of(contents.readUsage(endpoint, within.minus(within.dividedBy(20)))));
-        var own = BotCertificateFiles.read(access);
+        var own = BotCertificateFiles.read(access, lastFiles.get());
+        lastFiles.set(Optional.of(own));
         var shakes = parts.contains(Vitals.Part.HANDSHAKE);
         var isNewClient = parts.contains(Vitals.Part.NEW_CLIENT);
         var port = startIfWanted(isNewClient || shakes || parts.contains(Vitals.Part.CONNECTION), () -> {

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every observation and call has a connection of its
@@ -57,7 +58,8 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
         rootCheck = new RootRoleProbe(authTokens);
         var contents = new KeyspaceReader(dialer, authTokens, access.snapshotDirectory());
-        vitalsReader = new EndpointVitalsReader(access, contextCache, rootCheck, contents, executor, clock);
+        vitalsReader = new EndpointVitalsReader(
+                access, contextCache, rootCheck, contents, executor, clock, new AtomicReference<>(Optional.empty()));
         calls = new MutatingCalls(dialer, authTokens, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +93,25 @@ final class NewClientTest {
 
             cluster.killMember(0);
             assertThat(obstacle(etcd, endpoint, Await.DEADLINE)).contains(Contact.Failed.Cause.REFUSED.clause());
+        }
+    }
+
+    @Test
+    void a_key_of_the_bot_that_has_fitted_is_tested_again_when_a_file_changes(@TempDir Path home) throws IOException {
+        var ours = new Certificates("ours", home).sign("bot", "127.0.0.1").sign("other", "127.0.0.1");
+        var tls = new EtcdAccess.Tls(
+                ours.ca(), Optional.of(new EtcdAccess.ClientCertificate(ours.certificate("bot"), ours.key("bot"))));
+        try (var etcd = new GrpcEtcd(new EtcdAccess(Optional.of(tls), Optional.empty(), home), clock)) {
+            Supplier<Credentials.Key> key =
+                    () -> etcd.readVitals(new Url("https", "127.0.0.1", 1), Set.of(), Await.DEADLINE)
+                            .credentials()
+                            .identity()
+                            .orElseThrow()
+                            .key();
+            assertThat(List.of(key.get(), key.get())).containsOnly(Credentials.Key.FITS);
+
+            Files.write(ours.certificate("bot"), Files.readAllBytes(ours.certificate("other")));
+            assertThat(List.of(key.get(), key.get())).containsOnly(Credentials.Key.OF_ANOTHER_CERTIFICATE);
         }
     }
 }

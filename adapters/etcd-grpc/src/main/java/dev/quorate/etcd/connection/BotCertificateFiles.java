@@ -23,7 +23,9 @@ public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> 
     private static final Pattern PRIVATE_KEY_PEM =
             Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
 
-    public static BotCertificateFiles read(EtcdAccess access) {
+    /// Reads the files again. Testing the key costs as much as a handshake, so a pair that was `known` to fit is not
+    /// tested.
+    public static BotCertificateFiles read(EtcdAccess access, Optional<BotCertificateFiles> known) {
         var authority = access.tls().map(tls -> readPem(tls.ca()));
         var user = access.login().map(EtcdAccess.Login::user);
         var client = access.tls().flatMap(EtcdAccess.Tls::client);
@@ -32,8 +34,11 @@ public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> 
         }
         var certificate = readPem(client.get().certificate());
         var publicKey = certificate.content().map(chain -> chain.leaf().getPublicKey());
-        var key = publicKey.flatMap(known -> readPrivateKey(client.get(), known));
-        var fitting = key.filter(one -> isKeyPair(one, publicKey.orElseThrow()));
+        var key = publicKey.flatMap(own -> readPrivateKey(client.get(), own));
+        var isKnown = known.filter(
+                        last -> last.key().equals(key) && last.certificate().equals(certificate.content()))
+                .isPresent();
+        var fitting = key.filter(one -> isKnown || isKeyPair(one, publicKey.orElseThrow()));
         var state = fitting.isPresent()
                 ? Credentials.Key.FITS
                 : key.isPresent() ? Credentials.Key.OF_ANOTHER_CERTIFICATE : Credentials.Key.UNUSABLE;

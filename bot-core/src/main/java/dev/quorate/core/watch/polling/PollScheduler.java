@@ -20,8 +20,11 @@ public final class PollScheduler {
     /// A member's metrics need a handshake, and are a hundred times the size of all else that is read.
     private static final int SAMPLES_A_SECOND = 5;
 
-    /// Each needs a full handshake. As many again are left for the clusters in which one has failed.
-    private static final int NEW_CONNECTIONS_A_SECOND = 10;
+    /// A new connection needs a full handshake, and gets the time that the polls leave. So the more clusters there
+    /// are, the fewer get one each second: this number divided by theirs.
+    private static final int NEW_CONNECTION_BUDGET = 5000;
+
+    private static final int SUSPECT_CONNECTIONS_A_SECOND = 10;
 
     private static final int SAMPLES_AT_ONCE = 60;
     private static final int POLLS_BETWEEN_SAMPLES = 3;
@@ -114,13 +117,13 @@ public final class PollScheduler {
     }
 
     public PollScheduler(int clusters, long endpoints, Duration pollInterval, Clock clock) {
-        connectionCycle = Duration.ofSeconds(clusters).dividedBy(NEW_CONNECTIONS_A_SECOND);
+        connectionCycle = Duration.ofSeconds(clusters).multipliedBy(clusters).dividedBy(NEW_CONNECTION_BUDGET);
         // A fifth is left for the samples that a change asks for.
         sampleCycle = Duration.ofMillis(1250 * endpoints / SAMPLES_A_SECOND);
         this.pollInterval = pollInterval;
         this.clock = clock;
         samples = new Budget(SAMPLES_A_SECOND, clock);
-        suspectConnections = new Budget(NEW_CONNECTIONS_A_SECOND, clock);
+        suspectConnections = new Budget(SUSPECT_CONNECTIONS_A_SECOND, clock);
     }
 
     /// How long a cluster waits between two new connections. Half a poll is taken off, since the next poll opens it.
