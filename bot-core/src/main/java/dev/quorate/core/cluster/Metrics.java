@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 public record Metrics(Instant at, Map<Series, Double> values) {
     private static final int MAX_SERIES = 2000;
     private static final int MAX_LINE_LENGTH = 300;
+    private static final String BUCKET_SUFFIX = "_bucket";
     private static final Pattern SAMPLE_LINE =
             Pattern.compile("([a-z_]+?)(_bucket)?(\\{[^}]*+})? (-?\\d++(?:\\.\\d++)?(?:e[+-]\\d\\d?)?)(?: \\d++)?");
     private static final Pattern PEER_LABEL = Pattern.compile("(?:To|Remote)=\"([0-9a-f]{1,16})\"");
@@ -47,10 +48,13 @@ public record Metrics(Instant at, Map<Series, Double> values) {
                 .filter(read -> read.of(Metric.COMMITTED).isPresent());
     }
 
+    /// Most lines are of other metrics, and the pattern is slow.
     private static boolean isWanted(String line) {
-        return line.startsWith("etcd_")
-                || line.startsWith("proc")
-                || (line.startsWith("grpc_") && line.contains("grpc_method=\"Snapshot\""));
+        var labels = line.indexOf('{');
+        var name = line.substring(0, Math.max(0, labels >= 0 ? labels : line.indexOf(' ')));
+        return BY_NAME.containsKey(
+                        name.endsWith(BUCKET_SUFFIX) ? name.substring(0, name.length() - BUCKET_SUFFIX.length()) : name)
+                && (!name.startsWith("grpc_") || line.contains("grpc_method=\"Snapshot\""));
     }
 
     /// etcd has a series for each version that the cluster has had, with 1 for the present one and 0 for the others.

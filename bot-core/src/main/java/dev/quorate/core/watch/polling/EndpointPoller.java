@@ -1,7 +1,6 @@
 package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.cluster.BlockedMember;
-import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -110,6 +109,7 @@ public final class EndpointPoller {
                         () -> readVitals(polled))
                 : Optional.<Map<Url, Vitals>>empty();
         var known = lastPoll.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
+        var closedBefore = newClients.closed();
         var vitals = newClients.probe(polled, sample.orElse(known));
         PollResult result;
         if (sample.isPresent()) {
@@ -120,9 +120,9 @@ public final class EndpointPoller {
         } else if (changed
                 || lastPoll.isEmpty()
                 || hasLostData()
-                || hasNewPortState(
-                        polled.with(new Examination(Map.of(), vitals)),
-                        lastPoll.get().seen())
+                || !vitals.equals(known)
+                // A certificate can expire while the vitals stay the same.
+                || !newClients.closed().equals(closedBefore)
                 || isHistoryCheckDue(polled, now)
                 || hasNewSnapshotState(lastPoll.get().seen())) {
             result = evaluateAnew(polled, runs, signature, vitals, false);
@@ -141,12 +141,6 @@ public final class EndpointPoller {
     /// Whether the findings on load are too old to be judged by.
     public boolean isSampleOverdue() {
         return environment.clock().elapsed().minus(sampleDue).compareTo(LOAD_SAMPLE_INTERVAL) > 0;
-    }
-
-    /// Whether a new connection has shown something else than before, or a certificate has expired meanwhile.
-    private static boolean hasNewPortState(ClusterState now, ClusterState before) {
-        return !now.exam().endpoints().equals(before.exam().endpoints())
-                || !new ClientAccess(now).closedHosts().equals(new ClientAccess(before).closedHosts());
     }
 
     private boolean hasNewSnapshotState(ClusterState known) {

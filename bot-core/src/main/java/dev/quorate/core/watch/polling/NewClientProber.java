@@ -10,6 +10,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,30 +48,37 @@ final class NewClientProber {
     Map<Url, Vitals> probe(ClusterState polled, Map<Url, Vitals> known) throws InterruptedException {
         var answering = polled.answered().stream().map(EndpointView::endpoint).toList();
         var vitals = new HashMap<>(known);
-        if (closed.isEmpty() && findClosed(answering, vitals, polled.at()).isEmpty()) {
-            takeTurn(answering, vitals);
-        }
         var suspects = findClosed(answering, vitals, polled.at());
-        if (!(suspects.isEmpty() && closed.isEmpty())) {
-            if (pollScheduler.mayConnectToSuspects(answering.size())) {
-                connect(answering, vitals, url -> closed.contains(url) ? DEADLINE : RETRY_DEADLINE);
-                // A first failure has to repeat before it counts.
-                var unconfirmed = findClosed(answering, vitals, polled.at()).stream()
-                        .filter(url -> !closed.contains(url) && !suspects.contains(url))
-                        .toList();
-                connect(unconfirmed, vitals, _ -> RETRY_DEADLINE);
-            } else {
-                vitals = new HashMap<>(known);
+        if (suspects.isEmpty() && closed.isEmpty()) {
+            suspects = findClosed(takeTurn(answering, vitals), vitals, polled.at());
+            if (suspects.isEmpty()) {
+                return vitals;
             }
+        }
+        if (pollScheduler.mayConnectToSuspects(answering.size())) {
+            connect(answering, vitals, url -> closed.contains(url) ? DEADLINE : RETRY_DEADLINE);
+            // A first failure has to repeat before it counts.
+            var unconfirmed = new ArrayList<>(findClosed(answering, vitals, polled.at()));
+            unconfirmed.removeAll(closed);
+            unconfirmed.removeAll(suspects);
+            connect(unconfirmed, vitals, _ -> RETRY_DEADLINE);
+        } else {
+            vitals = new HashMap<>(known);
         }
         closed = Set.copyOf(findClosed(answering, vitals, polled.at()));
         return vitals;
     }
 
-    private void takeTurn(List<Url> answering, Map<Url, Vitals> vitals) throws InterruptedException {
+    /// The endpoints that took no new client at the last call of `probe`.
+    Set<Url> closed() {
+        return closed;
+    }
+
+    /// Returns the endpoints that were tried.
+    private List<Url> takeTurn(List<Url> answering, Map<Url, Vitals> vitals) throws InterruptedException {
         var now = clock.elapsed();
         if (answering.isEmpty() || now.compareTo(due) < 0 || !pollScheduler.hasTimeForRoutine()) {
-            return;
+            return List.of();
         }
         due = now.plus(pollScheduler.betweenNewConnections());
         var count = Math.ceilDiv(Math.ceilDiv(answering.size(), 2), TURNS_TO_MEET_MAJORITY);
@@ -79,6 +87,7 @@ final class NewClientProber {
                 .toList();
         next = (next + count) % answering.size();
         connect(chosen, vitals, _ -> DEADLINE);
+        return chosen;
     }
 
     private static List<Url> findClosed(List<Url> endpoints, Map<Url, Vitals> vitals, Instant now) {

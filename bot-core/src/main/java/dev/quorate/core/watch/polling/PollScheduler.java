@@ -131,9 +131,10 @@ public final class PollScheduler {
         return Collections.max(List.of(connectionCycle, pollInterval)).minus(pollInterval.dividedBy(2));
     }
 
-    /// Returns when the cluster with this first sample opens its first new connection.
+    /// Returns when the cluster with this first sample opens its first new connection. The first poll's connections
+    /// are new too, and stand for the first cycle.
     Duration firstConnectionDelay(Duration firstSample) {
-        return Duration.ofMillis(firstSample.toMillis() % Math.max(1, connectionCycle.toMillis()));
+        return connectionCycle.plusMillis(firstSample.toMillis() % Math.max(1, connectionCycle.toMillis()));
     }
 
     /// Whether no poll waits, so that routine work may go on.
