@@ -206,7 +206,8 @@ final class AdviceLabTest {
                 types(Integer.parseInt(host), line.group(2));
             } else {
                 Await.until(
-                        "a quorum", () -> !bot.says("alice", "health").text().contains("without quorum"));
+                        "a quorum",
+                        () -> !bot.says("alice", "health").text().matches("(?s).*(without quorum|is unreachable).*"));
                 refused.append(follows(bot, Objects.requireNonNullElse(line.group(3), ask)));
             }
         }

@@ -135,7 +135,8 @@ final class ByHandLabTest {
             }
             for (var ask : all("^Ask me `(?!health)([^`]+)`", step)) {
                 Await.until(
-                        "a quorum", () -> !bot.says("alice", "health").text().contains("without quorum"));
+                        "a quorum",
+                        () -> !bot.says("alice", "health").text().matches("(?s).*(without quorum|is unreachable).*"));
                 if (ask.startsWith("promote")) {
                     Await.until("the promotion", () -> outcome(bot, ask).code() == 0);
                 } else {
