@@ -209,4 +209,4 @@ tests:
         alertname: QuorateClusterDown
         exp_alerts:
           - exp_labels: {job: quorate, cluster: k8s, exported_cluster: eu, severity: critical, origin: quorate}
-            exp_annotations: {summary: etcd cluster eu refuses writes, takes no new clients or has no quorum. Ask Quorate to `diagnose`.}
+            exp_annotations: {summary: 'etcd cluster eu refuses writes, takes no new clients or has no quorum. Ask Quorate to `diagnose`.'}
