@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
@@ -15,8 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -99,16 +98,11 @@ final class NewClientProber {
 
     private void connect(List<Url> endpoints, Map<Url, Vitals> vitals, Function<Url, Duration> deadline)
             throws InterruptedException {
-        var read = new ConcurrentHashMap<Url, Vitals>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            threads.invokeAll(endpoints.stream()
-                    .map(url -> Executors.callable(() -> {
-                        read.put(url, etcd.readVitals(url, Set.of(Vitals.Part.NEW_CLIENT), deadline.apply(url)));
-                    }))
-                    .toList());
-        }
-        read.values().removeIf(tried -> tried.clientPort() instanceof Contact.Untried);
-        read.forEach((url, tried) ->
-                vitals.put(url, vitals.getOrDefault(url, Vitals.NONE).completedBy(tried)));
+        var read = BatchRunner.mapAllInParallel(
+                endpoints,
+                url -> Map.entry(url, etcd.readVitals(url, Set.of(Vitals.Part.NEW_CLIENT), deadline.apply(url))));
+        read.stream()
+                .filter(tried -> !(tried.getValue().clientPort() instanceof Contact.Untried))
+                .forEach(tried -> vitals.merge(tried.getKey(), tried.getValue(), Vitals::completedBy));
     }
 }
