@@ -153,8 +153,8 @@ public record QuietHandler(
                             "My calls about the member " + host + " are not muted.",
                             "Say `status` to see what is muted."));
         } else {
-            var effect = "I still call for the other members, a lost quorum and lost data. `"
-                    + describeUnmute(host, cluster) + "` unmutes them.";
+            var effect = "I still call for the other members, a lost quorum and lost data. To unmute the member, say `"
+                    + describeUnmute(host, cluster) + "`.";
             announce(
                     incoming,
                     person,

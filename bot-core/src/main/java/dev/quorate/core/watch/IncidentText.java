@@ -50,8 +50,8 @@ final class IncidentText {
         var rows = new ArrayList<>(report.rows());
         rows.add(
                 1,
-                Report.Row.text("I have called nobody yet. I will if a member stays down for " + Amounts.duration(delay)
-                        + ", or the cluster can lose no more."));
+                Report.Row.text("I have called nobody yet. I will call if a member stays down for "
+                        + Amounts.duration(delay) + ", or if the cluster cannot lose another."));
         return Report.of(rows).about(report.findings()).offering(report.buttons());
     }
 
