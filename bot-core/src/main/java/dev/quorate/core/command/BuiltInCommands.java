@@ -36,6 +36,7 @@ final class BuiltInCommands {
             botQuestion("status RUN:RUN?", "open plans and runs, or one of them", QuestionKind.STATUS),
             botQuestion("brief RUN:RUN?", "what was done, and what comes next", QuestionKind.BRIEF),
             botQuestion("history", "recent incidents and plans", QuestionKind.HISTORY),
+            botQuestion("postmortem INCIDENT:RUN?", "an incident's report", QuestionKind.POSTMORTEM),
             botQuestion("check upgrade VERSION:VERSION", "whether an upgrade of etcd will work", QuestionKind.UPGRADE),
             botQuestion("clusters", "the clusters of this room", QuestionKind.CLUSTERS),
             botQuestion("page", "a private link to the web page", QuestionKind.PAGE),

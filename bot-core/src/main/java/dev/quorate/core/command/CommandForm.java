@@ -114,7 +114,7 @@ public final class CommandForm {
 
     private static boolean isAboutClusters(ParsedCommand.QuestionKind kind) {
         return switch (kind) {
-            case STATUS, BRIEF, HISTORY, UPGRADE -> true;
+            case STATUS, BRIEF, HISTORY, POSTMORTEM, UPGRADE -> true;
             case HELP, APPROVERS, WHOAMI, CLUSTERS, PAGE -> false;
         };
     }

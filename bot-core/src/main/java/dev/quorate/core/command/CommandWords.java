@@ -19,6 +19,7 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
     private static final Pattern BRACKETED_HOST = Pattern.compile("\\[([^\\]]+)](:\\d+)?");
     private static final Pattern HOST_WITH_ETCD_PORT = Pattern.compile("([^:]+):(2379|2380|4001|7001)");
 
+    private static final Pattern POST_MORTEM = Pattern.compile("(?i)^\\s*+post[- ]mortem\\b");
     /// Every repetition is possessive, so that it matches in one pass.
     private static final Pattern SEVERAL_MEMBERS = Pattern.compile(
             "(?i)\\s*+(?:preview\\s++)?+(?:replace|add)\\s++member"
@@ -29,7 +30,7 @@ record CommandWords(List<String> words, Optional<String> cluster, Optional<Strin
     }
 
     static CommandWords of(String line) {
-        var text = pluralizeMemberCommand(truncate(line));
+        var text = POST_MORTEM.matcher(pluralizeMemberCommand(truncate(line))).replaceFirst("postmortem");
         var because = indexOfWord(text, BECAUSE);
         var reason = text.substring(Math.min(because + BECAUSE.length(), text.length()));
         var words = new ArrayList<>(Arrays.stream(text.substring(0, because).split("[\\s,]+", -1))

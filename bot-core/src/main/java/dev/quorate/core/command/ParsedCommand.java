@@ -17,7 +17,7 @@ public sealed interface ParsedCommand {
     record BotQuestion(QuestionKind kind, Optional<ClusterName> cluster, String word) implements ParsedCommand {}
 
     /// `word` of a [BotQuestion] is the command to explain for HELP, the run or plan for STATUS and BRIEF, the
-    /// version for UPGRADE, empty otherwise.
+    /// incident or plan for POSTMORTEM, the version for UPGRADE, empty otherwise.
     enum QuestionKind {
         HELP,
 
@@ -28,7 +28,8 @@ public sealed interface ParsedCommand {
         WHOAMI,
         CLUSTERS,
         UPGRADE,
-        PAGE
+        PAGE,
+        POSTMORTEM
     }
 
     /// A question that is answered from an observation of the cluster.

@@ -144,6 +144,13 @@ public final class Findings {
                 .contains(finding.code());
     }
 
+    /// Whether it says what is wrong, and not why.
+    public static boolean isOnlySymptom(Finding finding) {
+        return finding.layer() == Layer.UNKNOWN
+                || List.of(QuorumLoss.NO_QUORUM, QuorumLoss.QUORUM_UNKNOWN, QuorumLoss.MAJORITY_LOST)
+                        .contains(finding.code());
+    }
+
     /// Whether the bot knows only that it cannot connect, so that nothing may be said about the quorum.
     public static boolean isQuorumUnknown(ClusterState seen, List<Finding> findings) {
         return new ClientAccess(seen).isQuorumUnknown()

@@ -20,6 +20,7 @@ import dev.quorate.core.intake.MessageThrottle;
 import dev.quorate.core.intake.PageLinkHandler;
 import dev.quorate.core.intake.PlanExpiry;
 import dev.quorate.core.intake.PlanRequestHandler;
+import dev.quorate.core.intake.PostmortemHandler;
 import dev.quorate.core.intake.QuietHandler;
 import dev.quorate.core.intake.RecheckHandler;
 import dev.quorate.core.intake.RecordContinuity;
@@ -177,7 +178,17 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 new DirectMessageFilter(rooms, people),
                 approvers,
                 new BotQuestionHandler(
-                        grammar, rooms, recorder, notifier, people, policy, clock, watch, page, pastIncidents),
+                        grammar,
+                        rooms,
+                        recorder,
+                        notifier,
+                        people,
+                        policy,
+                        clock,
+                        watch,
+                        page,
+                        pastIncidents,
+                        new PostmortemHandler(rooms, pastIncidents, notifier)),
                 new ClusterQuestionHandler(
                         planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, clock),
                 new PlanRequestHandler(

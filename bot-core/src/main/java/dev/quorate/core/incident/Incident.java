@@ -1,6 +1,7 @@
 package dev.quorate.core.incident;
 
 import dev.quorate.core.incident.IncidentEvent.Acknowledged;
+import dev.quorate.core.incident.IncidentEvent.Assessed;
 import dev.quorate.core.incident.IncidentEvent.Called;
 import dev.quorate.core.incident.IncidentEvent.Closed;
 import dev.quorate.core.incident.IncidentEvent.Diagnosed;
@@ -65,18 +66,27 @@ public record Incident(List<IncidentEntry> entries) {
         return lastEventOf(Diagnosed.class).map(TimedEvent::event);
     }
 
+    /// The last one since the incident began, or since it last returned.
+    public Optional<Assessed> assessment() {
+        return eventsOf(entriesAfter(Returned.class), Assessed.class).reversed().stream()
+                .findFirst()
+                .map(TimedEvent::event);
+    }
+
+    /// Whether its assessments cover it from its beginning, which those of an earlier release's incident do not.
+    public boolean isAssessed() {
+        return entries.stream()
+                .map(IncidentEntry::event)
+                .takeWhile(event -> !(event instanceof IncidentEvent.Continued || event instanceof Closed))
+                .anyMatch(Assessed.class::isInstance);
+    }
+
     /// The cause as it was last known.
     public Optional<String> cause() {
-        return namedCauses(eventsOf(Diagnosed.class).reversed()).findFirst();
-    }
-
-    /// Each cause that was named, the earliest first.
-    public List<String> causes() {
-        return namedCauses(eventsOf(Diagnosed.class)).distinct().toList();
-    }
-
-    private static Stream<String> namedCauses(List<TimedEvent<Diagnosed>> diagnoses) {
-        return diagnoses.stream().map(one -> one.event().cause()).filter(cause -> !cause.isEmpty());
+        return eventsOf(Diagnosed.class).reversed().stream()
+                .map(one -> one.event().cause())
+                .filter(cause -> !cause.isEmpty())
+                .findFirst();
     }
 
     /// How things stood at the most urgent call, or else at the beginning.

@@ -1,8 +1,11 @@
 package dev.quorate.core.incident;
 
+import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// An event of one incident. The store keeps these as they are, so a record here never changes its components.
 public sealed interface IncidentEvent {
@@ -22,6 +25,24 @@ public sealed interface IncidentEvent {
 
     /// What the rooms were told. `cause` is empty if this message names none, and `text` is all of it.
     record Diagnosed(String headline, String cause, String nextStep, String text) implements IncidentEvent {}
+
+    /// The values behind a diagnosis, recorded whenever they change. Releases up to 0.4.0 did not record them.
+    ///
+    /// - `quorum`: has no voters if the members could not be counted
+    record Assessed(Service service, Quorum quorum, List<Fault> faults) implements IncidentEvent {
+        public Assessed {
+            faults = List.copyOf(faults);
+        }
+
+        /// Whether they differ at most in the figures of their findings.
+        public boolean isLike(Assessed other) {
+            return service == other.service && quorum.equals(other.quorum) && keys().equals(other.keys());
+        }
+
+        private Set<String> keys() {
+            return faults.stream().map(Fault::key).collect(Collectors.toSet());
+        }
+    }
 
     /// People were called for a fault that was news to them. `message` is the id of the watch's message.
     record Called(String message, Urgency urgency, List<String> people) implements IncidentEvent {

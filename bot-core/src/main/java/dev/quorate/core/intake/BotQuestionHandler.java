@@ -8,7 +8,6 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.ApproversText;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.HistoryText;
-import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.RunBriefingText;
 import dev.quorate.core.notice.UpgradeCheckText;
@@ -46,7 +45,8 @@ public record BotQuestionHandler(
         Clock clock,
         Watch watch,
         PageLinkHandler page,
-        IncidentLookup incidents) {
+        IncidentLookup incidents,
+        PostmortemHandler postmortems) {
 
     void answer(IncomingMessage incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
         switch (question.kind()) {
@@ -55,6 +55,7 @@ public record BotQuestionHandler(
             case CLUSTERS -> notifier.answerInRoom(incoming, describeClusters(incoming));
             case STATUS, BRIEF -> answerStatus(incoming, question);
 
+            case POSTMORTEM -> postmortems.answer(incoming, question);
             case HISTORY -> answerHistory(incoming, question);
             case APPROVERS -> {
                 var everybody = people.findByAccount(incoming.account()).map(_ -> people.all());
@@ -82,8 +83,11 @@ public record BotQuestionHandler(
         var runs = runsOfClusters(roomQueues, word.isEmpty() ? recorder.openRuns() : findRuns(word));
         if (runs.isEmpty() && !word.isEmpty()) {
             var unknown = "I know no plan or run `" + word + "` in this room. `history` lists recent ones.";
-            var briefing = incidents.findById(incoming, word).map(IncidentSummary::briefingText);
-            notifier.answerInRoom(incoming, briefing.orElse(unknown));
+            incidents
+                    .findById(incoming, word)
+                    .ifPresentOrElse(
+                            found -> postmortems.brief(incoming, found, List.of(found.describeResponse())),
+                            () -> notifier.answerInRoom(incoming, unknown));
         } else if (question.kind() == ParsedCommand.QuestionKind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
             tellRoom(

@@ -3,13 +3,18 @@ package dev.quorate.core.intake;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.notice.Episode;
 import dev.quorate.core.notice.HistoryText;
 import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.notice.RunRecap;
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.RunProgress;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,6 +35,51 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
                 .toList();
     }
 
+    /// The incident that began last, with its runs. It may be open.
+    Optional<IncidentSummary> findLatest(IncomingMessage incoming, ClusterName cluster) {
+        return listNewest(incoming, cluster).stream().findFirst().map(newest -> summarizeWithRuns(newest.incident()));
+    }
+
+    /// What "the incident" means in a room: the latest one, unless it is over and a repair without one came later.
+    Optional<Episode> findLatestEpisode(IncomingMessage incoming, ClusterName cluster) {
+        var incident = findLatest(incoming, cluster);
+        var repair = recorder.auditRecord().runs(cluster).stream()
+                .limit(HistoryText.MAX_RUNS)
+                .map(recorder::progress)
+                .filter(run -> run.state().isOver() && run.hasChangedAnything())
+                .findFirst()
+                .filter(run -> incident.stream().allMatch(one -> endedBefore(one.incident(), run)));
+        return repair.map(run -> toEpisode(incoming, run)).or(() -> incident);
+    }
+
+    private static boolean endedBefore(Incident incident, RunProgress run) {
+        return !incident.isOpen()
+                && incident.lastEventAt().isBefore(run.request().posted());
+    }
+
+    /// Finds an incident by its id, or else by the id of one of its plans, or else a run without an incident.
+    Optional<Episode> findEpisode(IncomingMessage incoming, String word) {
+        var id = word.toLowerCase(Locale.ROOT);
+        return findById(incoming, word)
+                .<Episode>map(found -> found)
+                .or(() -> rooms.clusters(incoming).stream()
+                        .flatMap(cluster -> recorder.auditRecord().runs(cluster).stream())
+                        .filter(run -> run.value().equals(id)
+                                || (id.length() >= Digest.SHORTEST
+                                        && run.value().contains("-" + id)))
+                        .findFirst()
+                        .map(run -> toEpisode(incoming, recorder.progress(run))));
+    }
+
+    private Episode toEpisode(IncomingMessage incoming, RunProgress run) {
+        return incidents.openDuring(run.run()).stream()
+                .map(this::read)
+                .filter(incident -> rooms.mayShow(incoming, incident))
+                .findFirst()
+                .<Episode>map(this::summarizeWithRuns)
+                .orElseGet(() -> new RunRecap(run, recorder.entries(run.run())));
+    }
+
     Optional<IncidentSummary> findById(IncomingMessage incoming, String word) {
         return incidents.all().stream()
                 .filter(id -> id.matches(word))
@@ -40,8 +90,7 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
     }
 
     private IncidentSummary summarizeWithRuns(Incident incident) {
-        var runs = incident.requestedPlans().stream().map(plan -> recorder.progress(plan.run()));
-        return new IncidentSummary(incident, runs.toList());
+        return IncidentSummary.read(incident, recorder::entries);
     }
 
     private Incident read(IncidentId id) {

@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.DataLossText;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
@@ -108,12 +109,12 @@ record CardSummaryRows(Card card) {
     List<Line> notesBelow(List<CardRow> facts) {
         var shown =
                 facts.stream().flatMap(row -> row.quotes().keySet().stream()).toList();
-        var risk = new PlanRiskText(plan());
+        var loss = new DataLossText(plan());
         var showsLoss = facts.stream().anyMatch(row -> row.label().equals(DATA_LOSS_LABEL));
         return plan().typedRemarks().all().stream()
                 .filter(remark -> !remark.isWarning() && !shown.contains(remark))
                 .filter(remark -> shown.stream().noneMatch(cause -> explains(cause, remark)))
-                .map(remark -> Line.fromProse(showsLoss ? risk.withoutRecoveryLoss(remark.text()) : remark.text()))
+                .map(remark -> Line.fromProse(showsLoss ? loss.withoutRecoveryLoss(remark.text()) : remark.text()))
                 .toList();
     }
 

@@ -1,21 +1,16 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.notice.DataLossText;
+import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,9 +18,6 @@ import java.util.stream.Stream;
 /// What a plan can lose, in sentences. They follow from what its steps do, so no runbook can leave them out.
 record PlanRiskText(Plan plan) {
     private static final int MAX_HOSTS = 3;
-    private static final Pattern FILE_TIME_PATTERN = Pattern.compile("-(\\d{8}T\\d{6}Z)\\.db$");
-    private static final DateTimeFormatter FILE_TIME_FORMAT =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
 
     /// Whether the steps show that data is given up. Any other loss is known only from a warning.
     boolean losesDataBySteps() {
@@ -36,66 +28,7 @@ record PlanRiskText(Plan plan) {
 
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
     Optional<String> describeLoss(String verb) {
-        var revisions = plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
-        if (plan.acceptedLoss().isPresent()) {
-            return Optional.of("The writes that the cluster has lost " + verb + " given up."
-                    + revisions.collect(Collectors.joining()));
-        }
-        if (plan.makesItAnew() && plan.survivor().isEmpty()) {
-            return Optional.of("All writes since the snapshot" + describeSnapshotAge() + " and any v2 data " + verb
-                    + " lost." + revisions.collect(Collectors.joining()));
-        }
-        return plan.survivor()
-                .map(host -> describeRecoveryLoss(host.value(), verb))
-                .or(() -> describeSingleCopyLoss(verb))
-                .or(() -> plan.typedRemarks()
-                        .wordsOfKind(Remark.Kind.DELETED_KEYS)
-                        .findFirst()
-                        .map(_ ->
-                                "Most keys were deleted recently. Their values in etcd's history " + verb + " lost."));
-    }
-
-    private String describeRecoveryLoss(String host, String verb) {
-        if (!plan.hostsBySplitSide().isEmpty()) {
-            var others = plan.hostsBySplitSide().stream()
-                    .map(side -> side.stream().map(Address::value).toList())
-                    .filter(side -> !side.contains(host))
-                    .flatMap(List::stream)
-                    .toList();
-            return "Only the data of " + host + " is kept. Writes that are only on " + joinWithOr(others) + " " + verb
-                    + " missing from the cluster.";
-        }
-        // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
-        var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
-                || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
-        return describeUnreplicatedWrites(host, verb) + "That includes "
-                + (plan.start().quorum().holds()
-                        ? "everything that clients wrote to the other members after those members lost their data."
-                        : "acknowledged writes.")
-                + (keepsLog ? "" : " The last writes in the write-ahead log of " + host + " may be lost too.");
-    }
-
-    private static String describeUnreplicatedWrites(String host, String verb) {
-        return "Writes that never reached " + host + " " + verb + " lost. ";
-    }
-
-    /// Returns a remark without the sentence with which `describeLoss` begins. A recovery's remark begins with it
-    /// too, and is covered by the plan's digest as one text.
-    String withoutRecoveryLoss(String remark) {
-        if (plan.survivor().isEmpty() || !plan.hostsBySplitSide().isEmpty()) {
-            return remark;
-        }
-        var loss = describeUnreplicatedWrites(plan.survivor().orElseThrow().value(), "will be");
-        return remark.startsWith(loss) ? remark.substring(loss.length()) : remark;
-    }
-
-    /// No step shows that a member which leaves has more data than the others. Only the plan's warning does.
-    private Optional<String> describeSingleCopyLoss(String verb) {
-        return plan.start().seats().stream()
-                .map(seat -> seat.peerUrl().host())
-                .filter(host -> plan.typedRemarks().has(Remark.Kind.LOSES_WRITES, host))
-                .findFirst()
-                .map(host -> "Writes that only " + host + " has " + verb + " missing from the cluster.");
+        return new DataLossText(plan).describe(verb);
     }
 
     /// Returns everything else that an approver risks, the worst first.
@@ -140,7 +73,8 @@ record PlanRiskText(Plan plan) {
                 .toList();
         return numbers.isEmpty()
                 ? Optional.empty()
-                : Optional.of("After step " + joinWithOr(numbers) + ", `abort` no longer undoes the steps before it.");
+                : Optional.of("After step " + Sentences.joinWithOr(numbers)
+                        + ", `abort` no longer undoes the steps before it.");
     }
 
     private IntStream stepNumbers() {
@@ -182,25 +116,6 @@ record PlanRiskText(Plan plan) {
                         .mapToObj(number -> " Clients then get no answer until step " + number + ".")
                         .findFirst()
                         .orElse(""));
-    }
-
-    /// A snapshot is named after a moment just before it was taken, so this is an upper bound.
-    private String describeSnapshotAge() {
-        return plan.actions(Action.SendSnapshot.class)
-                .findFirst()
-                .flatMap(send -> parseTimestamp(send.fileName()))
-                .filter(plan.observedAt()::isAfter)
-                .map(at -> " (about " + Amounts.roughly(Duration.between(at, plan.observedAt())) + " old)")
-                .orElse("");
-    }
-
-    private static Optional<Instant> parseTimestamp(String fileName) {
-        var stamp = FILE_TIME_PATTERN.matcher(fileName);
-        try {
-            return stamp.find() ? Optional.of(FILE_TIME_FORMAT.parse(stamp.group(1), Instant::from)) : Optional.empty();
-        } catch (DateTimeException _) {
-            return Optional.empty();
-        }
     }
 
     /// Names the steps in which the plan itself takes away a quorum.
@@ -246,7 +161,7 @@ record PlanRiskText(Plan plan) {
                 .toList();
         return Optional.of(describeStepRange(
                         forecast, fragile.getFirst().step(), fragile.getLast().step()) + ", losing "
-                + (hosts.size() > MAX_HOSTS ? "one more member" : joinWithOr(hosts)) + " stops the cluster.");
+                + (hosts.size() > MAX_HOSTS ? "one more member" : Sentences.joinWithOr(hosts)) + " stops the cluster.");
     }
 
     /// The plan stops those members anyway.
@@ -265,11 +180,5 @@ record PlanRiskText(Plan plan) {
             return last == 1 ? "Until step 1 is done" : "Until step " + last;
         }
         return first == last ? "In step " + first : "From step " + first + " to " + last;
-    }
-
-    private static String joinWithOr(List<String> words) {
-        return words.size() == 1
-                ? words.getFirst()
-                : String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.getLast();
     }
 }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The final message of a completed run: the result in one line, and what is left to do in a second one.
 public final class CompletedRunText {
@@ -69,11 +70,26 @@ public final class CompletedRunText {
 
     /// Returns a sentence with a leading space, if the finished plan has compared the data after its last change.
     static String describeComparison(RunProgress progress) {
-        var plan = progress.plan();
         var areAllUp = progress.quorum().healthy() == progress.quorum().voters();
-        return IntStream.rangeClosed(1, plan.steps().size()).anyMatch(plan::isLastComparison)
+        return hasComparedData(progress)
                 ? (areAllUp ? " All members" : " The members that are up") + " hold the same data."
                 : "";
+    }
+
+    static boolean hasComparedData(RunProgress progress) {
+        return IntStream.rangeClosed(1, progress.stepCount()).anyMatch(progress.plan()::isLastComparison);
+    }
+
+    /// What the finished plan leaves to people, whatever state the cluster is in later.
+    static Stream<String> listLastingWork(Plan plan) {
+        return Stream.concat(
+                        plan.typedRemarks().wordsOfKind(Remark.Kind.AFTERWARDS),
+                        Stream.of(
+                                SetAsideDataText.describeStrandedWrites(plan),
+                                adviseEndpointUpdate(plan),
+                                warnBeforeUpgrade(plan)))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty());
     }
 
     private static String listFollowUps(Plan plan) {

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,12 +15,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// An incident in words, for `history`, `brief` and the post-mortem.
 ///
 /// - `runs`: those of its plans that can be read
-public record IncidentSummary(Incident incident, List<RunProgress> runs) {
+public record IncidentSummary(Incident incident, List<RunRecap> runs) implements Episode {
 
     /// A fault that comes and goes can have many causes and plans. The timeline has them all.
     private static final int MAX_LISTED = 5;
@@ -27,11 +30,88 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
         runs = List.copyOf(runs);
     }
 
+    /// `entriesOf` may return nothing for a run that cannot be read.
+    public static IncidentSummary read(Incident incident, Function<RunId, List<RunEntry>> entriesOf) {
+        var runs = incident.requestedPlans().stream().map(plan -> entriesOf.apply(plan.run()));
+        return new IncidentSummary(
+                incident,
+                runs.filter(entries -> !entries.isEmpty()).map(RunRecap::of).toList());
+    }
+
+    @Override
+    public String shortId() {
+        return incident.id().shortId();
+    }
+
+    /// Such as `Incident 4c1d9e07 on prod`.
+    public String name() {
+        var cluster = incident.opened().cluster();
+        return "Incident " + shortId() + (cluster.isEmpty() ? "" : " on " + cluster);
+    }
+
+    @Override
+    public Recap recap() {
+        var causes = new CauseText(incident, runs);
+        var impact = new ImpactText(incident, runs);
+        var losses = causes.listLosses();
+        var repairs = new RepairsText(runs, !incident.isOpen(), !losses.isEmpty());
+        var leftToDo = new ArrayList<>(repairs.listLeftToDo());
+        if (incident.isOpen() && runs.stream().allMatch(one -> one.run().state().isOver())) {
+            leftToDo.addFirst("The incident is open. Say `diagnose` for the next step.");
+        }
+        var withoutLoss = impact.isServing() && incident.isAssessed()
+                ? "The record shows no loss of data."
+                : "The record does not say whether data was lost.";
+        return new Recap(
+                describeSpan(),
+                causes.listCauses(),
+                impact.describe(),
+                listRepairs(),
+                repairs.describeData(losses, withoutLoss),
+                leftToDo);
+    }
+
+    private String describeSpan() {
+        var began = incident.opened().since();
+        var returns = incident.eventsOf(IncidentEvent.Returned.class).size();
+        return name()
+                + incident.end()
+                        .map(end -> " is over. It lasted " + formatDuration(end) + ", from " + Utc.day(began) + " to "
+                                + (Utc.date(began).equals(Utc.date(end.since()))
+                                        ? Utc.clock(end.since())
+                                        : Utc.day(end.since()))
+                                + ".")
+                        .orElse(" is open. It began at " + Utc.day(began) + ".")
+                + (returns == 0
+                        ? ""
+                        : " The fault went away and came back " + (returns == 1 ? "once" : returns + " times") + ".");
+    }
+
+    /// A plan that never changed anything is only in the timeline.
+    private List<String> listRepairs() {
+        var repairs = new ArrayList<>(runs.stream()
+                .filter(one ->
+                        RepairsText.isChange(one.run()) || !one.run().state().isOver())
+                .map(RunRecap::describeRepair)
+                .toList());
+        incident.requestedPlans().stream()
+                .filter(plan -> runOf(plan).isEmpty())
+                .forEach(plan -> repairs.add("The record of plan " + plan.plan() + " cannot be read."));
+        if (repairs.isEmpty()) {
+            repairs.add(
+                    incident.isOpen()
+                            ? "No plan has changed the cluster so far."
+                            : "No plan changed the cluster. The fault ended by itself, or somebody repaired it by"
+                                    + " hand.");
+        }
+        return repairs;
+    }
+
     /// Returns the facts by their headings; none is empty.
     public SequencedMap<String, String> facts() {
         var facts = new LinkedHashMap<String, String>();
         facts.put("What", incident.title());
-        facts.put("Cause", incident.causes().isEmpty() ? "not known" : listFirstFew(incident.causes(), " Then: "));
+        facts.put("Cause", listFirstFew(new CauseText(incident, runs).listCauses(), " "));
         facts.put("Began", Utc.day(incident.opened().since()));
         facts.put("Called", describeWhoWasCalled());
         facts.put("Acknowledged by", describeOwners());
@@ -44,13 +124,10 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
         return facts;
     }
 
-    /// The answer to `brief`.
-    public String briefingText() {
-        var id = incident.id().shortId();
-        var lines = new ArrayList<>(List.of("Incident " + id + " is " + describeState() + "."));
-        facts().forEach((name, text) -> lines.add(name + ": " + TextEscaper.escapeLine(text)));
-        lines.add("For the post-mortem, run `quorate record export " + id + "` on my machine.");
-        return String.join("\n", lines);
+    /// Who was called, and who answered.
+    public String describeResponse() {
+        return TextEscaper.escapeLine(
+                "Called: " + describeWhoWasCalled() + ". Acknowledged by: " + describeOwners() + ".");
     }
 
     /// Its entry in `history`.
@@ -106,7 +183,10 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
     }
 
     private Optional<RunProgress> runOf(IncidentEvent.PlanAsked plan) {
-        return runs.stream().filter(run -> run.run().equals(plan.run())).findFirst();
+        return runs.stream()
+                .map(RunRecap::run)
+                .filter(run -> run.run().equals(plan.run()))
+                .findFirst();
     }
 
     private static String listFirstFew(List<String> items, String separator) {
@@ -127,6 +207,7 @@ public record IncidentSummary(Incident incident, List<RunProgress> runs) {
                     case IncidentEvent.Repeated _ -> "An incident on the same topic had ended within the last hour.";
                     case IncidentEvent.Diagnosed(var headline, var cause, _, _) ->
                         (headline + " " + cause).strip();
+                    case IncidentEvent.Assessed assessed -> ImpactText.describeNow(assessed.service());
                     case IncidentEvent.Called(_, var urgency, var people) ->
                         "Called " + listPeople(people) + " (" + urgency.name().toLowerCase(Locale.ROOT) + ").";
                     case IncidentEvent.Reminded(_, var people) -> "Called " + listPeople(people) + " again.";

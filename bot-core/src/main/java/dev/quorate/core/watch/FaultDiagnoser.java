@@ -64,6 +64,18 @@ final class FaultDiagnoser {
     /// Empty if the observation of the hosts does not confirm the fault, or is worth waiting for.
     Optional<FaultExplanation> diagnose(FaultEscalator.FaultToExplain subject, PollResult poll, CallRules rules)
             throws InterruptedException {
+        return findExplanation(subject, poll, rules)
+                .map(found -> found.assessment().isPresent() ? found : assess(found, subject, poll, poll.seen()));
+    }
+
+    private static FaultExplanation assess(
+            FaultExplanation found, FaultEscalator.FaultToExplain subject, PollResult poll, ClusterState seen) {
+        return found.withAssessment(
+                IncidentAssessor.assess(subject.topic(), seen, found.report().findings(), poll.findings()));
+    }
+
+    private Optional<FaultExplanation> findExplanation(
+            FaultEscalator.FaultToExplain subject, PollResult poll, CallRules rules) throws InterruptedException {
         var own = findingsOn(subject.topic(), poll.findings());
         // The hosts know nothing of snapshots.
         if (!own.isEmpty() && own.stream().allMatch(Findings::isAboutSnapshots)) {
@@ -92,7 +104,8 @@ final class FaultDiagnoser {
         var withHosts =
                 background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
         if (withHosts.isPresent()) {
-            return explain(subject, new FaultFinder(poll, rules), withHosts.get());
+            return explain(subject, new FaultFinder(poll, rules), withHosts.get())
+                    .map(found -> assess(found, subject, poll, withHosts.get()));
         }
         var isOverdue = !subject.news().isEmpty()
                 && (isCertain

@@ -1,7 +1,9 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.IncidentEvent;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -12,10 +14,24 @@ import java.util.stream.Collectors;
 /// - `marks`: the faults that they tell of
 /// - `isComplete`: false if the search for the cause is still under way
 /// - `nextStep`: the report's advice alone, for a pager; empty if it has none
-record FaultExplanation(Report report, Set<String> marks, boolean isComplete, List<Report.Row> nextStep) {
+/// - `assessment`: empty if no cluster was observed
+record FaultExplanation(
+        Report report,
+        Set<String> marks,
+        boolean isComplete,
+        List<Report.Row> nextStep,
+        Optional<IncidentEvent.Assessed> assessment) {
     FaultExplanation {
         marks = Set.copyOf(marks);
         nextStep = List.copyOf(nextStep);
+    }
+
+    FaultExplanation(Report report, Set<String> marks, boolean isComplete, List<Report.Row> nextStep) {
+        this(report, marks, isComplete, nextStep, Optional.empty());
+    }
+
+    FaultExplanation withAssessment(IncidentEvent.Assessed assessed) {
+        return new FaultExplanation(report, marks, isComplete, nextStep, Optional.of(assessed));
     }
 
     static FaultExplanation of(ActiveFault fault, Report report) {
@@ -23,16 +39,16 @@ record FaultExplanation(Report report, Set<String> marks, boolean isComplete, Li
     }
 
     FaultExplanation withNextStep(List<Report.Row> rows) {
-        return new FaultExplanation(report, marks, isComplete, rows);
+        return new FaultExplanation(report, marks, isComplete, rows, assessment);
     }
 
     FaultExplanation keepingMarks(Predicate<String> isKept) {
         return new FaultExplanation(
-                report, marks.stream().filter(isKept).collect(Collectors.toSet()), isComplete, nextStep);
+                report, marks.stream().filter(isKept).collect(Collectors.toSet()), isComplete, nextStep, assessment);
     }
 
     FaultExplanation mapReport(UnaryOperator<Report> change) {
-        return new FaultExplanation(change.apply(report), marks, isComplete, nextStep);
+        return new FaultExplanation(change.apply(report), marks, isComplete, nextStep, assessment);
     }
 
     /// Changes each command for the bot, wherever it stands.
@@ -47,6 +63,7 @@ record FaultExplanation(Report report, Set<String> marks, boolean isComplete, Li
                         .offering(report.buttons().stream().map(change).toList()),
                 marks,
                 isComplete,
-                nextStep.stream().map(changed).toList());
+                nextStep.stream().map(changed).toList(),
+                assessment);
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.Service;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.watch.polling.FaultKeys;
 import dev.quorate.core.watch.polling.IncidentTopic;
@@ -47,11 +48,25 @@ record IncidentTracker(
         if (isNew && (isCall || incident.entries().size() < MAX_EVENTS)) {
             recorder.addEvent(incident.id(), diagnosis);
         }
+        recordAssessment(incident, found, isCall);
         if (isCall) {
             var urgency = found.marks().stream().anyMatch(FaultKeys::isOutageOrLoss) ? Urgency.OUTAGE : fault.urgency();
             recorder.addEvent(incident.id(), new IncidentEvent.Called(message.id(), urgency, people));
         }
         return findOpen(message.topic());
+    }
+
+    /// The end of an outage is always recorded, or the outage would seem to last as long as the incident.
+    private void recordAssessment(Incident incident, FaultExplanation found, boolean isCall) {
+        var now = found.assessment()
+                .orElseGet(() -> IncidentAssessor.assessUnseen(found.report().findings()));
+        var last = incident.assessment();
+        var endsOutage = last.filter(one -> one.service() != Service.SERVING && now.service() == Service.SERVING)
+                .isPresent();
+        if (last.filter(now::isLike).isEmpty()
+                && (isCall || endsOutage || incident.entries().size() < MAX_EVENTS)) {
+            recorder.addEvent(incident.id(), now);
+        }
     }
 
     private Optional<Incident> reopen(PostedNotice message) {

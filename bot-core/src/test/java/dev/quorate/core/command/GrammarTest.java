@@ -108,6 +108,7 @@ class GrammarTest {
                         "certificates",
                         "version",
                         "history",
+                        "postmortem",
                         "approvers",
                         "page",
                         "help");

@@ -5,6 +5,7 @@ import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.notice.RunRecap;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.IncidentRecord;
@@ -46,7 +47,7 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
     }
 
     IncidentSummary summary() {
-        return new IncidentSummary(incident, runs.stream().map(RunProgress::of).toList());
+        return new IncidentSummary(incident, runs.stream().map(RunRecap::of).toList());
     }
 
     /// Such as `Incident 4c1d9e07 on prod`.
@@ -57,7 +58,9 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
 
     List<TimelineEntry> buildTimeline() {
         var read = runs.stream().map(run -> run.getFirst().run()).toList();
+        // An assessment only repeats its diagnosis as values.
         var own = incident.entries().stream()
+                .filter(entry -> !(entry.event() instanceof IncidentEvent.Assessed))
                 .filter(entry -> !(entry.event() instanceof IncidentEvent.PlanAsked plan && read.contains(plan.run())))
                 .map(entry -> new TimelineEntry(
                         entry.at(), entry.event().getClass().getSimpleName(), IncidentSummary.describeEntry(entry)));

@@ -89,7 +89,9 @@ final class IncidentRecordTest {
             bot.seconds(60);
             bot.restarts();
         }
-        assertThat(events()).containsExactly("Opened", "Diagnosed", "Called", "Closed", "Returned", "Closed");
+        assertThat(events())
+                .containsExactly(
+                        "Opened", "Diagnosed", "Assessed", "Called", "Closed", "Returned", "Assessed", "Closed");
     }
 
     @Test
@@ -105,7 +107,7 @@ final class IncidentRecordTest {
 
         bot.disk.repair();
         bot.seconds(10);
-        assertThat(events()).containsExactly("Opened", "Diagnosed", "Called", "Closed");
+        assertThat(events()).containsExactly("Opened", "Diagnosed", "Assessed", "Called", "Closed");
     }
 
     @Test

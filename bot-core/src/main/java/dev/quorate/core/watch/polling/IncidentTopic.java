@@ -34,6 +34,11 @@ public record IncidentTopic(String name) {
         return equals(SPACE) || equals(DELETED_KEYS) || name.equals("corrupt-alarm");
     }
 
+    /// Whether keys are gone, or differ between the members.
+    public boolean isAboutDamagedData() {
+        return equals(DELETED_KEYS) || equals(DIFFERENT_DATA) || name.equals("corrupt-alarm");
+    }
+
     /// Of a finding in a cluster whose members are all up.
     public static IncidentTopic of(Finding finding) {
         var code = finding.code().id();

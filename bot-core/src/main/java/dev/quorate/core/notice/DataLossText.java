@@ -1,0 +1,106 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The data that a plan gives up, for its card and for the post-mortem.
+public record DataLossText(Plan plan) {
+    private static final Pattern FILE_TIME_PATTERN = Pattern.compile("-(\\d{8}T\\d{6}Z)\\.db$");
+    private static final DateTimeFormatter FILE_TIME_FORMAT =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
+
+    /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
+    public Optional<String> describe(String verb) {
+        var revisions = plan.typedRemarks().wordsOfKind(Remark.Kind.REVISIONS).map(" "::concat);
+        if (plan.acceptedLoss().isPresent()) {
+            return Optional.of("The writes that the cluster has lost " + verb + " given up."
+                    + revisions.collect(Collectors.joining()));
+        }
+        if (plan.makesItAnew() && plan.survivor().isEmpty()) {
+            return Optional.of("All writes since the snapshot" + describeSnapshotAge() + " and any v2 data " + verb
+                    + " lost." + revisions.collect(Collectors.joining()));
+        }
+        return plan.survivor()
+                .map(host -> describeRecoveryLoss(host.value(), verb))
+                .or(() -> describeSingleCopyLoss(verb))
+                .or(() -> plan.typedRemarks()
+                        .wordsOfKind(Remark.Kind.DELETED_KEYS)
+                        .findFirst()
+                        .map(_ ->
+                                "Most keys were deleted recently. Their values in etcd's history " + verb + " lost."));
+    }
+
+    private String describeRecoveryLoss(String host, String verb) {
+        if (!plan.hostsBySplitSide().isEmpty()) {
+            var others = plan.hostsBySplitSide().stream()
+                    .map(side -> side.stream().map(Address::value).toList())
+                    .filter(side -> !side.contains(host))
+                    .flatMap(List::stream)
+                    .toList();
+            return "Only the data of " + host + " is kept. Writes that are only on " + Sentences.joinWithOr(others)
+                    + " " + verb + " missing from the cluster.";
+        }
+        // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
+        var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
+                || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
+        return describeUnreplicatedWrites(host, verb) + "That includes "
+                + (plan.start().quorum().holds()
+                        ? "everything that clients wrote to the other members after those members lost their data."
+                        : "acknowledged writes.")
+                + (keepsLog ? "" : " The last writes in the write-ahead log of " + host + " may be lost too.");
+    }
+
+    private static String describeUnreplicatedWrites(String host, String verb) {
+        return "Writes that never reached " + host + " " + verb + " lost. ";
+    }
+
+    /// Returns a remark without the sentence with which `describe` begins. A recovery's remark begins with it
+    /// too, and is covered by the plan's digest as one text.
+    public String withoutRecoveryLoss(String remark) {
+        if (plan.survivor().isEmpty() || !plan.hostsBySplitSide().isEmpty()) {
+            return remark;
+        }
+        var loss = describeUnreplicatedWrites(plan.survivor().orElseThrow().value(), "will be");
+        return remark.startsWith(loss) ? remark.substring(loss.length()) : remark;
+    }
+
+    /// No step shows that a member which leaves has more data than the others. Only the plan's warning does.
+    private Optional<String> describeSingleCopyLoss(String verb) {
+        return plan.start().seats().stream()
+                .map(seat -> seat.peerUrl().host())
+                .filter(host -> plan.typedRemarks().has(Remark.Kind.LOSES_WRITES, host))
+                .findFirst()
+                .map(host -> "Writes that only " + host + " has " + verb + " missing from the cluster.");
+    }
+
+    /// A snapshot is named after a moment just before it was taken, so this is an upper bound.
+    private String describeSnapshotAge() {
+        return plan.actions(Action.SendSnapshot.class)
+                .findFirst()
+                .flatMap(send -> parseTimestamp(send.fileName()))
+                .filter(plan.observedAt()::isAfter)
+                .map(at -> " (about " + Amounts.roughly(Duration.between(at, plan.observedAt())) + " old)")
+                .orElse("");
+    }
+
+    private static Optional<Instant> parseTimestamp(String fileName) {
+        var stamp = FILE_TIME_PATTERN.matcher(fileName);
+        try {
+            return stamp.find() ? Optional.of(FILE_TIME_FORMAT.parse(stamp.group(1), Instant::from)) : Optional.empty();
+        } catch (DateTimeException _) {
+            return Optional.empty();
+        }
+    }
+}

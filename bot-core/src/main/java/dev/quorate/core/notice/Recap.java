@@ -1,0 +1,49 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.cluster.Amounts;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What people ask after an incident, answered from the audit record alone. Each item is one or more whole sentences,
+/// and is not escaped yet. Only `leftToDo` can be empty.
+///
+/// - `state`: whether it is over, and how long it lasted
+public record Recap(
+        String state,
+        List<String> causes,
+        List<String> impact,
+        List<String> repairs,
+        List<String> data,
+        List<String> leftToDo) {
+
+    public static final String NOTHING_LEFT = "The record shows nothing that is left to do.";
+    private static final int MAX_ITEMS_IN_LINE = 4;
+
+    public Recap {
+        causes = List.copyOf(causes);
+        impact = List.copyOf(impact);
+        repairs = List.copyOf(repairs);
+        data = List.copyOf(data);
+        leftToDo = List.copyOf(leftToDo);
+    }
+
+    List<String> toLines() {
+        return Stream.of(
+                        state,
+                        "Cause: " + inOneLine(causes),
+                        "Impact: " + inOneLine(impact),
+                        "Repair: " + inOneLine(repairs),
+                        "Data: " + inOneLine(data),
+                        "Left to do: " + (leftToDo.isEmpty() ? "nothing that I know of." : inOneLine(leftToDo)))
+                .map(TextEscaper::escapeLine)
+                .toList();
+    }
+
+    private static String inOneLine(List<String> items) {
+        var more = items.size() - MAX_ITEMS_IN_LINE;
+        return more <= 0
+                ? String.join(" ", items)
+                : String.join(" ", items.subList(0, MAX_ITEMS_IN_LINE)) + " The post-mortem has "
+                        + Amounts.count(more, "more item") + ".";
+    }
+}

@@ -1,0 +1,82 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClientAccess;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Subject;
+import dev.quorate.core.incident.Fault;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.Service;
+import dev.quorate.core.question.StatusHeadline;
+import dev.quorate.core.watch.polling.IncidentTopic;
+import dev.quorate.core.watch.polling.PollResult;
+import java.util.List;
+
+/// Turns a diagnosis into the values from which a post-mortem is written.
+final class IncidentAssessor {
+    private IncidentAssessor() {}
+
+    /// `reported` are the findings of the notice, and `polled` those of the poll.
+    static IncidentEvent.Assessed assess(
+            IncidentTopic topic, ClusterState seen, List<Finding> reported, List<Finding> polled) {
+        var faults = reported.stream().filter(FaultFinder::countsAsFault).toList();
+        return new IncidentEvent.Assessed(
+                findService(seen, reported.isEmpty() ? polled : reported),
+                seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : new Quorum(0, 0),
+                faults.stream()
+                        .filter(finding -> belongsTo(topic, finding, seen) || isLeadingCause(finding, faults))
+                        .map(IncidentAssessor::toFault)
+                        .toList());
+    }
+
+    /// For a fault of the bot's own network, which says nothing about any cluster.
+    static IncidentEvent.Assessed assessUnseen(List<Finding> reported) {
+        var faults = reported.stream().filter(FaultFinder::countsAsFault).map(IncidentAssessor::toFault);
+        return new IncidentEvent.Assessed(Service.UNKNOWN, new Quorum(0, 0), faults.toList());
+    }
+
+    /// The notice about the members also lists what is wrong with those that are up, which did not cause it.
+    private static boolean belongsTo(IncidentTopic topic, Finding finding, ClusterState seen) {
+        return !topic.equals(IncidentTopic.MEMBERS)
+                || Findings.isLostData(finding)
+                || (finding.matters()
+                        && finding.subject() instanceof Subject.Host(var host)
+                        && PollResult.downHosts(seen).contains(host.value()));
+    }
+
+    /// The first finding is the one that the notice gives as the cause. An alarm has an incident of its own.
+    private static boolean isLeadingCause(Finding finding, List<Finding> faults) {
+        return finding.equals(faults.getFirst())
+                && Findings.affectsHealth(finding)
+                && !IncidentTopic.of(finding).isAboutData();
+    }
+
+    private static Fault toFault(Finding finding) {
+        var host = finding.subject() instanceof Subject.Host(var address) ? address.value() : "";
+        return new Fault(finding.code().id(), host, findRole(finding), finding.summary());
+    }
+
+    private static Fault.Role findRole(Finding finding) {
+        if (Findings.isLostData(finding) || IncidentTopic.of(finding).isAboutDamagedData()) {
+            return Fault.Role.DATA_LOSS;
+        }
+        return Findings.isOnlySymptom(finding) ? Fault.Role.SYMPTOM : Fault.Role.CAUSE;
+    }
+
+    private static Service findService(ClusterState seen, List<Finding> findings) {
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear when !clear.alarms().isEmpty() -> Service.REFUSING_WRITES;
+            case ClusterHealth.Clear _ -> new ClientAccess(seen).isOutage() ? Service.NO_NEW_CLIENTS : Service.SERVING;
+            case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
+            when StatusHeadline.mayBeBotSideOutage(seen, findings) -> Service.UNKNOWN;
+            case ClusterHealth.NoQuorum _ ->
+                Findings.isQuorumUnknown(seen, findings) || Findings.isPausedByDefrag(seen, findings)
+                        ? Service.UNKNOWN
+                        : Service.NO_QUORUM;
+            case ClusterHealth.Blind _ -> Service.SPLIT;
+        };
+    }
+}

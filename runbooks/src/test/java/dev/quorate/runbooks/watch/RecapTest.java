@@ -1,0 +1,106 @@
+package dev.quorate.runbooks.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.incident.Fault;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.incident.Service;
+import dev.quorate.core.notice.IncidentSummary;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/// What the bot says about an incident afterwards: only what its record shows.
+final class RecapTest {
+    private static final Instant AT = Instant.parse("2026-11-22T02:00:00Z");
+    private static final Incident OPENED = Incident.of(
+            IncidentId.of(AT, "x"), AT, new IncidentEvent.Opened("prod", "members", List.of("console:ops"), AT));
+
+    @AutoClose
+    private final WatchingBot bot = new WatchingBot(true, "prod");
+
+    RecapTest() throws InterruptedException {}
+
+    private String ask(String words) throws InterruptedException {
+        return bot.reply("dave", words).text();
+    }
+
+    private static IncidentEvent.Assessed found(Fault... faults) {
+        return new IncidentEvent.Assessed(Service.SERVING, new Quorum(5, 3), List.of(faults));
+    }
+
+    @Test
+    void a_symptom_gives_way_to_its_cause_and_every_real_cause_is_named() {
+        var unknown = new Fault("down-cause-unknown", "node2", Fault.Role.SYMPTOM, "node2 is down.");
+        var incident = OPENED.with(AT, found(unknown))
+                .with(AT, found(new Fault("data-gone", "node2", Fault.Role.CAUSE, "node2 has no data.")))
+                .with(AT, found(new Fault("disk-full", "node3", Fault.Role.CAUSE, "node3 has no space.")))
+                .with(AT, found(unknown, new Fault("down-cause-unknown", "node4", Fault.Role.SYMPTOM, "Down.")));
+
+        assertThat(new IncidentSummary(incident, List.of()).recap().causes())
+                .containsExactly(
+                        "node2 has no data (seen at 02:00:00 UTC).",
+                        "node3 has no space (seen at 02:00:00 UTC).",
+                        "No cause was found for the fault on node4.");
+    }
+
+    @Test
+    void an_incident_of_an_earlier_release_gets_its_last_cause_and_no_promise() {
+        var incident = OPENED.with(AT, new IncidentEvent.Diagnosed("prod is degraded.", "It is down.", "", ""))
+                .with(AT, new IncidentEvent.Diagnosed("prod is degraded.", "Its data is gone.", "", ""))
+                .with(AT, new IncidentEvent.Closed(AT, "prod is healthy."));
+
+        assertThat(new IncidentSummary(incident, List.of()).recapLines())
+                .contains("Cause: Its data is gone.", "Impact: The watch reported: \"prod is degraded.\"")
+                .anyMatch(line -> line.startsWith("Data: The record does not say whether data was lost."));
+    }
+
+    @Test
+    void an_outage_is_timed_apart_from_the_incident_around_it() throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(120);
+        bot.cluster().kill(3);
+        bot.seconds(60);
+        assertThat(ask("postmortem"))
+                .contains(" is open.", "Impact: The cluster has no quorum", "does not say whether data was lost");
+
+        bot.cluster().revive(3);
+        bot.seconds(120);
+        bot.cluster().revive(2);
+        bot.seconds(60);
+
+        assertThat(ask("post-mortem on prod"))
+                .contains("It lasted 5 min", "had no quorum for about ", "No plan changed the cluster.")
+                .containsPattern("no quorum for about (50 s|1 min)");
+    }
+
+    @Test
+    void the_old_data_of_a_recovery_is_not_offered_for_deletion() throws InterruptedException {
+        bot.cluster().wipeMemberData(2);
+        bot.cluster().wipeMemberData(3);
+        bot.seconds(30);
+        bot.runs("recover cluster from 10.0.1.1");
+        bot.seconds(30);
+
+        assertThat(ask("postmortem"))
+                .contains("had no quorum", "Writes that never reached 10.0.1.1 are lost.", "Do not delete ")
+                .doesNotContain("You can delete", "no loss of data");
+    }
+
+    @Test
+    void a_repair_without_an_incident_has_a_recap_too() throws InterruptedException {
+        assertThat(ask("postmortem")).startsWith("My record has no incident and no repair of prod");
+
+        bot.cluster().wipeMemberData(2);
+        bot.runs("replace member 10.0.1.2");
+
+        var recap = ask("postmortem");
+        assertThat(recap).contains("because its data is gone", "bob approved it", "all members held the same data");
+        assertThat(ask("postmortem " + recap.split(" ", -1)[1])).isEqualTo(recap);
+        assertThat(ask("postmortem 0000")).startsWith("I know no incident or plan `0000`");
+    }
+}
