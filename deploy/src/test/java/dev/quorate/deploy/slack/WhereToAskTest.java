@@ -68,6 +68,25 @@ final class WhereToAskTest {
         assertNothingHappened();
     }
 
+    /// Slack offers the command in a person's notes, and between two people.
+    @Test
+    void a_command_in_a_conversation_without_the_bot_is_answered_to_whoever_gave_it() {
+        var theirs = "D0THEIRS1";
+        stage.slack().channel(theirs, SlackPeople.ALICE.id(), SlackPeople.BOB.id());
+        stage.slack().changeRoom(theirs, room -> room.addProperty("is_member", false));
+
+        stage.slack().person(SlackPeople.ALICE.id()).commands(theirs, "health on alpha");
+        assertThat(heard(SlackPeople.ALICE, theirs)).contains("2 of 3 members are up");
+
+        stage.slack().person(SlackPeople.BOB.id()).commands(theirs, "logs 10.0.1.1 on alpha");
+        Await.until(
+                "the note on the file", () -> whispers(SlackPeople.BOB, theirs).size() == 2);
+        assertThat(whispers(SlackPeople.BOB, theirs).getLast()).contains("I cannot attach this answer's file");
+        assertThat(whispers(SlackPeople.ALICE, theirs)).hasSize(1);
+        assertThat(stage.slack().messages(theirs)).isEmpty();
+        assertNothingHappened();
+    }
+
     @Test
     void with_several_clusters_a_direct_message_says_which_there_are() {
         assertThat(answered(SlackPeople.ALICE, "health")).contains("Say which with on CLUSTER", "alpha", "gamma");

@@ -261,7 +261,7 @@ public final class ChatCaller<M> {
                 retryTimeWhileDenied(refusal, queuedAt)
                         .<Resolved<T>>map(this::retryAt)
                         .orElse(refusal);
-            case MESSAGE, UNCLEAR, THREAD -> refusal;
+            case MESSAGE, UNCLEAR, THREAD, CONVERSATION -> refusal;
         };
     }
 

@@ -36,6 +36,10 @@ final class LineSender<M> {
     static final DateTimeFormatter FILE_TIME_FORMAT =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    private static final String NO_FILE_TEXT =
+            "I cannot attach this answer's file, because I am not in this conversation. To get the file, ask again in"
+                    + " a direct message to me.";
+
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
     private final ChatRenderer<M> renderer;
@@ -61,6 +65,12 @@ final class LineSender<M> {
     /// Set when a combined message was refused. Any of its entries may be the cause, so the first is retried alone.
     private boolean sendUnbatched;
 
+    /// Set when the first waiting message can only be sent privately, because the bot is not in its conversation.
+    private boolean isOutsider;
+
+    /// Set once that message is sent, while the note on its missing file is not.
+    private boolean owesFileNote;
+
     LineSender(
             ChatCaller<M> chatCaller,
             ChannelMetadata channelMetadata,
@@ -84,16 +94,24 @@ final class LineSender<M> {
         var entry = first.getFirst();
         var asker = channelMetadata
                 .originOf(entry.outgoing().place())
-                .filter(_ -> noticeOf(entry).audience() == Notice.Audience.ASKER
-                        && render(entry).file().isEmpty());
+                .filter(_ -> isOutsider
+                        || (noticeOf(entry).audience() == Notice.Audience.ASKER
+                                && render(entry).file().isEmpty()));
         return asker.isPresent() ? sendPrivately(entry, asker.get()) : sendPublicly(entry, first);
     }
 
     private Instant sendPrivately(OutboxEntry entry, CommandOrigin commandOrigin) {
         var message = refused.map(why -> renderFallback(entry, why))
-                .orElseGet(() -> render(entry).message());
+                .orElseGet(() -> owesFileNote
+                        ? renderer.renderText(NO_FILE_TEXT)
+                        : render(entry).message());
         return switch (chatCaller.postEphemeral(commandOrigin.user(), commandOrigin.cardIn(), message, entry.at())) {
-            case Result.Done<Boolean> _ -> markDelivered(List.of(entry), Optional.empty());
+            case Result.Done<Boolean> _ -> {
+                owesFileNote = !owesFileNote
+                        && refused.isEmpty()
+                        && render(entry).file().isPresent();
+                yield owesFileNote ? chatCaller.now() : markDelivered(List.of(entry), Optional.empty());
+            }
             case Result.Later<Boolean>(var pause) -> chatCaller.timeAfter(pause);
             case Result.Refused<Boolean> no
             when no.reach() == Result.Scope.UNCLEAR && refused.isEmpty() -> {
@@ -147,6 +165,11 @@ final class LineSender<M> {
             case Result.Refused<PostedMessage> _
             when !together.key().with().isEmpty() -> {
                 sendUnbatched = true;
+                yield Optional.of(chatCaller.now());
+            }
+            case Result.Refused<PostedMessage> no
+            when no.reach() == Result.Scope.CONVERSATION && !isOutsider -> {
+                isOutsider = true;
                 yield Optional.of(chatCaller.now());
             }
             case Result.Refused<PostedMessage> no -> {
@@ -242,6 +265,8 @@ final class LineSender<M> {
         alreadySent = Optional.empty();
         refused = Optional.empty();
         sendUnbatched = false;
+        isOutsider = false;
+        owesFileNote = false;
         numbers.forEach(mentionsByEntry::remove);
         numbers.forEach(cardLinksByEntry::remove);
         onDelivered.accept(entries);

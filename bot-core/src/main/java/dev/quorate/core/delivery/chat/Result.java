@@ -33,6 +33,9 @@ public sealed interface Result<T> {
         THREAD,
         /// Everything in this channel.
         CHANNEL,
+        /// Everything but a private answer to a command: the bot is not part of this conversation, and cannot join
+        /// it.
+        CONVERSATION,
         /// Everything with this token.
         ACCOUNT
     }

@@ -61,7 +61,8 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
 
     @Override
     public Result<String> post(Post<SlackMessage> post) {
-        return call(
+        return callIn(
+                post.channel(),
                 "chat.postMessage",
                 slack -> slack.chatPostMessage(request -> request.channel(post.channel())
                         .threadTs(post.thread().orElse(null))
@@ -94,7 +95,8 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
         if (responseUrls.tryReply(channel, user, message)) {
             return new Result.Done<>(true);
         }
-        return call(
+        return callIn(
+                channel,
                 "chat.postEphemeral",
                 slack -> slack.chatPostEphemeral(request -> request.channel(channel)
                         .user(user)
@@ -125,7 +127,7 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
 
     @Override
     public Result<List<OwnMessage>> listOwnMessages(String channel, Optional<String> thread, Instant since) {
-        return historyReader.readSince(channel, thread, since);
+        return SlackErrors.inChannel(channel, historyReader.readSince(channel, thread, since));
     }
 
     @Override
@@ -146,6 +148,11 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
     @Override
     public void close() {
         slack.close();
+    }
+
+    private <A extends SlackApiTextResponse, T> Result<T> callIn(
+            String channel, String name, SlackCall<A> method, Function<A, T> value) {
+        return SlackErrors.inChannel(channel, call(name, method, value));
     }
 
     <A extends SlackApiTextResponse, T> Result<T> call(String name, SlackCall<A> method, Function<A, T> value) {

@@ -110,7 +110,7 @@ public final class SlackDirectory {
     /// Checks whether the bot is missing from this channel. Returns false if Slack does not answer before the command
     /// must be acknowledged.
     public boolean isBotAbsent(String channel) {
-        if (channel.isEmpty() || channel.startsWith("D")) {
+        if (channel.isEmpty() || SlackLocation.isDirect(channel)) {
             return false;
         }
         var lookup = new FutureTask<>(() -> !cachedRoom(channel).isMember());

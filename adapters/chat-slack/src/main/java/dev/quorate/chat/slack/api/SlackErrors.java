@@ -61,6 +61,17 @@ final class SlackErrors {
         };
     }
 
+    /// Slack offers a slash command in a person's notes and between two people. Nobody can invite the bot there, so a
+    /// retry is of no use, and only the command's response URL reaches the person.
+    static <T> Result<T> inChannel(String channel, Result<T> outcome) {
+        return SlackLocation.isDirect(channel)
+                        && outcome instanceof Result.Refused<T> no
+                        && no.error().equals("channel_not_found")
+                ? new Result.Refused<>(
+                        no.error(), "The bot is not in that conversation. Ask again.", Result.Scope.CONVERSATION)
+                : outcome;
+    }
+
     private static <T> Result<T> channelRefusal(String error, String whatToDo) {
         return new Result.Refused<>(error, whatToDo, Result.Scope.CHANNEL);
     }

@@ -101,8 +101,12 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
                 text, isDirect() ? IncomingMessage.Addressing.PRIVATE : IncomingMessage.Addressing.ADDRESSED, delivery);
     }
 
-    /// Checks whether this is a conversation between the bot and one person.
+    /// Checks whether this is a conversation of one or two. A slash command can come from one that the bot is not in.
     public boolean isDirect() {
+        return isDirect(channel);
+    }
+
+    static boolean isDirect(String channel) {
         return channel.startsWith("D");
     }
 

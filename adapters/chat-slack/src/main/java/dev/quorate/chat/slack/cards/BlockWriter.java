@@ -14,6 +14,9 @@ import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.TextEscaper;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -88,26 +91,39 @@ final class BlockWriter {
         blocks.addAll(SlackButtons.commandButtons(layout.buttons()));
         layout.link().map(SlackButtons::linkButton).ifPresent(blocks::add);
         var mentionText = members.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
-        return new SlackMessage(fallbackText(layout.notificationLines()) + mentionText, blocks);
+        return new SlackMessage(
+                fallbackText(layout.notificationLines(), SlackLimits.TEXT_BYTES - countBytes(mentionText))
+                        + mentionText,
+                blocks);
     }
 
     static RenderedNotice<SlackMessage> toRenderedNotice(MessageLayout layout) {
         return new RenderedNotice<>(toMessage(layout), layout.file());
     }
 
-    /// Returns the `text` of a message, with as many lines as fit its budget.
-    static String fallbackText(List<Line> lines) {
+    /// Returns the `text` of a message, with as many lines as fit into `maxBytes`.
+    static String fallbackText(List<Line> lines, int maxBytes) {
+        var budget = maxBytes - 40;
         var text = new StringBuilder();
         for (var line : lines) {
             var more = Mrkdwn.escape(line.toPlainText());
-            if (text.length() + more.length() + 1 > SlackLimits.TEXT_CHARS - 40) {
-                return text.isEmpty()
-                        ? TextEscaper.truncate(more, SlackLimits.TEXT_CHARS - 40)
-                        : text + "\n(more in the message)";
+            if (countBytes(text.toString()) + countBytes(more) + 1 > budget) {
+                return text.isEmpty() ? truncateToBytes(more, budget) : text + "\n(more in the message)";
             }
             text.append(text.isEmpty() ? "" : "\n").append(more);
         }
         return text.toString().isBlank() ? "(blank)" : text.toString();
+    }
+
+    private static int countBytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /// The encoder stops before the first character that does not fit.
+    private static String truncateToBytes(String text, int maxBytes) {
+        var characters = CharBuffer.wrap(text);
+        var _ = StandardCharsets.UTF_8.newEncoder().encode(characters, ByteBuffer.allocate(maxBytes), true);
+        return TextEscaper.truncate(text, characters.position());
     }
 
     private static List<List<Line>> splitIntoBlocks(List<Line> lines) {

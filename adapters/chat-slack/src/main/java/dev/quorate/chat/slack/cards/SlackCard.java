@@ -62,7 +62,7 @@ public final class SlackCard {
         var text = new ArrayList<>(opening);
         text.addAll(view.summaryLines());
         text.addAll(view.detailLines());
-        return new SlackMessage(BlockWriter.fallbackText(text), blocks);
+        return new SlackMessage(BlockWriter.fallbackText(text, SlackLimits.TEXT_BYTES), blocks);
     }
 
     private static CardView layOut(Card card) {

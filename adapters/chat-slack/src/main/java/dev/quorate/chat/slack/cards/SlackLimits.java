@@ -5,7 +5,9 @@ import dev.quorate.core.layout.MessageSizeLimits;
 /// How much we put into one message, in UTF-16 characters; below Slack's limits, because the limit on the
 /// sum of a message's blocks is undocumented (slackapi/bolt-js#2509).
 final class SlackLimits {
-    static final int TEXT_CHARS = 3_500;
+    /// In bytes of UTF-8, because chat.update refuses a `text` of more than 4,000 bytes.
+    static final int TEXT_BYTES = 3_500;
+
     static final int BLOCK_CHARS = 2_800;
     static final int MESSAGE_CHARS = 8_000;
     static final int HEADER_CHARS = 150;

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.quorate.core.testing.ViolationLog;
+import java.nio.charset.StandardCharsets;
 
 /// The chat.* methods, with which the bot posts.
 final class ChatMethods {
@@ -30,7 +31,7 @@ final class ChatMethods {
         if (!wrong.isEmpty()) {
             return Answer.error(wrong);
         }
-        var room = workspace.findRoom(call.get("channel")).orElseThrow();
+        var room = workspace.findVisibleRoom(call.get("channel")).orElseThrow();
         var root = room.isDeleted(call.get("thread_ts")) ? "" : call.get("thread_ts");
         if (!root.isEmpty() && !room.messages().containsKey(root)) {
             violationLog.add("chat.postMessage: thread_ts " + root + " is no message of " + room.id());
@@ -89,13 +90,16 @@ final class ChatMethods {
         if (!wrong.isEmpty()) {
             return Answer.error(wrong);
         }
-        var room = workspace.findRoom(call.get("channel")).orElseThrow();
+        var room = workspace.findVisibleRoom(call.get("channel")).orElseThrow();
         var message = room.messages().get(call.get("ts"));
         if (message == null || Json.text(message, "subtype").equals("tombstone")) {
             return Answer.error("message_not_found");
         }
         if (!Json.text(message, "bot_id").equals(Workspace.BOT)) {
             return Answer.error("cant_update_message");
+        }
+        if (call.get("text").getBytes(StandardCharsets.UTF_8).length > Limits.UPDATE_TEXT_BYTES) {
+            return Answer.error("msg_too_long");
         }
         if (message.has("blocks") && !call.has("blocks")) {
             violationLog.add("chat.update: no blocks for a message that has some: its old buttons stay");
@@ -119,7 +123,7 @@ final class ChatMethods {
         if (!wrong.isEmpty()) {
             return Answer.error(wrong);
         }
-        var room = workspace.findRoom(call.get("channel")).orElseThrow();
+        var room = workspace.findVisibleRoom(call.get("channel")).orElseThrow();
         if (!room.members().contains(call.get("user"))) {
             return Answer.error("user_not_in_channel");
         }
@@ -136,7 +140,7 @@ final class ChatMethods {
     }
 
     Answer delete(Call call) {
-        var room = workspace.findRoom(call.get("channel"));
+        var room = workspace.findVisibleRoom(call.get("channel"));
         if (room.isEmpty()) {
             return Answer.error("channel_not_found");
         }
@@ -148,7 +152,7 @@ final class ChatMethods {
     Answer permalink(Call call) {
         var ts = call.get("message_ts");
         return workspace
-                .findRoom(call.get("channel"))
+                .findVisibleRoom(call.get("channel"))
                 .filter(room -> room.messages().containsKey(ts))
                 .map(room -> Answer.ok(
                         "channel",
@@ -160,11 +164,11 @@ final class ChatMethods {
 
     /// Returns Slack's error code, or empty if it accepts the message. Also notes breaches of our own rules.
     private String wrong(Call call) {
-        var room = workspace.findRoom(call.get("channel"));
+        var room = workspace.findVisibleRoom(call.get("channel"));
         if (room.isEmpty()) {
             return "channel_not_found";
         }
-        if (!Json.flag(room.get().info(), "is_member") && !room.get().id().startsWith("D")) {
+        if (!Json.flag(room.get().info(), "is_member")) {
             return "not_in_channel";
         }
         if (Json.flag(room.get().info(), "is_archived")) {

@@ -52,7 +52,7 @@ final class FileMethods {
     }
 
     Answer complete(Call call) {
-        var room = workspace.findRoom(call.get("channel_id"));
+        var room = workspace.findVisibleRoom(call.get("channel_id"));
         if (room.isEmpty()) {
             return Answer.error("channel_not_found");
         }

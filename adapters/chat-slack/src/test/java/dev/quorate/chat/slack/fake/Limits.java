@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.quorate.core.testing.Violations;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 
@@ -16,6 +17,10 @@ import java.util.List;
 /// sum.
 public final class Limits {
     public static final int TEXT = 40_000;
+
+    /// Slack's documentation of chat.update says characters, but it counts bytes (openclaw/openclaw#115027).
+    public static final int UPDATE_TEXT_BYTES = 4_000;
+
     public static final int OUR_TEXT = 3_500;
     public static final int BLOCKS = 50;
     public static final int OUR_BLOCKS = 40;
@@ -34,7 +39,7 @@ public final class Limits {
         var text = string(message, "text");
         found.when(text.isBlank(), "text", "is missing: phones and screen readers show nothing");
         found.most("text", text.length(), TEXT);
-        found.most("text (our budget)", text.length(), OUR_TEXT);
+        found.most("text (our budget)", text.getBytes(StandardCharsets.UTF_8).length, OUR_TEXT);
         var blocks = blocks(message, found);
         found.most("blocks", blocks.size(), BLOCKS);
         found.most("blocks (our budget)", blocks.size(), OUR_BLOCKS);

@@ -39,14 +39,14 @@ final class LookupMethods {
 
     Answer room(Call call) {
         return workspace
-                .findRoom(call.get("channel"))
+                .findVisibleRoom(call.get("channel"))
                 .map(room -> Answer.ok("channel", room.info().deepCopy()))
                 .orElseGet(() -> Answer.error("channel_not_found"));
     }
 
     Answer members(Call call) {
         return workspace
-                .findRoom(call.get("channel"))
+                .findVisibleRoom(call.get("channel"))
                 .map(room -> Answer.ok(
                         "members", Json.array(room.members().stream().sorted().toList())))
                 .orElseGet(() -> Answer.error("channel_not_found"));
@@ -55,7 +55,7 @@ final class LookupMethods {
     /// Newest first, as Slack does.
     Answer history(Call call) {
         return workspace
-                .findRoom(call.get("channel"))
+                .findVisibleRoom(call.get("channel"))
                 .map(room -> page(call, room.topLevel().reversed()))
                 .orElseGet(() -> Answer.error("channel_not_found"));
     }
@@ -64,7 +64,7 @@ final class LookupMethods {
     Answer replies(Call call) {
         var root = call.get("ts");
         return workspace
-                .findRoom(call.get("channel"))
+                .findVisibleRoom(call.get("channel"))
                 .map(room -> room.messages().containsKey(root)
                         ? page(call, room.thread(root))
                         : Answer.error("thread_not_found"))

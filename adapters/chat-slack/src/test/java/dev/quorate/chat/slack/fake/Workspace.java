@@ -110,6 +110,11 @@ final class Workspace {
         return Optional.ofNullable(rooms.get(id));
     }
 
+    /// The Web API does not find a conversation of one or two that the bot is not in.
+    Optional<Room> findVisibleRoom(String id) {
+        return findRoom(id).filter(room -> !id.startsWith("D") || Json.flag(room.info(), "is_member"));
+    }
+
     Map<String, Upload> uploads() {
         return uploads;
     }
