@@ -66,6 +66,19 @@ final class BrowserTest {
             .map(e => e.outerHTML).join()
         """;
 
+    /// Names each text of a command in which a line ends between `--` and the option's name.
+    private static final String WRAPPED_OPTIONS = """
+        const wraps = (text, at) => {
+          const range = document.createRange();
+          range.setStart(text, at);
+          range.setEnd(text, at + 3);
+          return range.getClientRects().length > 1;
+        };
+        [...document.querySelectorAll('.commands *')].flatMap(e => [...e.childNodes]).filter(n => n.nodeType === 3)
+          .filter(text => [...text.data.matchAll(/(?<!\\S)--\\w/g)].some(found => wraps(text, found.index)))
+          .map(text => text.data).join()
+        """;
+
     private Browser browser;
 
     @BeforeAll
@@ -110,7 +123,11 @@ final class BrowserTest {
             browser.use(Browser.Screen.PHONE, false);
             browser.open(stage.base() + "/clusters/k8s-lab?paused=1");
             assertThat(browser.ask("document.body.scrollHeight").asInt()).isLessThan(2400);
+            assertThat(browser.text()).doesNotContain("that call is critical");
+            browser.open(stage.base() + "/clusters/prod-eu?paused=1");
+            assertThat(browser.text()).contains("is a warning here", "that call is critical");
 
+            checkWaitingPlan(stage.base() + "/runs/" + night.waiting() + "?paused=1");
             browser.use(Browser.Screen.MANUAL, false);
             browser.open(stage.base());
             keep("wall", 1.5);
@@ -181,12 +198,12 @@ final class BrowserTest {
             browser.choose("Audit record");
             browser.choose("Save");
 
-            // A refresh keeps the place, the selection and what the reader has folded.
+            // A refresh keeps the place, the selection and what the reader has unfolded.
             browser.await("""
-                scrollTo(0, 200), document.querySelector('details').open = false,
+                scrollTo(0, 200), document.querySelector('details').open = true,
                 getSelection().selectAllChildren(document.querySelector('.say code')), window.old = scrollY === 200
                 """);
-            var kept = "window.old && !document.querySelector('details').open";
+            var kept = "window.old && document.querySelector('details').open";
             stage.clock.advance(Duration.ofMinutes(1));
             browser.await("document.querySelector('.live').textContent.startsWith('03:05')");
             assertThat(browser.ask(kept + " && scrollY === 200 && String(getSelection()).startsWith('approve ')")
@@ -225,6 +242,21 @@ final class BrowserTest {
         } finally {
             browser.allowScripts(true);
         }
+    }
+
+    /// A desk shows all commands. A phone shows those of the step with no way back, and wraps none after its `--`.
+    private void checkWaitingPlan(String url) throws IOException {
+        var shown = "[...document.querySelectorAll('.commands')].filter(list => list.checkVisibility()).length";
+        browser.use(Browser.Screen.DESK, false);
+        browser.open(url);
+        assertThat(browser.ask(shown).asInt()).isGreaterThan(10);
+        browser.use(Browser.Screen.PHONE, false);
+        assertThat(browser.ask(shown).asInt()).isOne();
+        assertThat(browser.ask("document.body.scrollHeight").asInt()).isLessThan(3200);
+        browser.ask("document.querySelectorAll('details').forEach(step => step.open = true)");
+        assertThat(browser.ask("{" + WRAPPED_OPTIONS + "}").asText()).isEmpty();
+        assertThat(browser.ask("document.documentElement.scrollWidth").asInt()).isEqualTo(Browser.Screen.PHONE.width());
+        keep("waiting-phone-unfolded", 1);
     }
 
     private void keep(String name, double scale) throws IOException {

@@ -195,7 +195,7 @@ final class PageContentTest {
 
         var run = stage.ask("prod", "replace member 10.0.1.1", "its disk was wiped");
 
-        assertThat(alice.get("/runs/" + run).body()).contains("10.0.1.2:2379 member remove");
+        assertThat(readRunPage(run)).contains("10.0.1.2:2379 member remove");
     }
 
     @Test
@@ -216,7 +216,7 @@ final class PageContentTest {
                     .contains("/runs/" + run, "bob (group etcd-oncall) can approve it until 03:19")
                     .doesNotContain(advice);
         }
-        assertThat(alice.get("/runs/" + run).body())
+        assertThat(readRunPage(run))
                 .contains(
                         "<code>approve " + stage.progress(run).digest().brief(),
                         "member remove",
@@ -412,5 +412,10 @@ final class PageContentTest {
                 .results()
                 .map(link -> link.group(1))
                 .toList();
+    }
+
+    /// Joins the words of its commands again.
+    private String readRunPage(RunId run) {
+        return alice.get("/runs/" + run).body().replace("</span> <span>", " ");
     }
 }

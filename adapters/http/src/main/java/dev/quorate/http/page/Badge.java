@@ -36,8 +36,8 @@ record Badge(String tone, String label) {
 
     static Badge of(Proof.Kind testResult) {
         return switch (testResult) {
-            case RESTORED -> new Badge(GOOD, testResult.word());
-            case READ -> new Badge(IDLE, testResult.word());
+            case RESTORED -> new Badge(GOOD, "restore test passed");
+            case READ -> new Badge(IDLE, "checksum only");
             case DAMAGED -> new Badge(BAD, testResult.word());
         };
     }

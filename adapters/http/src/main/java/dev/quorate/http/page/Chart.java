@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -95,12 +96,13 @@ record Chart(String title, String top, String middle, List<Series> series, List<
         }
     }
 
-    /// Empty if the figure was never read.
+    /// Empty if the figure was never read. `maxGapAfter` says how many seconds after a reading the line may go on.
     static Optional<Chart> of(
             String title,
             SortedMap<String, List<Past.Point>> members,
             ToLongFunction<Past.Point> figure,
             Unit unit,
+            LongUnaryOperator maxGapAfter,
             Instant now) {
         ToLongFunction<Past.Point> read = point -> point.up() ? figure.applyAsLong(point) : Past.Point.NOT_READ;
         var highest = peakValue(members.values().stream().flatMap(List::stream).toList(), read);
@@ -110,7 +112,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
             members.forEach((name, points) -> series.add(new Series(
                     name,
                     series.size() % LINE_STYLES,
-                    svgPath(points, read, window, top),
+                    svgPath(points, read, maxGapAfter, window, top),
                     lastValueText(points, read, unit),
                     peakValue(points, read) < 0 ? "" : unit.format(peakValue(points, read)))));
             return new Chart(title, unit.format(top), unit.format(top / 2), series, window.ticks());
@@ -136,18 +138,25 @@ record Chart(String title, String top, String middle, List<Series> series, List<
                 .orElse("no data");
     }
 
-    /// The line breaks where the member did not serve, and goes on over a reading without this figure.
+    /// The line breaks where the member did not serve, and where the figure is missing for long. It would otherwise
+    /// show a jump as a steady climb.
     private static String svgPath(
-            List<Past.Point> points, ToLongFunction<Past.Point> read, TimeWindow window, long top) {
+            List<Past.Point> points,
+            ToLongFunction<Past.Point> read,
+            LongUnaryOperator maxGapAfter,
+            TimeWindow window,
+            long top) {
         var path = new StringBuilder();
         var isDrawing = false;
+        var joinsUntil = 0L;
         for (var point : points) {
             var value = read.applyAsLong(point);
             if (value >= 0) {
                 var at = Math.round(WIDTH * window.fractionAt(point.second())) + " "
                         + Math.round(HEIGHT * (1 - (double) value / top));
                 // A line of no length makes a lone reading a dot.
-                path.append(isDrawing ? "L" + at : "M" + at + "h0");
+                path.append(isDrawing && point.second() <= joinsUntil ? "L" + at : "M" + at + "h0");
+                joinsUntil = point.second() + maxGapAfter.applyAsLong(point.second());
             }
             isDrawing = value >= 0 || (isDrawing && point.serves());
         }

@@ -13,8 +13,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What the watch remembers of a cluster: its quorum, who was up and who led, some charts, and what changed.
@@ -72,9 +74,21 @@ record ClusterHistoryView(
         var sizes = pointsByMember(past, ClusterHistoryView::sizePoints, from);
         ToLongFunction<Past.Point> dbBytes = point -> point.dbBytes() > 0 ? point.dbBytes() : Past.Point.NOT_READ;
         var charts = Stream.of(
-                Chart.of("Response time", recent, Past.Point::answerMillis, Chart.Unit.MILLIS, now),
-                Chart.of("WAL fsync, 99th percentile", recent, Past.Point::fsyncMillis, Chart.Unit.MILLIS, now),
-                Chart.of("Database size", sizes, dbBytes, Chart.Unit.BYTES, now));
+                Chart.of(
+                        "Response time",
+                        recent,
+                        Past.Point::answerMillis,
+                        Chart.Unit.MILLIS,
+                        _ -> MAX_GAP_SECONDS,
+                        now),
+                Chart.of(
+                        "WAL fsync, 99th percentile",
+                        recent,
+                        Past.Point::fsyncMillis,
+                        Chart.Unit.MILLIS,
+                        _ -> MAX_GAP_SECONDS,
+                        now),
+                Chart.of("Database size", sizes, dbBytes, Chart.Unit.BYTES, maxGapOfSizes(past), now));
         return new ClusterHistoryView(
                 past.members().isEmpty() ? List.of() : range.listChoices(page),
                 range != HistoryRange.HOUR,
@@ -90,6 +104,28 @@ record ClusterHistoryView(
 
     private static String formatTime(Instant at, Instant now) {
         return at.plus(Duration.ofHours(20)).isBefore(now) ? Utc.day(at) : Utc.clock(at);
+    }
+
+    /// Before the recent readings, sizes are kept ever further apart. Their closest pair tells how far.
+    private static LongUnaryOperator maxGapOfSizes(Past past) {
+        var courses = past.members().values();
+        var recentFrom = courses.stream()
+                .flatMap(course -> course.recent().stream().limit(1))
+                .mapToLong(Past.Point::second)
+                .max()
+                .orElse(Long.MAX_VALUE);
+        var interval = courses.stream()
+                .mapToLong(course -> shortestInterval(course.sizes()))
+                .max()
+                .orElse(0);
+        return second -> second < recentFrom ? Math.max(MAX_GAP_SECONDS, 3 * interval) : MAX_GAP_SECONDS;
+    }
+
+    private static long shortestInterval(List<Past.Point> points) {
+        return IntStream.range(1, points.size())
+                .mapToLong(at -> points.get(at).second() - points.get(at - 1).second())
+                .min()
+                .orElse(0);
     }
 
     /// The few old points, then the many recent ones.

@@ -1,6 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
@@ -11,6 +12,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.RunProgress;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 /// One cluster, as the watch has last seen it. A list stands for a part that may be missing.
 ///
 /// - `findings`: a lost quorum first. Only notes show cures of their own, since the verdict has the next step
+/// - `warnsOfMember`: whether a member that is down is shown as a warning, although the call about it is critical
 /// - `waiting`: the open runs that the verdict does not show
 record ClusterPage(
         String name,
@@ -34,6 +37,7 @@ record ClusterPage(
         List<String> remarks,
         List<RunIndex.RunRow> waiting,
         List<FindingRow> findings,
+        boolean warnsOfMember,
         List<MemberRow> members,
         ClusterHistoryView history,
         List<SnapshotRow> snapshots,
@@ -97,6 +101,7 @@ record ClusterPage(
                         .limit(MAX_FINDINGS)
                         .map(finding -> toFindingRow(finding.matters() ? finding.withCures(List.of()) : finding, name))
                         .toList(),
+                warnsOfMember(view),
                 verdict.members(),
                 ClusterHistoryView.of(view.past(), range, SiteLink.to(SiteLink.to(name)), now),
                 snapshots,
@@ -113,6 +118,12 @@ record ClusterPage(
                 activity.incidents(),
                 activity.runs(),
                 SiteLink.to(SiteLink.RECORD_PATH).withParam("cluster", name).toString());
+    }
+
+    private static boolean warnsOfMember(ClusterStatus view) {
+        return view.seen().map(ClusterState::health).orElse(null) instanceof ClusterHealth.Clear clear
+                && clear.quorum().healthy() < clear.quorum().voters()
+                && view.findings().stream().anyMatch(finding -> finding.severity() == Severity.WARNING);
     }
 
     private static List<String> remarks(ClusterStatus view, Instant now) {
@@ -167,6 +178,9 @@ record ClusterPage(
                                 .held()
                                 .map(why -> "I keep this snapshot, because after it was taken, " + why + "."),
                         catalog.findFlaw(snapshot).map(flaw -> "Warning: " + flaw.clause() + "."),
+                        snapshot.proof()
+                                .filter(proof -> isOnDisk && proof.kind() == Proof.Kind.READ)
+                                .map(_ -> "Its checksum is correct, but it has had no restore test."),
                         snapshot.login().describe())
                 .flatMap(Optional::stream)
                 .toList();

@@ -33,6 +33,7 @@ final class RunSteps {
 
     /// - `commands`: none once the run is over, because another release may have run other ones
     /// - `unfolded`: whether the commands and the log are shown at first
+    /// - `unfoldedOnDesk`: whether a wide screen always shows them
     record StepRow(
             int number,
             String title,
@@ -40,7 +41,8 @@ final class RunSteps {
             String took,
             boolean noWayBack,
             boolean unfolded,
-            List<String> commands,
+            boolean unfoldedOnDesk,
+            List<ShellCommand> commands,
             Log log) {
         boolean done() {
             return badge.tone().equals(Badge.GOOD);
@@ -50,6 +52,9 @@ final class RunSteps {
             return commands.isEmpty() && log.lines().isEmpty();
         }
     }
+
+    /// The page wraps a command between its words, because a browser would also wrap it after the `--` of an option.
+    record ShellCommand(List<String> words) {}
 
     /// The last lines, the oldest first. `earlier` counts those that are left out, and is empty if none is.
     record Log(List<LogLine> lines, String earlier) {}
@@ -92,6 +97,7 @@ final class RunSteps {
     private StepRow toRow(int number) {
         var statuses = new PhaseRows(card);
         var badge = badgeOf(statuses.statusOfStep(number));
+        var isWaiting = card.state() == RunState.WAITING;
         return new StepRow(
                 number,
                 card.plan().step(number).title(),
@@ -100,16 +106,17 @@ final class RunSteps {
                         .map(Amounts::duration)
                         .orElse(""),
                 statuses.isIrreversible(number),
-                card.state() == RunState.WAITING
-                        || List.of(Badge.BUSY, Badge.BAD).contains(badge.tone()),
+                List.of(Badge.BUSY, Badge.BAD).contains(badge.tone()) || (isWaiting && statuses.isIrreversible(number)),
+                isWaiting,
                 card.state().isOver() ? List.of() : listCommands(number),
                 toLog(number));
     }
 
     /// The lines after a command's first are a file's content, which can hold a unit's settings and so a password.
-    private List<String> listCommands(int number) {
+    private List<ShellCommand> listCommands(int number) {
         return Commands.of(card.plan(), card.plan().step(number), card.via()).stream()
                 .map(command -> command.replaceFirst("(?s)\n.*", " [the file's content is shown only in the chat]"))
+                .map(command -> new ShellCommand(List.of(command.split(" ", -1))))
                 .toList();
     }
 
