@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /// The diagnostic data of an observation, collected only to find causes. A host or an endpoint has no entry if none
 /// of it was read there.
 ///
-/// - `lostLately`: how long the bot itself has waited for a CPU in the last minute
+/// - `lostLately`: how long the bot itself has waited for a CPU in the last minute; zero if it hardly did while it
+///   asked the members
 /// - `manager`: the distribution that the configuration shows, where a decision about the databases needs it
 /// - `ownKeys`: what each member has and another lacks, if they hold different data and their keys were compared
 public record Examination(

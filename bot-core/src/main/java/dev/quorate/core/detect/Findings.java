@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.detect.bot.OpenRunDetector;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.bot.SnapshotFaultDetector;
 import dev.quorate.core.detect.data.DataLossDetector;
 import dev.quorate.core.detect.data.InconsistencyDetector;
@@ -59,6 +60,7 @@ public final class Findings {
                 || new QuorumLoss(seen, all).explainsDownMember(finding));
         var quorum = new QuorumLoss(seen, List.copyOf(found)).diagnose().filter(_ -> !isPausedByDefrag(seen, all));
         quorum.ifPresent(found::add);
+        SlowBotDetector.explainTimeouts(seen, all).ifPresent(found::add);
         var weighed = seen.exam()
                 .underWay()
                 .map(run -> adjustForOpenRun(run, found, seen))

@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 public final class Observer {
     private static final int MAX_ROUNDS_AT_START = 4;
     private static final int FEW_CLUSTERS = 3;
+    private static final Duration MIN_STALL_DURING_READ = TimeoutPolicy.ENDPOINT_DEADLINE.dividedBy(2);
     private static final Set<Detail> COSTLY_DETAILS = Set.of(Detail.RESTART, Detail.ELECTION);
 
     /// Without a quorum, each port takes seconds. They decide which steps a renewal has, and hardly whether it
@@ -47,11 +49,26 @@ public final class Observer {
     /// Reads what the purpose needs, and then the details.
     public ClusterState observe(ClusterReader cluster, Purpose purpose, Set<Detail> details)
             throws InterruptedException {
-        var seen = readFor(purpose, cluster);
-        return purpose instanceof Purpose.ForAnswer answer
-                ? addForAnswer(
-                        cluster, details, answer.addPast().apply(addDetails(cluster, withoutHashes(details), seen)))
-                : addDetails(cluster, details, seen);
+        if (!(purpose instanceof Purpose.ForAnswer answer)) {
+            return addDetails(cluster, details, readFor(purpose, cluster));
+        }
+        var first = measureRead(purpose, cluster);
+        var seen = answer.addPast().apply(addDetails(cluster, withoutHashes(details), first.result()));
+        // A stall that has ended before the members were asked explains none of their timeouts.
+        var stall = first.lost().compareTo(MIN_STALL_DURING_READ) < 0 ? Duration.ZERO : clock.recentStall();
+        return addForAnswer(cluster, details, seen.with(seen.exam().slowedBy(stall)));
+    }
+
+    private Clock.Measured<ClusterState> measureRead(Purpose purpose, ClusterReader cluster)
+            throws InterruptedException {
+        Clock.Measured<Optional<ClusterState>> measured = clock.measureStall(() -> {
+            try {
+                return Optional.of(readFor(purpose, cluster));
+            } catch (InterruptedException _) {
+                return Optional.empty();
+            }
+        });
+        return new Clock.Measured<>(measured.result().orElseThrow(InterruptedException::new), measured.lost());
     }
 
     /// Observes all clusters when the bot starts. A cold or busy program uses up deadlines by itself, so clusters
@@ -111,7 +128,12 @@ public final class Observer {
                 var probed = new NextStartProber(cluster, clock).probeSlowHosts(first);
                 var vitals = new VitalsReader(cluster, clock).sampleAgain(first);
                 var read = probed.exam();
-                yield first.with(new Examination(read.hosts(), vitals, read.runs(), read.past(), clock.recentStall())
+                yield first.with(new Examination(
+                                read.hosts(),
+                                vitals,
+                                read.runs(),
+                                read.past(),
+                                first.exam().lostLately())
                         .withOwnKeys(first.exam().ownKeys()));
             }
             case Purpose.Refresh(var seen, var focus, var stale) ->
@@ -135,10 +157,10 @@ public final class Observer {
 
     private ClusterState addForAnswer(ClusterReader cluster, Set<Detail> details, ClusterState withPast)
             throws InterruptedException {
-        var read = details.contains(Detail.ALL_STORED_DATA)
+        var seen = details.contains(Detail.ALL_STORED_DATA)
                 ? new SetAsideDataReader(cluster.hosts()).addSetAsideCopies(withPast)
                 : withPast;
-        var seen = read.with(read.exam().slowedBy(clock.recentStall()));
+
         if (details.contains(Detail.USAGE)) {
             return new DatabaseReader(cluster).withUsage(seen);
         }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /// A bot's machine on which each look at a simulated cluster must first wait for a CPU. Every thread has a time of its
@@ -27,12 +28,16 @@ public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHo
     private static final class Times {
         Duration elapsed = Duration.ZERO;
         Duration lost = Duration.ZERO;
+
+        /// What the threads that this one has started have lost.
+        final AtomicLong lostByChildren = new AtomicLong();
     }
 
     private final SimulatedCluster cluster;
     private final Map<Thread, Times> times = new ConcurrentHashMap<>();
     private final Map<Address, Duration> queues = new ConcurrentHashMap<>();
     private final Map<Address, List<Duration>> deadlines = new ConcurrentHashMap<>();
+    private final InheritableThreadLocal<Times> measuring = new InheritableThreadLocal<>();
     private volatile Duration longestLoss = Duration.ZERO;
 
     public StarvedMachine(SimulatedCluster cluster) {
@@ -80,6 +85,10 @@ public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHo
         var queue = Collections.min(List.of(queues.getOrDefault(host, Duration.ZERO), deadline));
         var own = own();
         own.lost = own.lost.plus(queue);
+        var outermost = measuring.get();
+        if (outermost != null && outermost != own) {
+            outermost.lostByChildren.addAndGet(queue.toMillis());
+        }
         own.elapsed = own.elapsed.plus(isSilent ? deadline : queue);
         return !isSilent && queue.compareTo(deadline) < 0;
     }
@@ -91,8 +100,20 @@ public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHo
     @Override
     public <T> Measured<T> measureStall(Supplier<T> wait) {
         var before = own().lost;
-        var result = wait.get();
-        return new Measured<>(result, own().lost.minus(before));
+        var isOutermost = measuring.get() == null;
+        if (isOutermost) {
+            measuring.set(own());
+        }
+        try {
+            var result = wait.get();
+            return new Measured<>(
+                    result,
+                    own().lost.minus(before).plusMillis(own().lostByChildren.getAndSet(0)));
+        } finally {
+            if (isOutermost) {
+                measuring.remove();
+            }
+        }
     }
 
     @Override

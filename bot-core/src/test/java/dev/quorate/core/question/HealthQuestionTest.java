@@ -14,7 +14,6 @@ import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Planner;
-import dev.quorate.core.plan.Plans;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +116,7 @@ class HealthQuestionTest {
 
     @Test
     void a_slow_bots_diagnosis_still_ends_with_the_next_step() {
-        var look = Plans.scene().silent(2).host(2, SceneHost::crashLoops).state();
+        var look = timedOut(3).silent(2).host(2, SceneHost::crashLoops).state();
         var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
 
         var report = new DiagnoseQuestion().answer(Optional.empty(), seen, Planner.NONE);
@@ -130,7 +129,7 @@ class HealthQuestionTest {
 
     @Test
     void the_note_on_the_bots_own_slowness_follows_the_clusters_findings() {
-        var look = Plans.scene().state();
+        var look = timedOut(3).state();
         var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
 
         assertThat(List.<Question>of(new HealthQuestion(), new DiagnoseQuestion()))
@@ -140,5 +139,40 @@ class HealthQuestionTest {
                     assertThat(report.rows().getFirst().text()).doesNotContain("short of CPU");
                     assertThat(report.findings().getLast().code().id()).isEqualTo("bot-slow");
                 });
+    }
+
+    @Test
+    void a_stall_that_explains_no_silence_gets_no_note() {
+        var scenes = List.of(
+                Scene.of(3), Scene.of(3).silent(2).withoutHost(2), timedOut(2).host(2, SceneHost::crashLoops));
+
+        assertThat(scenes).allSatisfy(scene -> {
+            var look = scene.state();
+            var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
+            assertThat(new DiagnoseQuestion()
+                            .answer(Optional.empty(), seen, Planner.NONE)
+                            .text())
+                    .doesNotContain("short of CPU");
+        });
+    }
+
+    @Test
+    void the_second_message_of_a_diagnosis_does_not_repeat_the_note() {
+        var look = timedOut(3).state();
+        var later = timedOut(3).silent(2).host(2, SceneHost::crashLoops).state();
+        var stall = Duration.ofSeconds(9);
+
+        var report = new DiagnoseQuestion()
+                .followUp(
+                        Optional.empty(),
+                        look.with(look.exam().slowedBy(stall)),
+                        later.with(later.exam().slowedBy(stall)),
+                        Planner.NONE);
+
+        assertThat(report.orElseThrow().text()).contains("10.0.1.2").doesNotContain("short of CPU");
+    }
+
+    private static Scene timedOut(int member) {
+        return Scene.of(3).silent(member, EndpointView.Silence.TIMEOUT, "no answer");
     }
 }

@@ -33,7 +33,7 @@ public final class SlowBotDetector implements Detector {
             "bot-slow",
             Layer.BOT,
             Severity.NOTE,
-            "Quorate answers late.",
+            "A member did not answer in time while Quorate was stalled.",
             "The bot has a tight CPU limit, or its machine is overloaded.",
             "Give the bot more CPU.");
 
@@ -45,13 +45,46 @@ public final class SlowBotDetector implements Detector {
         return List.of(TOO_SLOW, SLOW);
     }
 
-    /// Returns the note for a bot that has lost this much of the last minute, if that is worth one.
+    /// Returns the warning of `quorate check` for a bot that has lost this much of the last minute, if it is worth
+    /// one.
     public static Optional<Finding> detectCpuStall(Duration lost) {
+        return toNote(lost, ", so my answers may be slow. This does not affect etcd.");
+    }
+
+    /// Returns the note if the bot's stall may be why a member timed out. `found` is what the detectors have found.
+    public static Optional<Finding> explainTimeouts(ClusterState seen, List<Finding> found) {
+        var members = ObservedMember.all(seen);
+        var late = members.stream()
+                .filter(member -> member.isSilent(EndpointView.Silence.TIMEOUT) && !hasOtherCause(member, found))
+                .toList();
+        if (late.isEmpty() || members.stream().anyMatch(SlowBotDetector::isStateUnknown)) {
+            return Optional.empty();
+        }
+        return toNote(
+                seen.exam().lostLately(),
+                ". That may be why " + ObservedMember.listHosts(late) + " did not answer in time.");
+    }
+
+    /// A login that timed out as well proves nothing, but a missing route to the host does.
+    private static boolean hasOtherCause(ObservedMember member, List<Finding> found) {
+        if (member.seen().host(member.host()).orElse(null) instanceof HostView.Unreached gone
+                && (gone.obstacle() == HostView.Obstacle.TIMEOUT || gone.obstacle() == HostView.Obstacle.UNREACHABLE)) {
+            return gone.obstacle() == HostView.Obstacle.UNREACHABLE;
+        }
+        return member.hasUnit(unit -> !unit.running())
+                || found.stream()
+                        .anyMatch(finding -> finding.isOn(member.host())
+                                && finding.matters()
+                                && finding.layer() != Layer.UNKNOWN
+                                && finding.layer() != Layer.BOT);
+    }
+
+    private static Optional<Finding> toNote(Duration lost, String effect) {
         if (lost.compareTo(MIN_REPORTED_STALL) < 0) {
             return Optional.empty();
         }
         var summary = "My own machine is short of CPU: I was stalled for " + Amounts.duration(lost)
-                + " of the last minute, so my answers may be slow. This does not affect etcd.";
+                + " of the last minute" + effect;
         return Optional.of(SLOW.at(new Subject.Bot(), summary).curedBy(new Cure.ByHand(CURE)));
     }
 
@@ -75,7 +108,7 @@ public final class SlowBotDetector implements Detector {
                 .toList();
         var unknown = silent.stream().filter(SlowBotDetector::isStateUnknown).toList();
         if (unknown.isEmpty()) {
-            return detectCpuStall(seen.exam().lostLately()).stream().toList();
+            return List.of();
         }
         var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
         // A finding about the bot would also excuse the members that are really down.

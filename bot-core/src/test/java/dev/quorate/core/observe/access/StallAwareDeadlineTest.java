@@ -4,8 +4,11 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.Observer;
@@ -16,6 +19,8 @@ import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
+import dev.quorate.core.port.HostPort;
 import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -40,14 +45,30 @@ final class StallAwareDeadlineTest {
     private final Url first = clusterPorts.inventory().endpoints().getFirst();
 
     @Test
-    void a_cluster_that_answers_after_a_longer_wait_is_healthy_with_a_note() throws Exception {
+    void a_cluster_that_answers_after_a_longer_wait_is_healthy_without_a_note() throws Exception {
         machine.holdsUp(ofSeconds(12), 1, 2, 3);
 
         var report = health();
 
         assertThat(report.verdict()).isEqualTo(Report.Verdict.HEALTHY);
-        assertThat(codes(report)).containsExactly("bot-slow");
-        assertThat(report.text()).startsWith("prod is healthy").contains("short of CPU: I was stalled for 12 s");
+        assertThat(codes(report)).isEmpty();
+        assertThat(report.text()).startsWith("prod is healthy").doesNotContain("short of CPU");
+    }
+
+    @Test
+    void a_timeout_gets_the_note_only_if_the_stall_was_during_that_look() throws Exception {
+        cluster.freeze(3);
+        var withoutLogin =
+                new ReadOnlyCluster(clusterPorts.inventory(), clusterPorts.etcd(), new WithoutLogin(machine));
+        machine.holdsUp(ofSeconds(12), 1, 2, 3);
+
+        assertThat(health(withoutLogin).text())
+                .containsOnlyOnce("stalled for 12 s of the last minute. That may be why 10.0.1.3 did not answer");
+
+        machine.holdsUp(Duration.ZERO, 1, 2, 3);
+        machine.holdsUp(ofSeconds(12));
+
+        assertThat(codes(health(withoutLogin))).doesNotContain("bot-slow");
     }
 
     @Test
@@ -156,14 +177,15 @@ final class StallAwareDeadlineTest {
     }
 
     private Report health() throws InterruptedException {
+        return health(clusterPorts);
+    }
+
+    private Report health(ReadOnlyCluster ports) throws InterruptedException {
         var health = new HealthQuestion();
         return health.answer(
                 Optional.empty(),
                 new Observer(machine)
-                        .observe(
-                                clusterPorts,
-                                new Purpose.ForAnswer(List.of(), UnaryOperator.identity()),
-                                health.details()),
+                        .observe(ports, new Purpose.ForAnswer(List.of(), UnaryOperator.identity()), health.details()),
                 Planner.NONE);
     }
 
@@ -176,6 +198,14 @@ final class StallAwareDeadlineTest {
 
     private static EndpointView.Silence silence(EndpointView view) {
         return ((EndpointView.Silent) view).kind();
+    }
+
+    private record WithoutLogin(HostPort hosts) implements ForwardingHosts {
+        @Override
+        public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
+            var evidence = hosts.observe(host, focus, deadline).evidence();
+            return new HostView.Unreached(host, evidence, HostView.Obstacle.TIMEOUT, "no answer", "Look.");
+        }
     }
 
     private record WrongCertificate(EtcdPort etcd) implements ForwardingEtcd {
