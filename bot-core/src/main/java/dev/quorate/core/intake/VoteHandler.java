@@ -32,7 +32,7 @@ import java.util.function.BiConsumer;
 /// recorded before it has any effect, and each refusal is recorded once with its reason.
 ///
 /// A typed vote is refused where it was typed, for all who have read it. Only the voter sees the refusal of a click.
-/// Terminals and the run's other chats see who tried what. A vote that matches no plan gets an answer but creates no
+/// The run's other chats see who tried what. A vote that matches no plan gets an answer but creates no
 /// event.
 public record VoteHandler(
         RoomDirectory rooms,
@@ -336,7 +336,10 @@ public record VoteHandler(
             var text = "The vote of " + vote.person() + " on " + progress.digest() + " counts.";
             var plan = progress.digest().brief();
             var notice = new Notice.VoteCast(progress.run(), plan, vote.person(), true, text, Notice.Audience.ASKER);
-            notifier.tell(incoming.place(), notice);
+            // A script needs this line in its own thread. People in the run's room have read the vote already.
+            var isKnown = progress.places().stream()
+                    .anyMatch(shown -> shown.room().equals(incoming.place().room()));
+            notifier.tell(incoming.place(), isKnown ? new Notice.Abridged(notice, "") : notice);
         }
     }
 

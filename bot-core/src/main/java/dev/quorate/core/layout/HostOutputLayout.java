@@ -36,6 +36,18 @@ public final class HostOutputLayout {
             "failed to read \\p{XDigit}+ on stream [\\w ]+ \\(context canceled\\)"));
 
     private static final Pattern FATAL_PATTERN = Pattern.compile("\"level\":\"(fatal|panic)\"| C \\| |^panic: ");
+
+    /// What systemd says when it starts or stops a unit, and what etcd says as it joins, serves and ends.
+    private static final Pattern MILESTONE_PATTERN = Pattern.compile(String.join(
+            "|",
+            "^(Starting|Started|Stopping|Stopped) ",
+            "Main process exited",
+            "elected leader \\p{XDigit}+ at term",
+            "became leader at term",
+            "(finished applying incoming|applied) snapshot",
+            "ready to serve client requests",
+            "received (terminated )?signal"));
+
     private static final int TAIL_LINES = 4;
     private static final int MAX_LIVE_CHARS = 2_600;
     private static final int OMISSION_NOTE_CHARS = 60;
@@ -98,6 +110,11 @@ public final class HostOutputLayout {
     /// Decides by the levels of etcd's two log formats, and systemd's words for a failure.
     public static boolean isError(String line) {
         return matches(ERROR_PATTERN, line) && !isExpected(line);
+    }
+
+    /// Whether the line tells how far a start or a stop of etcd has come.
+    public static boolean isMilestone(String line) {
+        return matches(MILESTONE_PATTERN, line);
     }
 
     /// Whether the line only sounds like a fault.

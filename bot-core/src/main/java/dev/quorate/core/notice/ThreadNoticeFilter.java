@@ -11,11 +11,24 @@ import java.util.stream.Stream;
 /// Selects the notices of an event for the thread of a chat with editable cards: one line for each change of state.
 /// The card shows the steps in between; the record and `--json` have all of them.
 public final class ThreadNoticeFilter {
+    private static final String TERMINAL_ACCOUNTS = "unix";
+
     private ThreadNoticeFilter() {}
 
     /// `notices` is every notice of the event.
     public static List<Notice> select(
             RunEvent event, RunProgress before, RunProgress now, String chat, List<Notice> notices) {
+        return select(event, before, now, chat, " ", notices);
+    }
+
+    /// `beforeHealth` stands between a verified step and the cluster's health after it.
+    private static List<Notice> select(
+            RunEvent event,
+            RunProgress before,
+            RunProgress now,
+            String chat,
+            String beforeHealth,
+            List<Notice> notices) {
         var lines = notices.stream()
                 .filter(notice -> !(notice instanceof Notice.CardShown))
                 .toList();
@@ -37,7 +50,7 @@ public final class ThreadNoticeFilter {
                         : List.<Notice>of();
             case RunEvent.Deferred _ -> now.deferrals() == 1 ? lines : List.<Notice>of();
             case RunEvent.Permitted _ -> EventNotices.runNotice(now, describeStart(now));
-            case RunEvent.Verified verified -> verifiedNotices(verified, before, now);
+            case RunEvent.Verified verified -> verifiedNotices(verified, before, now, beforeHealth);
             case RunEvent.Closed _ -> EventNotices.runNotice(now, summarizeRun(now));
             case RunEvent.VoteLapsed _,
                     RunEvent.Unknown _,
@@ -59,28 +72,30 @@ public final class ThreadNoticeFilter {
                 .toList();
     }
 
-    /// Returns all that is `notices`, each line of the run with what a thread shows in its place. Votes stay as they
-    /// are, because they answer whoever typed them. Only the whole last line has the checkpoint.
+    /// Returns all that is `notices`, each line of the run with what a thread shows in its place. The health gets a
+    /// line of its own. Only the whole last line has the checkpoint.
     public static List<Notice> abridgeForTerminal(
             RunEvent event, RunProgress before, RunProgress now, List<Notice> notices) {
-        var thread = select(event, before, now, "", notices);
+        var thread = select(event, before, now, TERMINAL_ACCOUNTS, "\nhealth: ", notices);
         Function<Notice, Notice> abridged = whole -> {
             var shown = thread.stream().filter(whole.getClass()::isInstance).findFirst();
             return new Notice.Abridged(whole, shown.map(Notice::text).orElse(""));
         };
         return notices.stream()
-                .map(one -> thread.contains(one) || one instanceof Notice.VoteCast ? one : abridged.apply(one))
+                .map(one -> thread.contains(one) ? one : abridged.apply(one))
                 .toList();
     }
 
-    private static List<Notice> verifiedNotices(RunEvent.Verified event, RunProgress before, RunProgress now) {
+    private static List<Notice> verifiedNotices(
+            RunEvent.Verified event, RunProgress before, RunProgress now, String beforeHealth) {
         var mark = event.mark();
         var isIrreversible = !mark.isUndo() && now.plan().isIrreversible(mark.step());
         if (!isIrreversible && now.quorum().words().equals(before.quorum().words())) {
             return List.of();
         }
         var text = describeVerifiedStep(event, now)
-                + (isIrreversible ? " This step cannot be undone. " : " ")
+                + (isIrreversible ? " This step cannot be undone." : "")
+                + beforeHealth
                 + HealthText.describeAfterStep(event, now.plan());
         return List.of(new Notice.StepChanged(now.run(), now.digest().brief(), mark, Notice.StepState.VERIFIED, text));
     }

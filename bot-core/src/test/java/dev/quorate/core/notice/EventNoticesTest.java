@@ -73,14 +73,14 @@ class EventNoticesTest {
             assertThat(abridged)
                     .map(notice -> notice instanceof Notice.Abridged(var whole, _) ? whole : notice)
                     .isEqualTo(told);
-            assertThat(shown(abridged)).isEqualTo(shown(ThreadNoticeFilter.select(event, before, now, "slack", told)));
+            assertThat(shown(abridged)).isEqualTo(shown(ThreadNoticeFilter.select(event, before, now, "unix", told)));
         }
     }
 
     private static List<String> shown(List<Notice> notices) {
         return notices.stream()
-                .filter(notice -> !(notice instanceof Notice.VoteCast))
                 .map(notice -> notice instanceof Notice.Abridged(_, var brief) ? brief : notice.text())
+                .map(text -> text.replace("\nhealth: ", " "))
                 .filter(text -> !text.isEmpty())
                 .toList();
     }

@@ -61,6 +61,9 @@ final class TutorialTest {
                         .map(found -> found.group(1))
                         .findFirst()
                         .orElse(plan);
+                assertThat(said.lines().filter(line -> line.matches(".*(The vote |bob approved|running: approved).*")))
+                        .as("a vote is one line")
+                        .hasSize(exchange.group(2).startsWith("approve ") ? 1 : 0);
                 assertThat(said.replaceAll("\\s+", " "))
                         .as(exchange.group(2))
                         .containsSubsequence(pieces(exchange.group(3).replace(EXAMPLE, plan)));

@@ -50,7 +50,7 @@ final class CommandTracker {
             var shown = new ArrayList<ChatLine>(List.of(line));
             updateState(line);
             if (isNewRun) {
-                replayMissedLines(line.run(), shown);
+                shown.addAll(0, replayMissedLines(line.run()));
             }
             return shown;
         }
@@ -61,14 +61,12 @@ final class CommandTracker {
         return List.of();
     }
 
-    private void replayMissedLines(String run, List<ChatLine> shown) {
+    private List<ChatLine> replayMissedLines(String run) {
         var missed =
                 otherThreadLines.stream().filter(line -> line.run().equals(run)).toList();
         otherThreadLines.removeAll(missed);
-        missed.forEach(line -> {
-            shown.add(line);
-            updateState(line);
-        });
+        missed.forEach(this::updateState);
+        return missed;
     }
 
     private boolean isInOwnThread(ChatLine line) {

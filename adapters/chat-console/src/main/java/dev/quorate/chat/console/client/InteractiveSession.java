@@ -74,8 +74,9 @@ final class InteractiveSession {
             case BotConnection.LineReceived(var line) -> onLine(line);
             case BotConnection.Candidates(var lines) -> prompt.offerCompletions(lines);
             case BotConnection.Disconnected _ ->
-                printNote("The connection to the bot was lost; waiting "
-                        + options.reconnectTimeout().toSeconds() + " s for it to come back.");
+                printNote(
+                        "The bot has disconnected, as it does when it reloads or restarts. I will try to reconnect for "
+                                + options.reconnectTimeout().toSeconds() + " s.");
             case BotConnection.ReconnectFailed _ -> {
                 printNote("The bot did not come back. Start it with `quorate serve --config FILE`; no run is lost.");
                 exitWith(ChatExitCode.TIMED_OUT);

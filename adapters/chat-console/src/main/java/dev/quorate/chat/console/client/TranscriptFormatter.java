@@ -1,25 +1,25 @@
 package dev.quorate.chat.console.client;
 
 import dev.quorate.chat.console.ConsoleProtocol;
+import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardSymbols;
 import dev.quorate.core.notice.TextEscaper;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /// Formats a room's lines for people: the time, then the text, which begins with the state. A host's output is
 /// prefixed with `|`. A card is shown only once, because a terminal cannot edit what has scrolled away.
 ///
-/// A run gets the same few lines as in a thread, unless the whole journal is asked for.
+/// A run gets the same few lines as in a thread, and an excerpt of its hosts' journals, unless all is asked for.
 final class TranscriptFormatter {
     private static final String MARGIN = " ".repeat("02:11:40 UTC ".length());
     private static final int WIDTH = 100;
-    private static final int MAX_HOST_LINES = 5;
 
     /// A row of a card: its label, then its text in a column.
     private static final Pattern CARD_ROW = Pattern.compile("([^\\s\\d]\\S*(?: \\S+){0,5} {2,})(.*)");
@@ -27,8 +27,8 @@ final class TranscriptFormatter {
     private final LineColors colors;
     private final boolean showsJournal;
 
-    /// The last lines of a host in the current step. They are printed if the run halts there.
-    private final Deque<ChatLine> recentHostLines = new ArrayDeque<>();
+    /// The journal of the current step of each run.
+    private final Map<String, JournalExcerpt> journalsByRun = new HashMap<>();
 
     TranscriptFormatter(LineColors colors, boolean showsJournal) {
         this.colors = colors;
@@ -40,19 +40,18 @@ final class TranscriptFormatter {
             return formatByKind(line, line.text("text"));
         }
         if (line.kind().equals("journal") && !line.run().isEmpty()) {
-            recentHostLines.addLast(line);
-            if (recentHostLines.size() > MAX_HOST_LINES) {
-                recentHostLines.removeFirst();
-            }
-            return List.of();
+            var isShown = journalsByRun
+                    .computeIfAbsent(line.run(), _ -> new JournalExcerpt())
+                    .accept(line);
+            return isShown ? formatGist(line) : List.of();
         }
         var lines = new ArrayList<String>();
         if (line.kind().equals("run")
                 || (line.kind().equals("step") && line.state().equals("verified"))) {
-            recentHostLines.stream()
-                    .filter(host -> line.needsPerson() && host.run().equals(line.run()))
-                    .forEach(host -> lines.addAll(formatByKind(host, host.text("text"))));
-            recentHostLines.removeIf(host -> host.run().equals(line.run()));
+            var journal = journalsByRun.remove(line.run());
+            if (journal != null && line.needsPerson()) {
+                journal.lastHiddenLines().forEach(host -> lines.addAll(formatGist(host)));
+            }
         }
         if (!line.json().has(ConsoleProtocol.BRIEF_FIELD)) {
             lines.addAll(formatByKind(line, line.text("text")));
@@ -60,6 +59,11 @@ final class TranscriptFormatter {
             lines.addAll(formatByKind(line, line.text(ConsoleProtocol.BRIEF_FIELD)));
         }
         return lines;
+    }
+
+    /// Leaves out the time, the level and the JSON of a line of etcd's log.
+    private List<String> formatGist(ChatLine journal) {
+        return formatByKind(journal, new LogLine(Instant.EPOCH, journal.text("text")).gist());
     }
 
     private List<String> formatByKind(ChatLine line, String text) {

@@ -112,7 +112,7 @@ final class CommandTrackerTest {
         assertThat(accept(tracker, "alices", Samples.changed(RunState.DONE))).isFalse();
         assertThat(tracker.accept(line("mine", Samples.voted("bob", true))))
                 .extracting(ChatLine::kind)
-                .containsExactly("vote", "run", "run");
+                .containsExactly("run", "run", "vote");
         assertThat(tracker.commandState()).isEqualTo(new CommandTracker.Finished(0));
     }
 

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +104,26 @@ final class ConsoleClientTest {
                 02:11:40 UTC | 10.0.1.2 etcd2.service: bind: address already in use
                 02:11:40 UTC needs-person: plan PLAN
                 """.replace("PLAN", Samples.PLAN));
+        }
+    }
+
+    @Test
+    void a_step_shows_the_milestones_and_errors_of_its_journal_as_they_come_and_no_flood() throws Exception {
+        var flood = IntStream.range(0, 26).mapToObj(at -> "Failed to reach " + (char) ('a' + at));
+        try (var _ = lodge().on(
+                        "retry",
+                        Samples.journal(
+                                "Starting etcd...", "added peer 7ac9", "Starting etcd...", "panic: 1", "panic: 2"),
+                        Samples.journal(flood.toArray(String[]::new)),
+                        Samples.journal("{\"level\":\"info\",\"msg\":\"ready to serve client requests\"}"),
+                        new Notice.Abridged(Samples.step(1, Notice.StepState.VERIFIED), ""),
+                        Samples.journal("Starting etcd..."),
+                        Samples.changed(RunState.DONE))) {
+            assertThat(said("retry")).isEqualTo(0);
+            assertThat(out().lines().map(line -> line.replaceFirst(".* etcd2.service: ", "")))
+                    .startsWith("Starting etcd...", "panic: 1", "Failed to reach a")
+                    .containsSequence("Failed to reach d", "ready to serve client requests", "Starting etcd...")
+                    .hasSize(9);
         }
     }
 
