@@ -13,6 +13,7 @@
   <logger name="dev.quorate" level="${QUORATE_LOG:-info}"/>
   <!-- It warns on every machine without a network card of its own, as in a container. -->
   <logger name="io.netty.util.internal.MacAddressUtil" level="error"/>
+  <logger name="io.netty.util.NetUtilInitializations" level="error"/>
   <!-- It warns of each connection to a frozen member, which a finding reports once. -->
   <logger name="io.netty.handler.ssl.SslHandler" level="error"/>
   <!-- A test write asks for many leases and hangs up at the first answer. It warns twice for each of the others. -->

@@ -214,7 +214,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                         .reversed();
     }
 
-    /// What the kind of silence says by itself.
+    /// What the kind of silence says by itself, and what a login would add.
     private String explainWithoutSsh(Address host) {
         var silence = ObservedMember.all(seen).stream()
                 .filter(member -> member.host().equals(host))
@@ -227,7 +227,17 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                         + " to find out which.";
             case TLS, DENIED, OTHER, TUNNEL, BOT_LATE -> "";
         });
-        return "I cannot inspect etcd on its host." + hint.orElse("");
+        var hasNoLogin = seen.host(host)
+                .map(view ->
+                        view instanceof HostView.Unreached away && away.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
+                .orElse(seen.hosts().isEmpty());
+        return hasNoLogin
+                ? (hint.orElse("")
+                                + " With an SSH login, I could read the state of etcd's unit, its journal and the"
+                                + " disk, and run repairs. To give me one, run `quorate init --add-ssh` on my"
+                                + " machine.")
+                        .strip()
+                : "I cannot inspect etcd on its host." + hint.orElse("");
     }
 
     private Finding disagreementFinding(List<String> reasons) {

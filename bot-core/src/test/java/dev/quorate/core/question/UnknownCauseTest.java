@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.finding.Report;
@@ -59,6 +60,19 @@ class UnknownCauseTest {
                         "Do not replace it.",
                         "stop member 10.0.1.2")
                 .doesNotContain("I do not know why");
+    }
+
+    @Test
+    void without_a_login_it_says_what_one_would_add() {
+        var seen = Scene.of(3)
+                .silent(2)
+                .host(2, host -> host.isUnreached(HostView.Obstacle.NOT_CONFIGURED, "", ""))
+                .state();
+        assertThat(new DiagnoseQuestion()
+                        .answer(Optional.empty(), seen, Planner.NONE)
+                        .text())
+                .contains("I do not know why", "its journal and the disk", "quorate init --add-ssh");
+        assertThat(report.text()).doesNotContain("--add-ssh");
     }
 
     @Test

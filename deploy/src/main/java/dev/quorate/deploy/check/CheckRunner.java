@@ -66,6 +66,7 @@ public final class CheckRunner {
             var store = new RunningCheck("store", executor.submit(() -> StoreCheck.run(configuration.store())));
             var results = await(List.of(store));
             results.addAll(PolicyCheck.run(configuration));
+            results.addAll(SyntaxCheck.findPeerPorts(configuration));
             results.addAll(SshCertificateCheck.run(configuration, clock.now()));
             var done = new AtomicInteger();
             var byCluster = BatchRunner.mapThrottled(connectedClusters, connected -> {

@@ -11,12 +11,25 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Checks whether there are enough approvers, even when one of them is the person who asks.
-final class PolicyCheck {
+public final class PolicyCheck {
     private static final int MAX_NAMED_CLUSTERS = 3;
 
     private PolicyCheck() {}
 
+    public static List<CheckLine> listWarnings(Configuration configuration) {
+        return run(configuration).stream()
+                .filter(line -> line.level() != CheckLine.Level.OK)
+                .toList();
+    }
+
     static List<CheckLine> run(Configuration configuration) {
+        var people = configuration.people().all();
+        if (people.size() == 1) {
+            return List.of(CheckLine.warn(
+                    "policy: only " + people.getFirst().name()
+                            + " is listed, and a repair needs a second person's approval",
+                    "add a colleague with `quorate init --add-person LOGIN`"));
+        }
         var names = configuration.inventories().stream().map(Inventory::name).toList();
         var groups = configuration.policy().groupByRules(names);
         var lines = new ArrayList<CheckLine>();

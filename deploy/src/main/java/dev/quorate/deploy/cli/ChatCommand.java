@@ -6,6 +6,7 @@ import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.StandardInput;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
 import java.nio.file.Path;
@@ -27,7 +28,10 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
             "COMMAND",
             String.class,
             "Send one command, print the answers until it has finished, and exit. `-c -` does that for each line of"
-                    + " the standard input, and ends each answer with an empty line.");
+                    + " the standard input, and ends each answer with an empty line. That is the default"
+                    + " if the input is a pipe or a file.");
+    private static final Option<Boolean> FOLLOW = Option.flag(
+            "--follow", "Print all that is said in the room, even if the standard input is a pipe or a file.");
     private static final Option<Boolean> JOURNAL =
             Option.flag("--journal", "Print every step of a run and every line of its hosts' journals.");
     private static final Option<Boolean> NO_WAIT = Option.flag("--no-wait", "Exit as soon as the plan is posted.");
@@ -35,19 +39,26 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
             Option.of("--timeout", "SECONDS", Integer.class, "Stop waiting after this time. A running plan continues.");
 
     static final Usage USAGE = Usage.of("chat", "Talks to the running bot over its Unix socket.", ChatCommand::new)
-            .withOptions(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, Option.JSON, JOURNAL, NO_WAIT, TIMEOUT)
+            .withOptions(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, FOLLOW, Option.JSON, JOURNAL, NO_WAIT, TIMEOUT)
             .withExamples("chat", "chat -c 'replace member 10.0.1.2 because its disk died'");
 
     @Override
     public int run() {
-        return new ConsoleClient(clientOptions(), System.in, streams.out(), streams.err()).run();
+        return new ConsoleClient(clientOptions(StandardInput.ofThisProcess()), System.in, streams.out(), streams.err())
+                .run();
     }
 
-    public ClientOptions clientOptions() {
+    public ClientOptions clientOptions(StandardInput input) {
         if (given.has(SOCKET) && given.has(Option.CONFIG)) {
             throw given.usageError("Give either --config or --socket.");
         }
-        if (!given.has(COMMAND) && (given.wantsJson() || given.has(NO_WAIT) || given.has(TIMEOUT))) {
+        if (given.has(COMMAND) && given.isOn(FOLLOW)) {
+            throw given.usageError("Give either -c or --follow.");
+        }
+        var isPiped = input == StandardInput.SCRIPT && !given.isOn(FOLLOW);
+        var command =
+                isPiped ? given.get(COMMAND).or(() -> Optional.of(ConsoleClient.STDIN_ARGUMENT)) : given.get(COMMAND);
+        if (command.isEmpty() && (given.wantsJson() || given.has(NO_WAIT) || given.has(TIMEOUT))) {
             throw given.usageError("--json, --no-wait and --timeout need -c COMMAND.");
         }
         var timeout = given.get(TIMEOUT);
@@ -62,7 +73,7 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
                 socket,
                 given.get(ROOM),
                 given.get(AS),
-                given.get(COMMAND),
+                command,
                 given.wantsJson(),
                 given.isOn(JOURNAL),
                 given.isOn(NO_WAIT),

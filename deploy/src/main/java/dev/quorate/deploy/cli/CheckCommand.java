@@ -5,6 +5,7 @@ import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.check.CheckRunner;
 import dev.quorate.deploy.check.ClusterDiagnosisCheck;
 import dev.quorate.deploy.check.HostKeyCheck;
+import dev.quorate.deploy.check.SyntaxCheck;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
@@ -70,10 +71,13 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
             }
         }
         if (given.has(SYNTAX)) {
-            return () -> {
-                var _ = ConfigurationFile.read(given.configFile());
-                return ExitCode.GOOD;
-            };
+            return () -> new CheckCommand(
+                            Optional.empty(),
+                            words.stream().map(Arguments::parsePath).toList(),
+                            given.wantsJson(),
+                            clock,
+                            commandOutput)
+                    .checkSyntax(given.configFile());
         }
         if (!words.isEmpty() && words.getFirst().equals("upgrade")) {
             return CheckUpgradeCommand.of(given, words.subList(1, words.size()), clock, commandOutput);
@@ -86,6 +90,17 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
     @Override
     public int run() throws InterruptedException {
         return config.isPresent() ? run(config.get()) : print(new HostFileLinter(List.of()).lint(files));
+    }
+
+    private int checkSyntax(Path config) {
+        var lines = new ArrayList<>(SyntaxCheck.run(config, ConfigurationFile.read(config)));
+        files.stream()
+                .filter(file -> !file.toAbsolutePath()
+                        .normalize()
+                        .equals(config.toAbsolutePath().normalize()))
+                .forEach(file -> lines.add(
+                        CheckLine.warn(file + ": not checked", "if it is a configuration, name it with --config")));
+        return print(lines);
     }
 
     private int run(Path config) throws InterruptedException {

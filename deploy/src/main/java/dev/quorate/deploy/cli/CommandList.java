@@ -1,10 +1,12 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Usage;
+import dev.quorate.deploy.config.ConfigurationFinder;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -60,13 +62,22 @@ public final class CommandList {
 
     /// Returns the command that a command line names.
     public static Command parse(Clock clock, CommandOutput commandOutput, String... words) {
-        var given = Arguments.parse(newParser(), words);
+        var given = parseArguments(commandOutput, words);
         if (given.asksVersion()) {
             return new VersionCommand(commandOutput);
         }
         return given.helpTopic()
                 .<Command>map(topic -> new HelpCommand(topic, commandOutput))
                 .orElseGet(() -> given.usage().factory().of(given, clock, commandOutput));
+    }
+
+    static Arguments parseArguments(CommandOutput commandOutput, String... words) {
+        var finder = new ConfigurationFinder(
+                Usage.DEFAULT_CONFIG,
+                Usage.LOCAL_CONFIG,
+                file -> commandOutput.note(
+                        "using " + TextEscaper.escapeLine(file.toAbsolutePath().toString())));
+        return Arguments.parse(newParser(), finder, words);
     }
 
     static CommandLine newParser() {

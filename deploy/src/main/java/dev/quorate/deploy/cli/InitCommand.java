@@ -4,16 +4,20 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.cli.io.Arguments;
 import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.cli.io.Operand;
 import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.setup.ConfigurationEditor;
 import dev.quorate.deploy.setup.ConnectionOptions;
+import dev.quorate.deploy.setup.NewPerson;
 import dev.quorate.deploy.setup.SetupException;
 import dev.quorate.deploy.setup.SetupWizard;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
+import dev.quorate.deploy.yaml.ConfigException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,20 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
             "--no-ssh", "Use only etcd's API: watch, diagnose and save snapshots, without a login on the hosts.");
     private static final Option<Boolean> ADD_SSH =
             Option.flag("--add-ssh", "Prepare a login on the hosts for a cluster that is configured without one.");
+    private static final Option<Boolean> EDIT = Option.flag(
+            "--edit",
+            "With --add-ssh: add the login to the configuration without asking. Otherwise a script gets the lines"
+                    + " printed.");
+    private static final Option<String> ADD_PERSON =
+            Option.text("--add-person", "LOGIN", "Add a colleague to the configuration, who can then ask and approve.");
+    private static final Option<String> ACCOUNTS = Option.text(
+            "--accounts",
+            "ACCOUNTS",
+            "With --add-person: the accounts, such as unix:bob,slack:U024BE7LH. Default: the Unix login.");
+    private static final Option<String> GROUPS = Option.text(
+            "--groups",
+            "GROUPS",
+            "With --add-person: the groups, separated by commas. Default: the one that approves.");
     private static final Option<String> TUNNEL = Option.text(
             "--tunnel",
             "END",
@@ -44,10 +62,12 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     static final Usage USAGE = Usage.of(
                     "init", "Finds your cluster and writes the configuration. Changes no host.", InitCommand::new)
             .withOptions(EtcdOptions.ALL)
-            .withOptions(CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH, ADD_SSH, TUNNEL)
+            .withOptions(
+                    CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH, ADD_SSH, EDIT, TUNNEL, ADD_PERSON, ACCOUNTS, GROUPS)
             .withOperands(ENDPOINT)
             .withExamples(
                     "init --no-ssh 10.0.1.1:2379",
+                    "init --add-person bob",
                     "init --add-ssh",
                     "init 10.0.1.1:2379",
                     "init --certs /etc/kubernetes/pki/etcd",
@@ -56,7 +76,22 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     @Override
     public int run() throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
-        var config = given.get(CONFIG).orElse(SetupWizard.isRoot() ? Usage.DEFAULT_CONFIG : Path.of("quorate.yaml"));
+        if (given.has(ADD_PERSON)) {
+            return addPerson();
+        }
+        if (given.has(ACCOUNTS) || given.has(GROUPS)) {
+            throw given.usageError("--accounts and --groups need --add-person.");
+        }
+        if (given.has(EDIT) && !given.has(ADD_SSH)) {
+            throw given.usageError("--edit needs --add-ssh.");
+        }
+        var config = given.has(ADD_SSH)
+                ? findConfig()
+                : given.get(CONFIG).orElse(SetupWizard.isRoot() ? Usage.DEFAULT_CONFIG : Usage.LOCAL_CONFIG);
+        if (given.has(ADD_SSH)) {
+            // A missing file is the cause to name, and not that its folder is closed.
+            var _ = ConfigurationFile.readText(config);
+        }
         var setup = new SetupWizard(
                 config, config.equals(Usage.DEFAULT_CONFIG), setupChoices(), System.getenv(), streams.dialog());
         if (given.has(ADD_SSH)) {
@@ -73,6 +108,23 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                         && !(result.forService() && finding.what().startsWith("console ")))
                 .toList());
         return streams.print(new InitNextSteps(config).describeNewConfiguration(result));
+    }
+
+    /// A user other than root cannot change the machine's file, so the local one comes first.
+    private Path findConfig() {
+        return given.has(CONFIG) || SetupWizard.isRoot()
+                ? given.configFile()
+                : given.configFinder().findLocalFirst().orElse(Usage.DEFAULT_CONFIG);
+    }
+
+    private int addPerson() throws SetupException {
+        var allowed = List.<Option<?>>of(ADD_PERSON, ACCOUNTS, GROUPS, CONFIG);
+        if (given.get(ENDPOINT).isPresent()
+                || USAGE.options().stream().anyMatch(option -> given.has(option) && !allowed.contains(option))) {
+            throw given.usageError("--add-person takes one person, and only --accounts, --groups and --config.");
+        }
+        var person = NewPerson.parse(given.get(ADD_PERSON).orElse(""), given.get(ACCOUNTS), given.get(GROUPS));
+        return new AddPersonCommand(findConfig(), person, streams).run();
     }
 
     private int addSsh(SetupWizard setup, Path config) throws InterruptedException, SetupException {
@@ -98,8 +150,23 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         }
         var cluster = candidates.getFirst();
         var access = setup.addSsh(cluster.endpoints(), connectionOptions());
-        return streams.print(
-                new InitNextSteps(config).describeAddedSsh(cluster.name().value(), access));
+        var name = cluster.name().value();
+        var isWanted = given.isOn(EDIT)
+                || (!given.has(EDIT) && streams.dialog().confirm("Add the login to " + config + " now?"));
+        var refusal = isWanted ? editConfig(config, name, access) : Optional.<String>empty();
+        refusal.ifPresent(why -> streams.note(InitNextSteps.describeRefusedEdit(config, why)));
+        streams.print(new InitNextSteps(config).describeAddedSsh(name, access, isWanted && refusal.isEmpty()));
+        return refusal.isPresent() ? ExitCode.BAD : ExitCode.GOOD;
+    }
+
+    /// Returns why the file was left as it is. The key and the scripts exist by now, so nothing is thrown.
+    private static Optional<String> editConfig(Path config, String cluster, SetupWizard.HostAccess access) {
+
+        try {
+            return new ConfigurationEditor(config).add(List.of(access.toAddition(cluster)));
+        } catch (ConfigException e) {
+            return Optional.of("it would be invalid: " + String.join(" ", e.lines()));
+        }
     }
 
     private ConnectionOptions connectionOptions() {

@@ -1,8 +1,13 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.setup.SetupWizard;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +28,18 @@ record InitNextSteps(Path config) {
                                 + " repairs it\nprints commands that you run yourself.");
         result.access().ifPresent(access -> lines.addAll(describeAccess(access)));
         lines.addAll(describeStart(result));
+        result.sharedSocket()
+                .ifPresent(socket -> lines.addAll(describeSharedSocket(
+                        result.people().stream()
+                                .filter(login -> !login.equals(System.getProperty("user.name")))
+                                .toList(),
+                        socket)));
+        if (result.people().size() == 1) {
+            lines.addAll(List.of(
+                    "",
+                    "To add the second person, who approves your repairs:",
+                    "  " + Usage.commandLineFor("init --add-person LOGIN", config)));
+        }
         if (result.access().isEmpty()) {
             lines.addAll(List.of(
                     "",
@@ -37,13 +54,48 @@ record InitNextSteps(Path config) {
         return lines;
     }
 
-    List<String> describeAddedSsh(String cluster, SetupWizard.HostAccess access) {
+    static List<String> describeSharedSocket(List<String> logins, Path socket) {
         var lines = new ArrayList<>(List.of(
-                "",
-                "No host was changed, and neither was " + config + ".",
-                "Add these lines to that file, below the line `endpoints:` of the cluster " + cluster + ":",
-                ""));
-        lines.addAll(access.yaml().lines().toList());
+                Amounts.list(logins) + " can talk to the bot from their own login on this machine:",
+                "  quorate chat --socket " + Usage.quotePath(socket)));
+        if (!isProgramPublic()) {
+            lines.add("Other users cannot run your copy of Quorate. They can install their own with `deploy/install"
+                    + " ~/.local`.");
+        }
+        return lines;
+    }
+
+    /// An installed Quorate has its Java inside.
+    private static boolean isProgramPublic() {
+        try {
+            for (var folder = Path.of(System.getProperty("java.home", "/"));
+                    folder != null;
+                    folder = folder.getParent()) {
+                if (!Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    static String describeRefusedEdit(Path config, String why) {
+        return TextEscaper.escapeLine("I did not change " + config + ", because " + why + ".");
+    }
+
+    List<String> describeAddedSsh(String cluster, SetupWizard.HostAccess access, boolean isEdited) {
+        var lines = new ArrayList<>(List.of(""));
+        if (isEdited) {
+            lines.add("Added `ssh` and `hosts` to the cluster " + cluster + " in " + config + ". No host was changed.");
+        } else {
+            lines.addAll(List.of(
+                    "No host was changed, and neither was " + config + ".",
+                    "Add these lines to that file, below the line `endpoints:` of the cluster " + cluster + ":",
+                    ""));
+            lines.addAll(access.yaml().lines().toList());
+        }
         lines.addAll(describeAccess(access));
         lines.addAll(List.of(
                 "",

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What `health`, `diagnose` and `check reboot` observe, and how they print it. `config` is empty where none was
-/// named.
+/// named, or found in the working directory.
 public record ObservationOptions(
         Optional<Path> config,
         Optional<String> cluster,
@@ -30,12 +30,26 @@ public record ObservationOptions(
             .toList();
 
     static ObservationOptions of(Arguments given, Optional<String> cluster) {
+        var named = cluster.filter(word -> !word.isEmpty());
+        // Whoever says how to reach etcd does not mean a file that happens to be in this directory.
+        var pointsElsewhere = given.has(JUMP)
+                || EtcdOptions.ALL.stream().anyMatch(given::has)
+                || named.map(ObservationOptions::isEndpoint)
+                        .orElseGet(() -> Stream.of("ETCDCTL_ENDPOINTS", "ETCDCTL_ENDPOINT")
+                                .anyMatch(name ->
+                                        !System.getenv().getOrDefault(name, "").isBlank()));
         return new ObservationOptions(
-                given.get(Option.CONFIG),
-                cluster.filter(word -> !word.isEmpty()),
+                pointsElsewhere
+                        ? given.get(Option.CONFIG)
+                        : given.get(Option.CONFIG).or(given.configFinder()::findLocal),
+                named,
                 EtcdOptions.parse(given),
                 given.get(JUMP),
                 given.isOn(WATCH),
                 given.wantsJson());
+    }
+
+    static boolean isEndpoint(String word) {
+        return word.matches("localhost|.*[.:].*");
     }
 }

@@ -15,6 +15,7 @@ import dev.quorate.deploy.cli.io.Command;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.cli.io.Option;
+import dev.quorate.deploy.cli.io.StandardInput;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.wiring.BuildInfo;
 import dev.quorate.deploy.wiring.LogSilencer;
@@ -143,7 +144,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     }
 
     private boolean printIncident(Notice.Incident.Stage stage) throws InterruptedException {
-        return new IncidentReader(chatCommand("carol").clientOptions(), streams.out())
+        return new IncidentReader(chatCommand("carol").clientOptions(StandardInput.KEYBOARD), streams.out())
                 .awaitAndPrint(stage, RehearsalBot.MAX_WAIT);
     }
 
@@ -155,6 +156,6 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
 
     private ChatCommand chatCommand(String person, String... options) {
         var words = Stream.concat(Stream.of("chat", "--socket=" + socket, "--as=" + person), Stream.of(options));
-        return new ChatCommand(Arguments.parse(CommandList.newParser(), words.toArray(String[]::new)), streams);
+        return new ChatCommand(CommandList.parseArguments(streams, words.toArray(String[]::new)), streams);
     }
 }

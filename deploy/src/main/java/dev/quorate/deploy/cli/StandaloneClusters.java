@@ -10,10 +10,10 @@ import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFinder;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.setup.ClusterDiscovery;
 import dev.quorate.deploy.setup.SetupException;
-import dev.quorate.deploy.setup.SetupWizard;
 import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.HostsWithoutSsh;
@@ -38,8 +38,8 @@ record StandaloneClusters(String words, ObservationOptions call, Clock clock, Co
     /// Returns the exit code. The connections are closed afterwards.
     int withClusters(Work work) throws InterruptedException, SetupException {
         JavaLoggingBridge.redirect();
-        var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
-        var unconfigured = call.config().isEmpty() && SetupWizard.isConfigBlank(Usage.DEFAULT_CONFIG);
+        var endpoint = call.cluster().filter(ObservationOptions::isEndpoint);
+        var unconfigured = call.config().isEmpty() && ConfigurationFinder.isBlank(Usage.DEFAULT_CONFIG);
         var hints = call.hints();
         if (hints.namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
             var named = hints.endpoints().or(() -> endpoint);

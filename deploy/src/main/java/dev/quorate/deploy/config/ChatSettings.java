@@ -11,10 +11,10 @@ public record ChatSettings(List<ChatService> services, Optional<Console> console
         services = List.copyOf(services);
     }
 
-    boolean hasService(String name) {
+    public boolean hasService(String name) {
         return services.stream().anyMatch(service -> service.name().equals(name));
     }
 
-    /// `allowAs` lets root speak as any person: for exercises.
-    public record Console(Path socket, boolean allowAs) {}
+    /// `allowAs` lets root speak as any person: for exercises. `sharedSocket` is open to the listed people's logins.
+    public record Console(Path socket, boolean allowAs, Optional<Path> sharedSocket) {}
 }

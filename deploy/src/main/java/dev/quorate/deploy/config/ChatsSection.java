@@ -5,6 +5,7 @@ import dev.quorate.deploy.config.ChatSettings.Console;
 import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.YamlField;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,15 +42,26 @@ final class ChatsSection {
     }
 
     private static Console parseConsole(YamlField field) {
-        var section = field.asSection(List.of("socket", "allow-as"));
+        var section = field.asSection(List.of("socket", "shared-socket", "allow-as"));
         var allowAs = section.read("allow-as", YamlField::asBoolean, false);
         var example = "/run/quorate/chat.sock";
-        var socket = section.require("socket", example).asPath(example);
+        var socket = readSocket(section.require("socket", example), example);
+        var shared = section.find("shared-socket").map(at -> {
+            var path = readSocket(at, "/var/tmp/quorate-alice/chat.sock");
+            if (path.equals(socket)) {
+                throw at.error("the same path as `socket`; write another one, in a directory of its own");
+            }
+            return path;
+        });
+        return new Console(socket, allowAs, shared);
+    }
+
+    private static Path readSocket(YamlField field, String example) {
+        var socket = field.asPath(example);
         if (socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_SOCKET_PATH) {
-            throw section.require("socket", example)
-                    .error("longer than the " + MAX_SOCKET_PATH + " bytes allowed for a socket's path; write "
-                            + example);
+            throw field.error(
+                    "longer than the " + MAX_SOCKET_PATH + " bytes allowed for a socket's path; write " + example);
         }
-        return new Console(socket, allowAs);
+        return socket;
     }
 }

@@ -70,6 +70,10 @@ final class ClustersSection {
         var clusters = new ArrayList<ClusterSettings>();
         ConfigErrors.readEach(
                 section.values().entrySet(), one -> clusters.add(reading.readCluster(one.getKey(), one.getValue())));
+        return clusters;
+    }
+
+    static void checkHeap(YamlField field, List<ClusterSettings> clusters) {
         var hosts = clusters.stream()
                 .mapToInt(cluster -> cluster.inventory().hosts().size())
                 .sum();
@@ -81,7 +85,6 @@ final class ClustersSection {
             throw field.error("one bot supports " + MAX_CLUSTERS + " clusters and " + MAX_HOSTS
                     + " hosts unless it gets more heap; set QUORATE_JAVA_OPTIONS=-Xmx" + needed + "m");
         }
-        return clusters;
     }
 
     static boolean isValidName(String name) {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// Reads the operator's file. Bounded before anything is parsed: 256 KiB, and the levels that ConfigYamlParser allows.
@@ -46,6 +47,12 @@ public final class ConfigurationFile {
         return readPart(file, ConfigurationFile::readAll);
     }
 
+    /// Reads `text` as if the file had it.
+    public static Configuration parse(Path file, String text) {
+        return readPart(
+                file, () -> decodeUtf8(file, text.getBytes(StandardCharsets.UTF_8)), ConfigurationFile::readAll);
+    }
+
     /// Reads only the store, so that commands that read the audit record work even if other sections are unfinished.
     public static StoreSettings readStore(Path file) {
         return readPart(file, root -> StoreSection.read(root.asSection(KEYS)));
@@ -68,9 +75,13 @@ public final class ConfigurationFile {
     }
 
     private static <T> T readPart(Path file, Function<YamlField, T> reader) {
+        return readPart(file, () -> readText(file), reader);
+    }
+
+    private static <T> T readPart(Path file, Supplier<String> text, Function<YamlField, T> reader) {
         try {
             var configErrors = new ConfigErrors();
-            var value = configErrors.tryRead(() -> reader.apply(YamlField.root(file, readText(file), configErrors)));
+            var value = configErrors.tryRead(() -> reader.apply(YamlField.root(file, text.get(), configErrors)));
             configErrors.throwIfAny();
             return value.get();
         } catch (ConfigException complaint) {
@@ -101,6 +112,8 @@ public final class ConfigurationFile {
                 () -> WatchSection.read(merged.get(), clusters.get(), policy.get(), people.get(), listens));
         var paging = configErrors.tryRead(() -> PagingSection.read(top));
         configErrors.throwIfAny();
+        // Comes last, because more heap does not help a file that is over another limit.
+        ClustersSection.checkHeap(merged.get(), clusters.get());
         var allowAs =
                 chats.get().console().filter(ChatSettings.Console::allowAs).isPresent();
         return new Configuration(
@@ -115,7 +128,7 @@ public final class ConfigurationFile {
                 paging.get());
     }
 
-    private static String readText(Path file) {
+    public static String readText(Path file) {
         if (Files.notExists(file)) {
             throw new ConfigException(
                     file + ": there is no such file; name one with --config FILE, or run `quorate init`");

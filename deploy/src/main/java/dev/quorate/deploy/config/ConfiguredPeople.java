@@ -77,6 +77,10 @@ public final class ConfiguredPeople implements People {
         return logins.map(Account::id).min(Comparator.naturalOrder()).orElse(word);
     }
 
+    public boolean hasLogin(String login) {
+        return byAccount.containsKey(new Account(UNIX_CHAT, login));
+    }
+
     /// How many people are in at least one of these groups.
     public int countInGroups(Set<String> groups) {
         return (int) byName.values().stream()

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads files that set up etcd on hosts and reports conflicts: within each file, among the drop-ins of one unit, and
 /// with the running clusters.
@@ -21,35 +22,52 @@ public record HostFileLinter(List<LiveCluster> clusters) {
 
     public List<CheckLine> lint(List<Path> files) {
         var lines = new ArrayList<CheckLine>();
+        var parsedFiles = new ArrayList<ParsedHostFile>();
         var dropIns = new LinkedHashMap<String, List<SystemdUnit>>();
         var environmentFiles = new ArrayList<EnvironmentFile>();
         for (var file : files) {
             var parsedHostFile = new HostFileReader(file).read();
-            lines.addAll(parsedHostFile.lines());
+            parsedFiles.add(parsedHostFile);
             environmentFiles.addAll(parsedHostFile.environmentFiles());
             for (var unit : parsedHostFile.units()) {
                 dropIns.computeIfAbsent(groupKey(unit), _ -> new ArrayList<>()).add(unit);
             }
         }
         var units = dropIns.values().stream().map(HostFileLinter::mergeUnits).toList();
+        var failedUnits = new ArrayList<UnitFile>();
+        var failedEnvironments = new ArrayList<EnvironmentFile>();
         for (var unit : units) {
-            var report = new LintReport(unit.label(), lines);
+            var report = new LintReport(unit.label(), new ArrayList<>());
             for (var path : unit.environmentFiles()) {
                 if (environmentFiles.stream().noneMatch(file -> file.matchesFileName(path))) {
                     report.warn("its settings in " + path + " were not checked", "name that file too");
                 }
             }
-            var own = environmentFiles.stream().filter(file -> belongsToUnit(file, unit, environmentFiles));
-            checkUnit(unit.withEnvironmentFiles(own.toList()), report);
+            var own = environmentFiles.stream()
+                    .filter(file -> belongsToUnit(file, unit, environmentFiles))
+                    .toList();
+            checkUnit(unit.withEnvironmentFiles(own), report);
+            lines.addAll(report.lines());
+            if (report.hasFailure()) {
+                failedUnits.addAll(unit.parts());
+                failedEnvironments.addAll(own);
+            }
         }
         for (var file : environmentFiles) {
-            var report = new LintReport(file.label(), lines);
+            var report = new LintReport(file.label(), new ArrayList<>());
             file.checkSyntax(report);
             if (units.stream().noneMatch(unit -> belongsToUnit(file, unit, environmentFiles))) {
                 checkUnit(file.toStandaloneUnit(), report);
             }
+            lines.addAll(report.lines());
+            if (report.hasFailure()) {
+                failedEnvironments.add(file);
+            }
         }
-        return lines;
+        return Stream.concat(
+                        parsedFiles.stream().flatMap(file -> file.linesGiven(failedUnits, failedEnvironments).stream()),
+                        lines.stream())
+                .toList();
     }
 
     /// Files with the same name belong to different hosts, so each is checked alone.

@@ -93,6 +93,11 @@ record HostFileReader(Path path) {
     }
 
     private ParsedHostFile parseTree(JsonNode root, String kind) {
+        if (root.has("clusters") && (root.has("people") || root.has("chats"))) {
+            return reportUnreadable(
+                    "is a configuration of Quorate, and not a file of an etcd host",
+                    "run `quorate check --config " + path + "`");
+        }
         return isProvisioningConfig(root, kind)
                 ? withSummary(
                         new ProvisioningConfigReader(path.toString(), root).read(),

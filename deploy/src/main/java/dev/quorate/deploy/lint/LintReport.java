@@ -34,4 +34,8 @@ record LintReport(String label, List<CheckLine> lines) {
             warn(what + ", unless another file sets the rest", instead);
         }
     }
+
+    boolean hasFailure() {
+        return lines.stream().anyMatch(CheckLine::isFailure);
+    }
 }

@@ -14,7 +14,12 @@ record ConsoleWiring(Configuration configuration, Clock clock) {
         var logins = configuration.people();
         return new ConsoleChat(
                 new ConsoleChat.Settings(
-                        console.socket(), consoleRooms(), allowAs, logins::resolveLogin, configuration.page()),
+                        console.socket(),
+                        consoleRooms(),
+                        allowAs,
+                        logins::resolveLogin,
+                        configuration.page(),
+                        console.sharedSocket().map(path -> new ConsoleChat.SharedSocket(path, logins::hasLogin))),
                 completion,
                 clock);
     }

@@ -60,6 +60,15 @@ public final class ReloadSocket {
                 .orElseGet(() -> ConfigurationFile.readStore(config).folder().resolve(name));
     }
 
+    /// Whether a bot that was started with this file answers. It ignores a client that sends nothing.
+    public static boolean isBotRunning(Path config) {
+        try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(find(config)))) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     /// Anybody can open a socket of this name, but only beside the bot's. So a second one makes both unusable.
     private static Optional<Path> findOpenSocket(String name) {
         try {

@@ -26,18 +26,6 @@ final class ConfigurationWriter {
         this.owner = owner;
     }
 
-    /// A file with only comments, like the package's, counts as free and is appended to.
-    static boolean isConfigBlank(Path config) {
-        try {
-            return Files.notExists(config, LinkOption.NOFOLLOW_LINKS)
-                    || (Files.isRegularFile(config)
-                            && Files.readAllLines(config).stream()
-                                    .allMatch(line -> line.isBlank() || line.startsWith("#")));
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
     static boolean isWritable(Path config) {
         var folder = config.toAbsolutePath().getParent();
         while (folder != null && Files.notExists(folder)) {

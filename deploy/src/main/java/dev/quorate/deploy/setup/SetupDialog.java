@@ -36,7 +36,7 @@ public record SetupDialog(PrintStream out, Optional<java.io.Console> terminal, F
         return terminal.map(console -> console.readPassword("%s ", question)).map(String::new);
     }
 
-    boolean confirm(String question) {
+    public boolean confirm(String question) {
         return ask(question + " [y/N]")
                 .filter(answer -> answer.matches("(?i)y(es)?"))
                 .isPresent();

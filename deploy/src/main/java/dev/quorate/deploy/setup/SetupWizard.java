@@ -7,6 +7,7 @@ import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.deploy.ansible.AnsibleInventory;
+import dev.quorate.deploy.config.ConfigurationFinder;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 public final class SetupWizard {
     static final String USER_NAME_REGEX = "[A-Za-z_][A-Za-z0-9._-]{0,31}";
 
+    static final String LOGIN_REGEX = "[A-Za-z][\\w.-]{0,31}(@[\\w.-]{1,64})?";
+
     private static final String BASTION_ADVICE =
             "If the cluster is behind a bastion, set ProxyJump for its hosts in ~/.ssh/config. If etcd's port is"
                     + " closed, add `--tunnel host` or `--tunnel loopback`.";
@@ -49,7 +52,14 @@ public final class SetupWizard {
             Optional<String> tunnel) {}
 
     /// The bot's logins on the hosts, which exist once the grant script has run. `yaml` is their configuration.
-    public record HostAccess(String user, Path grantScript, Path revokeScript, boolean hasJumpHosts, String yaml) {}
+    public record HostAccess(String user, Path grantScript, Path revokeScript, boolean hasJumpHosts, String yaml) {
+
+        public ConfigurationEditor.Addition toAddition(String cluster) {
+            return new ConfigurationEditor.Addition(
+                    List.of("clusters", cluster),
+                    yaml.stripTrailing().stripIndent().lines().toList());
+        }
+    }
 
     /// If `tunneled`, the bot cannot see etcd before it has its `access`.
     public record Result(
@@ -58,7 +68,8 @@ public final class SetupWizard {
             Optional<Path> snapshotFolder,
             int pagePort,
             boolean forService,
-            boolean tunneled) {}
+            boolean tunneled,
+            Optional<Path> sharedSocket) {}
 
     private final Path config;
     private final Choices choices;
@@ -100,11 +111,7 @@ public final class SetupWizard {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    public static boolean isConfigBlank(Path config) {
-        return ConfigurationWriter.isConfigBlank(config);
-    }
-
-    private static Optional<UserPrincipal> findUser(String login) {
+    static Optional<UserPrincipal> findUser(String login) {
         try {
             return Optional.of(
                     FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(login));
@@ -115,10 +122,10 @@ public final class SetupWizard {
 
     /// Finds the cluster, through SSH if need be, and writes its configuration.
     public Result write(ConnectionOptions connectionOptions, Clock clock) throws SetupException, InterruptedException {
-        if (!isConfigBlank(config)) {
-            throw new SetupException(
-                    config + " already exists, so I wrote nothing. To give the bot a login on the hosts, use"
-                            + " --add-ssh. To write a second configuration, use --config FILE.");
+        if (!ConfigurationFinder.isBlank(config)) {
+            throw new SetupException(config
+                    + " already exists, so I wrote nothing. To add a colleague, use --add-person. To give the bot a"
+                    + " login on the hosts, use --add-ssh. To write a second configuration, use --config FILE.");
         }
         var inventory = InventoryImporter.read(connectionOptions, dialog);
         var routes = newRouteFinder(inventory);
@@ -147,8 +154,8 @@ public final class SetupWizard {
                 .findFirst();
     }
 
-    /// Writes the key, the host keys and the scripts for a configured cluster that has no `ssh` yet. The person edits
-    /// the configuration.
+    /// Writes the key, the host keys and the scripts for a configured cluster that has no `ssh` yet. The
+    /// configuration stays as it is.
     public HostAccess addSsh(List<Url> endpoints, ConnectionOptions connectionOptions)
             throws SetupException, InterruptedException {
         try {
@@ -197,9 +204,7 @@ public final class SetupWizard {
                     "  \"" + personNameOf(login) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
                     "A login on this machine; the group etcd-oncall may approve."));
             appendYamlKey("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
-            appendYamlKey(
-                    "  console: {socket: " + (serviceUser.isPresent() ? "/run/quorate" : "run") + "/chat.sock}",
-                    "For `quorate chat`. The group that owns the socket's directory can use it.");
+            var sharedSocket = writeConsole(people);
             var pagePort = writePage();
             writer.write(Optional.of(yaml.toString()));
             dialog.say("Wrote " + config + ".");
@@ -209,11 +214,27 @@ public final class SetupWizard {
                     snapshotFolder,
                     pagePort,
                     serviceUser.isPresent(),
-                    tunnelOf(found).isPresent());
+                    tunnelOf(found).isPresent(),
+                    sharedSocket);
         } catch (IOException e) {
             throw new SetupException(config + " was not written (" + e.getMessage()
                     + "). Use sudo, or name another file with --config FILE.");
         }
+    }
+
+    /// Returns the shared socket, if colleagues need one.
+    private Optional<Path> writeConsole(List<String> logins) throws IOException {
+        var hasColleagues = logins.stream()
+                .anyMatch(login -> !login.equals(System.getProperty("user.name"))
+                        && findUser(login).isPresent());
+        var shared = serviceUser.isEmpty() && hasColleagues
+                ? Optional.of(SharedSocketFolder.DEFAULT.create(config))
+                : Optional.<Path>empty();
+        appendYamlKey(
+                "  console: {socket: " + (serviceUser.isPresent() ? "/run/quorate" : "run") + "/chat.sock"
+                        + shared.map(path -> ", shared-socket: " + path).orElse("") + "}",
+                "For `quorate chat`. The group that owns the directory of `socket` can use it.");
+        return shared;
     }
 
     private int writePage() {
@@ -248,7 +269,7 @@ public final class SetupWizard {
                 .strip()
                 .split("[,\\s]+", 0));
         if (logins.isEmpty()
-                || !logins.stream().allMatch(login -> login.matches("[A-Za-z][\\w.-]{0,31}(@[\\w.-]{1,64})?"))
+                || !logins.stream().allMatch(login -> login.matches(LOGIN_REGEX))
                 || logins.stream().map(SetupWizard::personNameOf).distinct().count() < logins.size()) {
             throw new SetupException("Name each person's login once, as in alice,bob,carol.");
         }
@@ -259,7 +280,7 @@ public final class SetupWizard {
     }
 
     /// A directory's login, such as alice@corp.example, is the person alice.
-    private static String personNameOf(String login) {
+    static String personNameOf(String login) {
         return login.replaceFirst("@.*", "").toLowerCase(Locale.ROOT);
     }
 

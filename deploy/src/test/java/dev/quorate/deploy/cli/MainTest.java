@@ -138,6 +138,36 @@ final class MainTest {
     }
 
     @Test
+    void a_file_that_fails_is_not_also_called_ok() {
+        var wrong = folder.put("q.env", "ETCD_NAME=n1\nETCD_QUOTA_BACKEND_BYTES=8GB\n", "rw-r--r--");
+        var right = folder.put("30-join.conf", "[Service]\nEnvironment=ETCD_NAME=node4\n", "rw-r--r--");
+        assertThat(quorate("check", wrong.toString(), right.toString())).isEqualTo(1);
+        assertThat(out()).contains("fail  " + wrong, "ok    " + right).doesNotContain("ok    " + wrong);
+    }
+
+    @Test
+    void a_configuration_among_the_files_leads_to_its_option() {
+        assertThat(quorate("check", config)).isEqualTo(1);
+        assertThat(out()).contains("quorate check --config " + config);
+    }
+
+    @Test
+    void the_syntax_check_says_that_it_passed_and_warns_of_peer_ports_and_too_few_people() {
+        folder.write(ConfigurationFolder.CONSOLE_ONLY.replace(":1\"", ":2380\""));
+        assertThat(quorate("check", "--syntax", "--config", config)).isZero();
+        assertThat(out())
+                .startsWith("ok    " + config + ": valid")
+                .contains("warn  policy disaster", "warn  cluster lab: 2380");
+    }
+
+    @Test
+    void one_person_gets_one_warning_with_the_command_for_the_second() {
+        folder.write(ConfigurationFolder.CONSOLE_ONLY.replaceFirst("  bob: .*\n", ""));
+        assertThat(quorate("check", "--syntax", "--config", config)).isZero();
+        assertThat(out()).containsOnlyOnce("warn").contains("quorate init --add-person");
+    }
+
+    @Test
     void files_beside_a_configuration_are_checked_too() {
         var file = folder.put("30-join.conf", "[Service]\nEnvironment=ETCD_NAME=node4\n", "rw-r--r--");
         assertThat(quorate("check", "--config", config, file.toString())).isEqualTo(1);

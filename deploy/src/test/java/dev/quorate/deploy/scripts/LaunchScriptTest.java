@@ -72,6 +72,18 @@ final class LaunchScriptTest {
     }
 
     @Test
+    void a_closed_input_becomes_an_empty_one() throws IOException, InterruptedException {
+        Files.writeString(java.resolve("bin/java"), "#!/bin/sh\nreadlink /proc/$$/fd/0\n");
+        var shell = new ProcessBuilder(
+                "sh",
+                "-c",
+                "sh \"$0\" version <&-",
+                temporary.resolve("deploy/quorate").toString());
+        shell.environment().put("JAVA_HOME", java.toString());
+        assertThat(ScriptResult.of(shell).said()).isEqualTo("/dev/null\n");
+    }
+
+    @Test
     void the_record_is_read_with_the_compiler_that_makes_hashes_quick() throws IOException, InterruptedException {
         var environment = Map.of("JAVA_HOME", java.toString());
         assertThat(run(environment, "record", "verify").said()).contains("-XX:TieredStopAtLevel=4");

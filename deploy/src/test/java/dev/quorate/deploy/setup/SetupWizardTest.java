@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -111,6 +112,31 @@ final class SetupWizardTest {
                 .isPresent();
         assertThatThrownBy(() -> setup(config).write(ClusterDiscoveryTest.none(), new WallClock()))
                 .hasMessageContaining("already exists");
+    }
+
+    @Test
+    void the_login_is_added_to_the_file_that_init_wrote_and_an_invalid_one_is_not() throws Exception {
+        var config = ConfigurationFolder.in(folder).file();
+        var setup = setup(config);
+        setup.write(found(Optional.empty()), setup.newRouteFinder(AnsibleInventory.NONE));
+        var before = Files.readString(config);
+        var yaml = "    # The login.\n"
+                + "    ssh:\n"
+                + "      user: core\n"
+                + "      key: KEY\n"
+                + "      known-hosts: known_hosts\n"
+                + "    hosts: {}\n";
+        assertThatThrownBy(() -> addSsh(config, yaml)).hasMessageContaining("there is no file");
+        assertThat(config).hasContent(before);
+        var valid = yaml.replace("KEY", "id_ed25519");
+        assertThat(addSsh(config, valid)).isEmpty();
+        assertThat(Files.readString(config).replace(valid, "")).isEqualTo(before);
+        assertThat(ConfigurationFile.read(config).clusters().getFirst().ssh()).isPresent();
+    }
+
+    private Optional<String> addSsh(Path config, String yaml) {
+        var access = new SetupWizard.HostAccess("core", folder, folder, false, yaml);
+        return new ConfigurationEditor(config).add(List.of(access.toAddition("main")));
     }
 
     private static SetupWizard setup(Path config) throws SetupException {

@@ -3,6 +3,7 @@ package dev.quorate.chat.console;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.ChatPort;
@@ -21,9 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,14 +41,25 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     /// - `allowAs`: who may speak as any person, for practice and demos
     /// - `logins`: maps a person's name or a login to the login
     /// - `page`: where cards link to
+    /// - `shared`: a second socket, for people who cannot reach the first
     public record Settings(
             Path socket,
             List<String> rooms,
             AllowAs allowAs,
             UnaryOperator<String> logins,
-            Optional<WebPageAddress> page) {
+            Optional<WebPageAddress> page,
+            Optional<SharedSocket> shared) {
         public Settings {
             rooms = List.copyOf(rooms);
+        }
+
+        public Settings(
+                Path socket,
+                List<String> rooms,
+                AllowAs allowAs,
+                UnaryOperator<String> logins,
+                Optional<WebPageAddress> page) {
+            this(socket, rooms, allowAs, logins, page, Optional.empty());
         }
 
         /// For a bot without a web page.
@@ -54,6 +67,14 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
             this(socket, rooms, allowAs, logins, Optional.empty());
         }
     }
+
+    /// A socket that every user can open. The bot sends away those whose login, as the kernel reports it, `admits`
+    /// does not accept.
+    public record SharedSocket(Path path, Predicate<String> admits) {}
+
+    /// One open socket.
+    private record Listener(
+            Path path, ServerSocketChannel channel, SocketPeer.Source peers, Predicate<String> admits) {}
 
     /// Who may speak as somebody else.
     public enum AllowAs {
@@ -64,21 +85,24 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     }
 
     private final Settings settings;
-    private final SocketPeer.Source peerSource;
+    private final Function<Path, SocketPeer.Source> peerSources;
     private final Clock clock;
     private final ServerState server;
     private final Set<ClientConnection> clients = ConcurrentHashMap.newKeySet();
-    private @Nullable ServerSocketChannel listener;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     /// `completion` returns the grammar's candidates for a half-typed line.
     public ConsoleChat(Settings settings, Function<String, List<String>> completion, Clock clock) {
-        this(settings, completion, clock, kernelPeerSource(new PeerProcessFinder(settings.socket())));
+        this(settings, completion, clock, socket -> kernelPeerSource(new PeerProcessFinder(socket)));
     }
 
     ConsoleChat(
-            Settings settings, Function<String, List<String>> completion, Clock clock, SocketPeer.Source peerSource) {
+            Settings settings,
+            Function<String, List<String>> completion,
+            Clock clock,
+            Function<Path, SocketPeer.Source> peerSources) {
         this.settings = settings;
-        this.peerSource = peerSource;
+        this.peerSources = peerSources;
         this.clock = clock;
         this.server = new ServerState(settings, completion, clock);
     }
@@ -126,18 +150,31 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// Opens the socket and accepts clients. Their messages go to `handler`.
     public void listen(MessageHandler handler) throws ListenException {
-        var opened = SocketFile.listen(settings.socket());
-        listener = opened;
-        Thread.ofVirtual().name("console-door").start(() -> acceptClient(opened, handler));
-        LOG.debug("the terminal chat listens at {}", settings.socket());
+        startAccepting(settings.socket(), SocketFile.listen(settings.socket()), _ -> true, handler);
+        settings.shared().ifPresent(shared -> {
+            try {
+                startAccepting(shared.path(), SocketFile.listenForAll(shared.path()), shared.admits(), handler);
+            } catch (ListenException e) {
+                // Another user can take the folder's name, and must not be able to keep the bot from starting.
+                LOG.error("The shared socket stays closed. {}", e.getMessage());
+            }
+        });
+    }
+
+    private void startAccepting(
+            Path path, ServerSocketChannel channel, Predicate<String> admits, MessageHandler handler) {
+        var listener = new Listener(path, channel, peerSources.apply(path), admits);
+        listeners.add(listener);
+        Thread.ofVirtual().name("console-door").start(() -> acceptClients(listener, handler));
+        LOG.debug("the terminal chat listens at {}", path);
     }
 
     @Override
     public void close() {
         try {
-            if (listener != null) {
-                listener.close();
-                Files.deleteIfExists(settings.socket());
+            for (var listener : listeners) {
+                listener.channel().close();
+                Files.deleteIfExists(listener.path());
             }
             for (var client : clients) {
                 client.sendQueue().closeAfterQueued();
@@ -152,10 +189,10 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         }
     }
 
-    private void acceptClient(ServerSocketChannel opened, MessageHandler handler) {
-        while (opened.isOpen()) {
+    private void acceptClients(Listener listener, MessageHandler handler) {
+        while (listener.channel().isOpen()) {
             try {
-                acceptClient(opened.accept(), handler);
+                acceptClient(listener.channel().accept(), listener, handler);
             } catch (ClosedChannelException e) {
                 return;
             } catch (IOException e) {
@@ -164,9 +201,14 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         }
     }
 
-    private void acceptClient(SocketChannel channel, MessageHandler handler) throws IOException {
+    private void acceptClient(SocketChannel channel, Listener listener, MessageHandler handler) throws IOException {
         try {
-            var client = new ClientConnection(channel, peerSource.of(channel), server, handler);
+            var peer = listener.peers().of(channel);
+            if (!listener.admits().test(peer.user())) {
+                sendAway(channel, peer);
+                return;
+            }
+            var client = new ClientConnection(channel, peer, server, handler);
             if (clients.size() >= MAX_CLIENTS) {
                 LOG.warn("{} clients are connected; one more was sent away", MAX_CLIENTS);
                 channel.close();
@@ -180,6 +222,20 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         } catch (IOException e) {
             channel.close();
             throw e;
+        }
+    }
+
+    /// Reads nothing, so that a stranger takes none of the clients' places. One line always fits into a new socket.
+    private void sendAway(SocketChannel channel, SocketPeer peer) {
+        var login = TextEscaper.escapeLine(peer.user());
+        try (channel) {
+            ConsoleProtocol.writeLine(
+                    channel,
+                    server.errorLine("The login " + login
+                            + " is not among this bot's people. Its owner can add you with `quorate init --add-person "
+                            + login + "`, and then `quorate reload`."));
+        } catch (IOException e) {
+            LOG.debug("a stranger went away", e);
         }
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -35,27 +36,49 @@ final class SocketFile {
 
     /// Listens at the path. Replaces a dead bot's socket, but never a live bot's or a file that is not a socket.
     static ServerSocketChannel listen(Path socket) throws ListenException {
+        return listen(socket, false);
+    }
+
+    /// Listens at a socket that every user can open. Its directory must be the bot's own, or else another user could
+    /// put a socket of theirs in its place.
+    static ServerSocketChannel listenForAll(Path socket) throws ListenException {
+        return listen(socket, true);
+    }
+
+    private static ServerSocketChannel listen(Path socket, boolean isForAll) throws ListenException {
         if (socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
             throw new ListenException("The path " + socket + " is too long for a socket; " + MAX_PATH_BYTES
                     + " bytes is the most, so choose a shorter one.");
         }
         try {
-            makeDirectory(socket);
+            makeDirectory(socket, isForAll ? "rwx--x--x" : "rwxr-x---");
+            if (isForAll && !isOwnDirectory(directoryOf(socket))) {
+                throw new ListenException(
+                        directoryOf(socket) + " is not a directory that only I can write to; name another path.");
+            }
             removeStaleSocket(socket);
-            return bind(socket);
+            return bind(socket, isForAll);
         } catch (IOException e) {
             var advice = "see that its directory exists and that I may write there.";
             throw new ListenException("I cannot open a socket at " + socket + "; " + advice, e);
         }
     }
 
-    /// Creates the directory, then opens it to its group, because a umask may prevent that at creation.
-    private static void makeDirectory(Path socket) throws IOException {
+    /// Creates the directory, then sets its mode, because a umask may prevent that at creation.
+    private static void makeDirectory(Path socket, String mode) throws IOException {
         var directory = directoryOf(socket);
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
-            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-x---"));
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(mode));
         }
+    }
+
+    private static boolean isOwnDirectory(Path directory) throws IOException {
+        var found = Files.readAttributes(directory, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        return found.isDirectory()
+                && found.owner().equals(Files.getOwner(Path.of("/proc/self")))
+                && !found.permissions().contains(PosixFilePermission.GROUP_WRITE)
+                && !found.permissions().contains(PosixFilePermission.OTHERS_WRITE);
     }
 
     private static void removeStaleSocket(Path socket) throws IOException, ListenException {
@@ -85,11 +108,15 @@ final class SocketFile {
         }
     }
 
-    private static ServerSocketChannel bind(Path socket) throws IOException {
+    private static ServerSocketChannel bind(Path socket, boolean isForAll) throws IOException {
         var channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             channel.bind(UnixDomainSocketAddress.of(socket));
-            restrictAccess(socket);
+            if (isForAll) {
+                Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
+            } else {
+                restrictAccess(socket);
+            }
             return channel;
         } catch (IOException e) {
             channel.close();

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,18 +30,30 @@ public final class ConsoleFixture implements AutoCloseable, MessageHandler {
     }
 
     public ConsoleFixture(Path socket, boolean allowAs, SocketPeer.Source peers, Instant now) throws ListenException {
+        this(socket, allowAs, peers, now, Optional.empty());
+    }
+
+    ConsoleFixture(
+            Path socket,
+            boolean allowAs,
+            SocketPeer.Source peers,
+            Instant now,
+            Optional<ConsoleChat.SharedSocket> shared)
+            throws ListenException {
         this.socket = socket;
         this.chat = new ConsoleChat(
                 new ConsoleChat.Settings(
                         socket,
                         List.of("console:ops", "console:dev"),
                         allowAs ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY,
-                        login -> login),
+                        login -> login,
+                        Optional.empty(),
+                        shared),
                 typed -> Stream.of("replace member", "resume", "retry")
                         .filter(command -> command.startsWith(typed))
                         .toList(),
                 new Still(now),
-                peers);
+                _ -> peers);
         chat.listen(this);
     }
 

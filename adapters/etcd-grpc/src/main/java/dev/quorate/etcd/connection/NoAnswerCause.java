@@ -10,6 +10,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
@@ -129,6 +130,12 @@ public record NoAnswerCause(Silence kind, String clause) {
     }
 
     private static Optional<NoAnswerCause> findUnreachable(CallFailure failure) {
+        // Java has no exception for ENETUNREACH, and its HTTP client reports it like a refusal.
+        if (failure.causes().stream()
+                .anyMatch(cause -> cause instanceof SocketException
+                        && String.valueOf(cause.getMessage()).contains("Network is unreachable"))) {
+            return Optional.of(new NoAnswerCause(Silence.OTHER, "my machine has no route to its network"));
+        }
         if (failure.findCause(NoRouteToHostException.class).isPresent()) {
             return Optional.of(new NoAnswerCause(Silence.OTHER, "no route to its host"));
         }

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.cli.io;
 
 import dev.quorate.core.command.TypoMatcher;
+import dev.quorate.deploy.config.ConfigurationFinder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -21,8 +22,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Arguments {
     private final ParseResult parsed;
     private final boolean asksVersion;
+    private final ConfigurationFinder finder;
 
-    private Arguments(ParseResult whole) {
+    /// Is kept, so that the choice is announced once.
+    private @Nullable Path configFile;
+
+    private Arguments(ParseResult whole, ConfigurationFinder finder) {
+        this.finder = finder;
         var last = whole;
         while (last.hasSubcommand()) {
             last = last.subcommand();
@@ -36,9 +42,9 @@ public final class Arguments {
         }
     }
 
-    public static Arguments parse(CommandLine parser, String... words) {
+    public static Arguments parse(CommandLine parser, ConfigurationFinder finder, String... words) {
         try {
-            return new Arguments(parser.parseArgs(words));
+            return new Arguments(parser.parseArgs(words), finder);
         } catch (ParameterException e) {
             throw toUsageError(e);
         }
@@ -71,8 +77,16 @@ public final class Arguments {
                 .map(option.type()::cast);
     }
 
+    /// Returns the file that is named, or else the one that is found.
     public Path configFile() {
-        return get(Option.CONFIG).orElse(Usage.DEFAULT_CONFIG);
+        if (configFile == null) {
+            configFile = get(Option.CONFIG).or(finder::findLocal).orElse(finder.system());
+        }
+        return configFile;
+    }
+
+    public ConfigurationFinder configFinder() {
+        return finder;
     }
 
     public boolean wantsJson() {

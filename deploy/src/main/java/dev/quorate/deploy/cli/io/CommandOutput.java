@@ -28,6 +28,11 @@ public record CommandOutput(PrintStream out, PrintStream err) {
         return ExitCode.USAGE;
     }
 
+    /// Says something that is not part of the result.
+    public void note(String line) {
+        err.println("quorate: " + line);
+    }
+
     public int fail(String line) {
         err.println("quorate: " + line);
         return ExitCode.BAD;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /// `fallback`, the value may be left out.
 public record Option<T>(List<String> names, String label, Class<T> type, String help, Optional<String> fallback) {
     public static final Option<Path> CONFIG =
-            file("--config", "The configuration file. Default: " + Usage.DEFAULT_CONFIG + ".");
+            file("--config", "The configuration file. Default: " + Usage.DEFAULT_CONFIG + ", or else ./quorate.yaml.");
     public static final Option<Boolean> JSON = flag("--json", "Print one JSON object per line.");
 
     public Option {

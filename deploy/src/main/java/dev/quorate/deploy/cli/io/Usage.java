@@ -24,6 +24,9 @@ public record Usage(
     /// Where a package installs the configuration.
     public static final Path DEFAULT_CONFIG = Path.of("/etc/quorate/quorate.yaml");
 
+    /// Where `init` writes the configuration for a user other than root.
+    public static final Path LOCAL_CONFIG = Path.of("quorate.yaml");
+
     private static final int WIDTH = 110;
     private static final int MAX_EXAMPLES = 6;
 
@@ -101,7 +104,10 @@ public record Usage(
 
     /// Returns the path as one word for a shell.
     public static String quotePath(Path path) {
-        var name = path.toString();
+        return quoteWord(path.toString());
+    }
+
+    public static String quoteWord(String name) {
         return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 }

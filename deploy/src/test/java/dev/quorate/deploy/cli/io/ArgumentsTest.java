@@ -111,12 +111,23 @@ final class ArgumentsTest {
     void a_chat_takes_everything_at_once() {
         var options = ((ChatCommand)
                         parse("chat --socket s --room ops --as bob -c health --json --journal --no-wait --timeout 9"))
-                .clientOptions();
+                .clientOptions(StandardInput.KEYBOARD);
         assertThat(options.socket()).isEqualTo(Path.of("s"));
         assertThat(List.of(options.room(), options.as(), options.command()))
                 .containsExactly(Optional.of("ops"), Optional.of("bob"), Optional.of("health"));
         assertThat(options.json() && options.journal() && options.noWait()).isTrue();
         assertThat(options.timeout()).contains(Duration.ofSeconds(9));
+    }
+
+    @Test
+    void a_chat_reads_its_commands_from_a_pipe_unless_it_follows_the_room() {
+        var chat = (ChatCommand) parse("chat --socket s");
+        assertThat(chat.clientOptions(StandardInput.SCRIPT).command()).contains("-");
+        assertThat(chat.clientOptions(StandardInput.KEYBOARD).command()).isEmpty();
+        assertThat(((ChatCommand) parse("chat --socket s --follow"))
+                        .clientOptions(StandardInput.SCRIPT)
+                        .command())
+                .isEmpty();
     }
 
     @Test
@@ -184,7 +195,9 @@ final class ArgumentsTest {
         check a.service --wait        | check         | --wait is only for `check reboot HOST`.
         completion csh                | completion    | SHELL must be one of: bash, zsh, fish.
         chat --config a --socket b    | chat          | Give either --config or --socket.
-        chat --json                   | chat          | --json, --no-wait and --timeout need -c COMMAND.
+        chat --json --follow          | chat          | --json, --no-wait and --timeout need -c COMMAND.
+        init --accounts unix:bob      | init          | --accounts and --groups need --add-person.
+        init --add-person bob carol   | init          | --add-person takes one person
         chat -c health --timeout soon | chat          | --timeout must be a whole number.
         chat -c health --timeout 0    | chat          | --timeout must be 1 to 604800 seconds.
         """)

@@ -55,7 +55,11 @@ final class BotConnection implements AutoCloseable {
     static BotConnection open(ClientOptions options, Consumer<Event> events) throws BotUnreachableException {
         try {
             var connection = new BotConnection(options, events, connect(options));
-            connection.sendHello();
+            try {
+                connection.sendHello();
+            } catch (IOException _) {
+                // The bot has sent us away already. Its reason can still be read.
+            }
             connection.listener.start();
             return connection;
         } catch (IOException e) {

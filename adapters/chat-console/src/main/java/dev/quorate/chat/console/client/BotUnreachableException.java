@@ -26,6 +26,7 @@ final class BotUnreachableException extends Exception {
         }
         return cause instanceof ConnectException
                 ? "the bot that listened at " + socket + " is gone. " + START_ADVICE
-                : "you may not open " + socket + "; ask to be added to the group that owns its directory";
+                : "you may not open " + socket + "; ask the bot's owner to run `quorate init --add-person "
+                        + System.getProperty("user.name") + "`, which says how you get access";
     }
 }

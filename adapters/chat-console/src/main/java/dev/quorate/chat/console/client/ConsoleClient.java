@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /// `in` supplies a script's commands, `out` gets its output, and `err` gets messages about the connection.
 public record ConsoleClient(ClientOptions options, InputStream in, PrintStream out, PrintStream err) {
     /// The command that means: read the commands from standard input.
-    private static final String STDIN_ARGUMENT = "-";
+    public static final String STDIN_ARGUMENT = "-";
 
     /// Runs to the end and returns the exit code.
     public int run() {

@@ -1,0 +1,101 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.deploy.check.PolicyCheck;
+import dev.quorate.deploy.cli.io.Command;
+import dev.quorate.deploy.cli.io.CommandOutput;
+import dev.quorate.deploy.cli.io.Usage;
+import dev.quorate.deploy.config.ChatSettings;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.serve.ReloadSocket;
+import dev.quorate.deploy.setup.NewPerson;
+import dev.quorate.deploy.setup.PersonAdder;
+import dev.quorate.deploy.setup.SetupException;
+import dev.quorate.deploy.yaml.SecretFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+
+/// `quorate init --add-person`: lists somebody under `people`, and says how that person reaches the bot.
+record AddPersonCommand(Path config, NewPerson person, CommandOutput streams) implements Command {
+
+    @Override
+    public int run() throws SetupException {
+        return switch (new PersonAdder(config).add(person)) {
+            case PersonAdder.Listed(var configuration, var isChanged) ->
+                streams.print(describe(configuration, isChanged));
+            case PersonAdder.NotEdited(var why, var additions) -> {
+                var code = streams.fail(InitNextSteps.describeRefusedEdit(config, why));
+                additions.forEach(addition -> {
+                    streams.print(List.of(""));
+                    streams.print(addition.describe());
+                });
+                yield code;
+            }
+        };
+    }
+
+    private List<String> describe(Configuration configuration, boolean isChanged) {
+        var name = person.name();
+        var groups = configuration.people().findByName(name).stream()
+                .flatMap(listed -> listed.groups().stream())
+                .sorted()
+                .toList();
+        var lines = new ArrayList<>(List.of(name + (isChanged ? " is now in " : " is already in ") + config
+                + (groups.isEmpty() ? "" : ", as a member of " + Amounts.list(groups)) + "."));
+        PolicyCheck.listWarnings(configuration).forEach(warning -> lines.add(warning.format()));
+        lines.add("");
+        person.login()
+                .ifPresent(login -> configuration
+                        .chats()
+                        .console()
+                        .ifPresentOrElse(
+                                console -> lines.addAll(describeConsole(login, console)),
+                                () -> lines.add("This bot has no console, so " + name + " needs a chat account.")));
+        for (var account : person.accounts()) {
+            if (!account.chat().equals("unix")) {
+                lines.add(
+                        configuration.chats().hasService(account.chat())
+                                ? "To test the account, " + name + " says `whoami` to the bot in " + account.chat()
+                                        + "."
+                                : "The " + account.chat() + " account works only after you add " + account.chat()
+                                        + " to the section `chats`.");
+            }
+        }
+        lines.add("");
+        if (ReloadSocket.isBotRunning(config)) {
+            lines.add("The bot is running, and reads the file only when it is told to.");
+            lines.add("next: " + Usage.commandLineFor("reload", config));
+        } else {
+            lines.add("The bot is not running. It reads the file when it starts.");
+        }
+        return lines;
+    }
+
+    private List<String> describeConsole(String login, ChatSettings.Console console) {
+        var shared = console.sharedSocket();
+        if (shared.isPresent()) {
+            return InitNextSteps.describeSharedSocket(List.of(login), shared.get());
+        }
+        var socket = config.equals(Usage.DEFAULT_CONFIG) ? "" : " --socket " + Usage.quotePath(console.socket());
+        return List.of(
+                "Allow " + login + " to use the console:",
+                "  sudo usermod -aG " + Usage.quoteWord(readGroup(console.socket())) + " " + Usage.quoteWord(login),
+                "After the next login, " + login + " talks to the bot with:",
+                "  quorate chat" + socket);
+    }
+
+    /// The service's folder exists only while the service runs.
+    private static String readGroup(Path socket) {
+        try {
+            return Files.readAttributes(socket.resolveSibling("."), PosixFileAttributes.class)
+                    .group()
+                    .getName();
+        } catch (IOException _) {
+            return SecretFile.SERVICE_USER;
+        }
+    }
+}
