@@ -33,10 +33,12 @@ public record HostFileLinter(List<LiveCluster> clusters) {
                 dropIns.computeIfAbsent(groupKey(unit), _ -> new ArrayList<>()).add(unit);
             }
         }
-        var units = dropIns.values().stream().map(HostFileLinter::mergeUnits).toList();
-        var failedUnits = new ArrayList<UnitFile>();
+        var units = new ArrayList<SystemdUnit>();
+        var failedUnits = new ArrayList<SystemdUnit>();
         var failedEnvironments = new ArrayList<EnvironmentFile>();
-        for (var unit : units) {
+        for (var group : dropIns.values()) {
+            var unit = mergeUnits(group);
+            units.add(unit);
             var report = new LintReport(unit.label(), new ArrayList<>());
             for (var path : unit.environmentFiles()) {
                 if (environmentFiles.stream().noneMatch(file -> file.matchesFileName(path))) {
@@ -49,7 +51,7 @@ public record HostFileLinter(List<LiveCluster> clusters) {
             checkUnit(unit.withEnvironmentFiles(own), report);
             lines.addAll(report.lines());
             if (report.hasFailure()) {
-                failedUnits.addAll(unit.parts());
+                failedUnits.addAll(group);
                 failedEnvironments.addAll(own);
             }
         }

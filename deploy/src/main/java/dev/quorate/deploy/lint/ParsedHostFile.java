@@ -20,9 +20,9 @@ record ParsedHostFile(List<SystemdUnit> units, List<EnvironmentFile> environment
     }
 
     /// Returns the lines about the file itself. A file that has a part in a failure is not called `ok`.
-    List<CheckLine> linesGiven(List<UnitFile> failedUnits, List<EnvironmentFile> failedEnvironments) {
+    List<CheckLine> linesGiven(List<SystemdUnit> failedUnits, List<EnvironmentFile> failedEnvironments) {
         var hasFailed = lines.stream().anyMatch(CheckLine::isFailure)
-                || units.stream().flatMap(unit -> unit.parts().stream()).anyMatch(failedUnits::contains)
+                || units.stream().anyMatch(failedUnits::contains)
                 || environmentFiles.stream().anyMatch(failedEnvironments::contains);
         return lines.stream()
                 .filter(line -> !hasFailed || line.level() != CheckLine.Level.OK)

@@ -72,7 +72,9 @@ final class OrdinaryFilesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("forms")
     void each_form_is_named_and_its_settings_are_read(String kind, String text) {
-        assertThat(said(text).getFirst()).startsWith("ok").contains(kind);
+        var read = new HostFileReader(Folder.at(temporary).write("etcd.service", text)).read();
+        assertThat(read.lines().getFirst().format()).startsWith("ok").contains(kind);
+        assertThat(said(text)).noneMatch(line -> line.startsWith("ok"));
         a_mistake_is_named_once(NOT_LISTED, text);
     }
 

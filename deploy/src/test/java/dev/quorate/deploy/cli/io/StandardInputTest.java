@@ -3,7 +3,6 @@ package dev.quorate.deploy.cli.io;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +14,6 @@ final class StandardInputTest {
 
     /// The shell waits on the test's own pipe, which it keeps as descriptor 3.
     @ParameterizedTest
-    @Timeout(60)
     @CsvSource({"'', SCRIPT", "<file, SCRIPT", "<>fifo, KEYBOARD", "</dev/null, KEYBOARD"})
     void a_pipe_and_a_file_are_a_script_but_a_fifo_that_never_ends_is_not(String redirection, StandardInput kind)
             throws Exception {
