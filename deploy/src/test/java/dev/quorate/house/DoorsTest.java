@@ -45,6 +45,7 @@ final class DoorsTest {
             "layout",
             "redaction",
             "picture",
+            "postmortem",
             "port",
             "network",
             "delivery",

@@ -11,6 +11,7 @@ import dev.quorate.core.incident.IncidentEvent.Reminded;
 import dev.quorate.core.incident.IncidentEvent.Returned;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +21,11 @@ public record Incident(List<IncidentEntry> entries) {
 
     /// From a call to its first reminder. Each further one waits twice as long, so that a weekend fills no room.
     public static final Duration FIRST_REMINDER_DELAY = Duration.ofMinutes(5);
+
+    /// Of incidents that were open together, the one that people mean comes last: the most urgent, and then the
+    /// newest.
+    public static final Comparator<Incident> BY_GRAVITY = Comparator.comparing(Incident::worstUrgency)
+            .thenComparing(incident -> incident.opened().since());
 
     /// An event of a known kind, with the time at which it was recorded.
     public record TimedEvent<E>(Instant at, E event) {}
@@ -104,6 +110,13 @@ public record Incident(List<IncidentEntry> entries) {
             }
         }
         return title.orElse(opened().topic());
+    }
+
+    private Urgency worstUrgency() {
+        return eventsOf(Called.class).stream()
+                .map(call -> call.event().urgency())
+                .max(Comparator.naturalOrder())
+                .orElse(Urgency.NONE);
     }
 
     /// How things stand, by the latest diagnosis.

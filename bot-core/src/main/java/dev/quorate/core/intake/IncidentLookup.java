@@ -12,6 +12,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -35,9 +36,17 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
                 .toList();
     }
 
-    /// The incident that began last, with its runs. It may be open.
+    /// The incident that began last, with its runs. It may be open. A lesser fault that began during an incident,
+    /// such as a late snapshot, does not take its place.
     Optional<IncidentSummary> findLatest(IncomingMessage incoming, ClusterName cluster) {
-        return listNewest(incoming, cluster).stream().findFirst().map(newest -> summarizeWithRuns(newest.incident()));
+        var newest = listNewest(incoming, cluster).stream()
+                .map(IncidentSummary::incident)
+                .toList();
+        return newest.stream()
+                .filter(one -> one.equals(newest.getFirst())
+                        || wasOpenAt(one, newest.getFirst().opened().since()))
+                .max(Incident.BY_GRAVITY)
+                .map(this::summarizeWithRuns);
     }
 
     /// What "the incident" means in a room: the latest one, unless it is over and a repair without one came later.
@@ -50,6 +59,10 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
                 .findFirst()
                 .filter(run -> incident.stream().allMatch(one -> endedBefore(one.incident(), run)));
         return repair.map(run -> toEpisode(incoming, run)).or(() -> incident);
+    }
+
+    private static boolean wasOpenAt(Incident incident, Instant time) {
+        return incident.end().stream().allMatch(end -> end.since().isAfter(time));
     }
 
     private static boolean endedBefore(Incident incident, RunProgress run) {
@@ -75,7 +88,7 @@ public record IncidentLookup(IncidentRecord incidents, RoomDirectory rooms, RunR
         return incidents.openDuring(run.run()).stream()
                 .map(this::read)
                 .filter(incident -> rooms.mayShow(incoming, incident))
-                .findFirst()
+                .max(Incident.BY_GRAVITY)
                 .<Episode>map(this::summarizeWithRuns)
                 .orElseGet(() -> new RunRecap(run, recorder.entries(run.run())));
     }

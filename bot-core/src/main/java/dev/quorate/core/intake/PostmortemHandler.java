@@ -4,10 +4,15 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Episode;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.postmortem.Postmortem;
+import dev.quorate.core.postmortem.PostmortemMarkdown;
 import dev.quorate.core.recording.Notifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Answers `postmortem`, from the audit record alone.
 public record PostmortemHandler(RoomDirectory rooms, IncidentLookup incidents, Notifier notifier) {
@@ -36,20 +41,33 @@ public record PostmortemHandler(RoomDirectory rooms, IncidentLookup incidents, N
     /// Answers `brief` for an incident.
     void brief(IncomingMessage incoming, Episode episode, List<String> more) {
         var command = "postmortem " + episode.shortId();
-        var rows = toRows(episode);
-        more.stream().map(Report.Row::text).forEach(rows::add);
+        var lines = episode.recapLines();
+        var rows = new ArrayList<>(List.of(Report.Row.headline(lines.getFirst())));
+        Stream.concat(lines.stream().skip(1), more.stream())
+                .map(Report.Row::text)
+                .forEach(rows::add);
         rows.add(Report.Row.text("For a document with the timeline, say `" + command + "`."));
         notifier.tell(incoming.place(), new Notice.Reported(Report.of(rows).offering(List.of(command))));
     }
 
+    /// The document quotes no logs, so the whole room may read it.
     private void post(IncomingMessage incoming, Episode episode) {
-        notifier.tell(incoming.place(), new Notice.Reported(Report.of(toRows(episode))));
-    }
-
-    private static List<Report.Row> toRows(Episode episode) {
-        var lines = episode.recapLines();
-        var rows = new ArrayList<>(List.of(Report.Row.headline(lines.getFirst())));
-        lines.stream().skip(1).map(Report.Row::text).forEach(rows::add);
-        return rows;
+        var place = incoming.place();
+        var document = Postmortem.of(episode);
+        var markdown = String.join("\n", PostmortemMarkdown.toLines(document, List.of(), UnaryOperator.identity()));
+        if (notifier.isLive(place)) {
+            notifier.answerInRoom(incoming, markdown);
+            return;
+        }
+        var report = Report.of(List.of(
+                Report.Row.headline(TextEscaper.escapeLine("Post-mortem: " + document.title())),
+                Report.Row.text(episode.recapLines().getFirst()),
+                Report.Row.text("The document is attached. For HTML with the journals, run this on my machine:"),
+                Report.Row.command("quorate record export " + episode.shortId() + " --format html")));
+        var file = new Report.Attachment(document.fileName() + ".md", "Post-mortem " + episode.shortId(), markdown);
+        notifier.tell(place, new Notice.Reported(report.attaching(file)));
+        document.pictured()
+                .forEach(run ->
+                        notifier.tell(place, new Notice.QuorumShown(run.run().run())));
     }
 }

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 
 /// The final message of a completed run: the result in one line, and what is left to do in a second one.
 public final class CompletedRunText {
+    static final String FULL_DATABASE =
+            "The database is full (alarm NOSPACE), so etcd refuses writes. Ask " + BotCommand.FREE_SPACE + ".";
+
     private CompletedRunText() {}
 
     public static String describe(RunProgress progress, List<RunEntry> entries, Instant now) {
@@ -109,9 +112,7 @@ public final class CompletedRunText {
     }
 
     private static String warnOfFullDatabase(List<RunEvent.Verified> verified) {
-        return !verified.isEmpty() && verified.getLast().seen().isRaised(Alarm.Kind.NOSPACE)
-                ? " The database is full (alarm NOSPACE), so etcd refuses writes. Ask " + BotCommand.FREE_SPACE + "."
-                : "";
+        return !verified.isEmpty() && verified.getLast().seen().isRaised(Alarm.Kind.NOSPACE) ? " " + FULL_DATABASE : "";
     }
 
     /// Repeats the card's warning about what this run leaves behind for the next upgrade.

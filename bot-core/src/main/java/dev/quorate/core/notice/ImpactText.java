@@ -115,7 +115,7 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
     private static String describe(Service service, List<Period> periods) {
         var last = periods.getLast();
         if (last.end().isEmpty()) {
-            return describeNow(service) + " This began at about " + Utc.clock(last.start()) + ".";
+            return service.describe() + " This began at about " + Utc.clock(last.start()) + ".";
         }
         var total = Amounts.duration(periods.stream().map(Period::length).reduce(Duration.ZERO, Duration::plus));
         var from = Utc.clock(periods.getFirst().start());
@@ -130,18 +130,6 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
             case NO_QUORUM -> "The cluster had no quorum" + when + ". Reads and writes failed in that time.";
             case SPLIT -> "The members disagreed about the cluster" + when + ".";
             case UNKNOWN -> "Quorate could not tell whether reads and writes worked" + when + ".";
-        };
-    }
-
-    /// One sentence in the present tense.
-    static String describeNow(Service service) {
-        return switch (service) {
-            case SERVING -> "Reads and writes work.";
-            case REFUSING_WRITES -> "An alarm makes etcd refuse writes.";
-            case NO_NEW_CLIENTS -> "New clients cannot connect.";
-            case NO_QUORUM -> "The cluster has no quorum, so reads and writes fail.";
-            case SPLIT -> "The members disagree about the cluster.";
-            case UNKNOWN -> "Quorate cannot tell whether reads and writes work.";
         };
     }
 }

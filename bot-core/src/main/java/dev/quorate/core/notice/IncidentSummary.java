@@ -207,7 +207,7 @@ public record IncidentSummary(Incident incident, List<RunRecap> runs) implements
                     case IncidentEvent.Repeated _ -> "An incident on the same topic had ended within the last hour.";
                     case IncidentEvent.Diagnosed(var headline, var cause, _, _) ->
                         (headline + " " + cause).strip();
-                    case IncidentEvent.Assessed assessed -> ImpactText.describeNow(assessed.service());
+                    case IncidentEvent.Assessed assessed -> assessed.service().describe();
                     case IncidentEvent.Called(_, var urgency, var people) ->
                         "Called " + listPeople(people) + " (" + urgency.name().toLowerCase(Locale.ROOT) + ").";
                     case IncidentEvent.Reminded(_, var people) -> "Called " + listPeople(people) + " again.";

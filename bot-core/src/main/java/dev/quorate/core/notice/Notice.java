@@ -152,6 +152,15 @@ public sealed interface Notice {
         }
     }
 
+    /// Asks a chat to post the picture of a run's quorum, which it draws from the audit record. Not sent to a
+    /// terminal.
+    record QuorumShown(RunId run) implements Notice {
+        @Override
+        public String text() {
+            return "Quorum during run " + run;
+        }
+    }
+
     /// A message of the watch. A chat that can edit shows each `id` as one message, and calls people only when it
     /// posts that.
     ///

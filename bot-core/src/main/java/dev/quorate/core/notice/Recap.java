@@ -16,7 +16,6 @@ public record Recap(
         List<String> data,
         List<String> leftToDo) {
 
-    public static final String NOTHING_LEFT = "The record shows nothing that is left to do.";
     private static final int MAX_ITEMS_IN_LINE = 4;
 
     public Recap {

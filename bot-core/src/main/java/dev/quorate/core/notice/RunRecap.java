@@ -49,6 +49,9 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
         if (run.state() == RunState.DONE && run.quorum().voters() > 0 && !areAllUp()) {
             leftToDo.addFirst("The run ended with " + run.quorum().words() + ". Ask `diagnose` for the next step.");
         }
+        if (run.state() == RunState.DONE && run.baseline().isRaised(Alarm.Kind.NOSPACE)) {
+            leftToDo.addFirst(CompletedRunText.FULL_DATABASE);
+        }
         return new Recap(
                 describeState(),
                 findCause().map(List::of).orElseGet(() -> List.of(describeMissingCause())),

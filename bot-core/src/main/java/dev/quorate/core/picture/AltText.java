@@ -35,7 +35,7 @@ final class AltText {
                 + ".";
     }
 
-    private static String describeStepRange(TimelineColumn column) {
+    static String describeStepRange(TimelineColumn column) {
         if (column.first() == 0) {
             return "Before step 1";
         }

@@ -8,9 +8,11 @@ import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.record.IncidentExport;
+import dev.quorate.deploy.record.PostmortemExport;
 import dev.quorate.deploy.record.RunExport;
 import dev.quorate.store.SqlAuditRecord;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// `quorate record export`.
 record RecordExportCommand(Arguments given, CommandOutput streams) implements Command {
@@ -45,20 +47,24 @@ record RecordExportCommand(Arguments given, CommandOutput streams) implements Co
 
     private static List<String> export(SqlAuditRecord audit, RunId run, Format format) {
         return switch (format) {
-            case MD -> readRunExport(audit, run).toMarkdown();
-            case HTML -> readRunExport(audit, run).toHtml();
+            case MD -> readPostmortem(audit, run).toMarkdown(UnaryOperator.identity());
+            case HTML -> readPostmortem(audit, run).toHtml(UnaryOperator.identity());
             case JSON -> List.of(RunExport.toJson(audit, run).toPrettyString());
         };
     }
 
-    private static RunExport readRunExport(SqlAuditRecord audit, RunId run) {
-        return new RunExport(audit.entries(run), audit.listSealedEvents(run)).withIncidents(audit.incidents(), audit);
+    private static PostmortemExport readPostmortem(SqlAuditRecord audit, RunId run) {
+        return PostmortemExport.ofRun(audit.entries(run), PostmortemExport.Source.of(audit));
+    }
+
+    private static PostmortemExport readPostmortem(SqlAuditRecord audit, IncidentId incident) {
+        return PostmortemExport.ofIncident(incident, PostmortemExport.Source.of(audit));
     }
 
     private static List<String> export(SqlAuditRecord audit, IncidentId incident, Format format) {
         return switch (format) {
-            case MD -> IncidentExport.toMarkdown(audit, incident);
-            case HTML -> IncidentExport.toHtml(audit, incident);
+            case MD -> readPostmortem(audit, incident).toMarkdown(UnaryOperator.identity());
+            case HTML -> readPostmortem(audit, incident).toHtml(UnaryOperator.identity());
             case JSON -> IncidentExport.toJson(audit, incident);
         };
     }

@@ -50,12 +50,6 @@ public record IncidentHistory(Incident incident, List<List<RunEntry>> runs) {
         return new IncidentSummary(incident, runs.stream().map(RunRecap::of).toList());
     }
 
-    /// Such as `Incident 4c1d9e07 on prod`.
-    String title() {
-        var cluster = incident.opened().cluster();
-        return "Incident " + incident.id().shortId() + (cluster.isEmpty() ? "" : " on " + cluster);
-    }
-
     List<TimelineEntry> buildTimeline() {
         var read = runs.stream().map(run -> run.getFirst().run()).toList();
         // An assessment only repeats its diagnosis as values.

@@ -3,6 +3,7 @@ package dev.quorate.deploy.record;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.store.IncidentRecord;
 import dev.quorate.core.port.store.Store;
+import dev.quorate.core.postmortem.Postmortem;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.http.page.RecordReader;
 import java.util.List;
@@ -18,12 +19,22 @@ public record PageRunTexts(Store store) implements RecordReader {
 
     @Override
     public String toMarkdown(List<RunEntry> run, UnaryOperator<String> redactor) {
-        return String.join("\n", export(run, redactor).toMarkdown()) + "\n";
+        return String.join("\n", PostmortemExport.ofRun(run, source()).toMarkdown(redactor)) + "\n";
     }
 
     @Override
     public String toHtml(List<RunEntry> run, UnaryOperator<String> redactor) {
-        return String.join("\n", export(run, redactor).toHtml()) + "\n";
+        return String.join("\n", PostmortemExport.ofRun(run, source()).toHtml(redactor)) + "\n";
+    }
+
+    @Override
+    public String toMarkdown(IncidentId incident, UnaryOperator<String> redactor) {
+        return String.join("\n", PostmortemExport.ofIncident(incident, source()).toMarkdown(redactor)) + "\n";
+    }
+
+    @Override
+    public String toHtml(IncidentId incident, UnaryOperator<String> redactor) {
+        return String.join("\n", PostmortemExport.ofIncident(incident, source()).toHtml(redactor)) + "\n";
     }
 
     @Override
@@ -33,12 +44,12 @@ public record PageRunTexts(Store store) implements RecordReader {
 
     @Override
     public IncidentReport describeIncident(IncidentId id) {
-        var history = IncidentHistory.read(id, store.incidents(), store.auditRecord());
-        var timeline = history.buildTimeline().stream().map(entry -> new TimelineLine(entry.at(), entry.text()));
-        return new IncidentReport(history.summary(), timeline.toList());
+        var summary = source().read(id);
+        var timeline = Postmortem.of(summary).timeline().stream().map(row -> new TimelineLine(row.at(), row.text()));
+        return new IncidentReport(summary, timeline.toList());
     }
 
-    private RunExport export(List<RunEntry> run, UnaryOperator<String> redactor) {
-        return new RunExport(run, List.of(), redactor).withIncidents(store.incidents(), store.auditRecord());
+    private PostmortemExport.Source source() {
+        return new PostmortemExport.Source(store.auditRecord(), store.incidents(), _ -> List.of());
     }
 }

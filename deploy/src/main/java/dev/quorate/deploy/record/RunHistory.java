@@ -91,10 +91,6 @@ public final class RunHistory {
                 .toList();
     }
 
-    RunEntry firstEntry() {
-        return events.getFirst().entry();
-    }
-
     /// Leaves out the unit settings that the plan holds, because they include passwords (docs/reference/hosts.md).
     public List<ObjectNode> toJson() {
         return events.stream()

@@ -14,6 +14,8 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.ThreadPicture;
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +63,31 @@ final class DiscordStoryTest {
                 .told(Stream.concat(Stream.of(card), thread.stream()).toList(), discord::file);
         picture.save("discord");
         ThreadPicture.isShort("Discord", 1 + thread.size(), lines);
+        assertNothingForbidden();
+    }
+
+    @Test
+    void the_post_mortem_comes_as_a_file_and_its_picture_as_another() {
+        asks();
+        var opened = stage.presses(BOB, "approve");
+        opened.awaitAnswer();
+        stage.person(BOB).submits(opened, Map.of()).awaitAnswer();
+        stage.awaitTold(RunState.DONE);
+
+        stage.person(BOB).commands(OPS, "quorate-postmortem").awaitAnswer();
+
+        var discord = stage.discord();
+        Supplier<String> all = () -> discord.messages(OPS).stream()
+                        .map(message -> message.path("id").asText())
+                        .filter(id ->
+                                !id.equals(stage.card()) && discord.thread(id).isPresent())
+                        .map(id -> discord.messages(id).toString())
+                        .collect(Collectors.joining())
+                + discord.messages(OPS);
+        Await.until(
+                "both files",
+                () -> all.get().contains("postmortem-" + stage.digest().substring(0, 8) + ".md")
+                        && all.get().contains(".png"));
         assertNothingForbidden();
     }
 

@@ -79,6 +79,12 @@ class MattermostTest {
                 .noneMatch(text -> text.contains("Reply with"))
                 .anyMatch(text -> text.endsWith("@alice\n@bob"));
         assertThat(server.files).anyMatch(file -> file.contains("SHA-256 of the lines above"));
+
+        var before = server.files.size();
+        server.says("carol", "ops", "", "@quorate postmortem");
+        Await.until("the post-mortem and its picture", () -> server.files.size() == before + 2);
+        assertThat(server.files.get(before)).contains("# Post-mortem: Replace member", "## Timeline");
+        assertThat(server.files.getLast()).contains("PNG");
     }
 
     @ParameterizedTest

@@ -39,6 +39,11 @@ final class IncidentPageTest {
         assertThat(alice.get("/incidents/" + id).body())
                 .contains("I am on it", "/runs/" + run, "of a test", "prod is healthy.")
                 .doesNotContain("<code>ack ", "refresh.js", PageStage.SECRET);
+        for (var export : List.of("?export=md", "?export=html")) {
+            assertThat(alice.get("/incidents/" + id + export).body())
+                    .contains("Post-mortem", "The disk is full.", "I am on it")
+                    .doesNotContain(PageStage.SECRET);
+        }
         assertThat(alice.get("/record?q=marmalade").body()).doesNotContain("/incidents/");
         assertThat(alice.get("/record.csv").body()).hasLineCount(2);
         assertThat(alice.get("/runs/" + id).statusCode()).isEqualTo(404);
@@ -55,6 +60,8 @@ final class IncidentPageTest {
             assertThat(new Visitor(stage.base()).get("/incidents/" + id).statusCode())
                     .isEqualTo(403);
             assertThat(alice.get("/incidents/" + id).statusCode()).isEqualTo(404);
+            assertThat(alice.get("/incidents/" + id + "?export=md").statusCode())
+                    .isEqualTo(404);
             assertThat(alice.get("/incidents/" + id).body())
                     .isEqualTo(alice.get("/incidents/incident-none").body());
             assertThat(stage.signedIn("bob", LAB).get("/incidents/" + id).body())

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,9 +51,9 @@ final class ExportTest {
     void every_event_appears_in_every_format() {
         var events = RunHistory.of(journal.entries(RecordedRun.RUN)).eventLines();
         assertThat(events).hasSizeGreaterThan(10);
-        assertThat(paper().toMarkdown())
+        assertThat(markdown())
                 .containsAll(events.stream().map(line -> "    " + line).toList());
-        assertThat(unescaped(paper().toHtml())).containsAll(events);
+        assertThat(unescaped(html())).containsAll(events);
         events.forEach(line -> assertThat(paper().toJson().toPrettyString()).contains(quoted(line)));
     }
 
@@ -60,7 +61,7 @@ final class ExportTest {
     @Test
     void passwords_among_a_units_settings_are_in_nothing_that_is_made_to_be_read() {
         var story = RunHistory.of(journal.entries(RecordedRun.RUN));
-        assertThat(List.of(story.toLines(), story.toJson(), paper().toMarkdown(), paper().toHtml()))
+        assertThat(List.of(story.toLines(), story.toJson(), markdown(), html()))
                 .noneMatch(form -> form.toString().contains(RecordedRun.PASSWORD));
         assertThat(json()).contains(RecordedRun.PASSWORD);
     }
@@ -73,12 +74,21 @@ final class ExportTest {
                 journal.entries(RecordedRun.RUN).size(),
                 RecordedRun.ASKED,
                 new RunEvent.VoteRefused("", "console:" + evil, new Refusal("a", "b", "c")));
-        assertThat(String.join("\n", paper().toHtml()))
+        assertThat(String.join("\n", html()))
                 .doesNotContain("<script>")
                 .contains("&lt;script&gt;alert(1)&lt;/script&gt; [x](http://e) &amp; &quot;&#39;");
-        assertThat(paper().toMarkdown())
-                .filteredOn(line -> line.contains("script"))
-                .allMatch(line -> line.startsWith("    "));
+        assertThat(markdown()).filteredOn(line -> line.contains("script")).allMatch(line -> line.startsWith("    "));
+    }
+
+    @Test
+    void the_markdown_is_text_and_the_html_needs_no_other_file() {
+        assertThat(markdown())
+                .noneMatch(line -> line.contains("base64"))
+                .contains("- 02:11:51  bob approved plan "
+                        + RecordedRun.PLAN.digest().brief() + ", because \"checked twice\". The run started.");
+        assertThat(String.join("\n", html()))
+                .contains("--good-tint", "class=\"badge good\"", "class=\"lanes\"", "default-src 'none'")
+                .doesNotContain("<script", "<link", "src=", "href=", "url(");
     }
 
     @Test
@@ -228,6 +238,18 @@ final class ExportTest {
         return new RunExport(journal.entries(RecordedRun.RUN), journal.listSealedEvents(RecordedRun.RUN));
     }
 
+    private PostmortemExport postmortem() {
+        return PostmortemExport.ofRun(journal.entries(RecordedRun.RUN), PostmortemExport.Source.of(journal));
+    }
+
+    private List<String> markdown() {
+        return postmortem().toMarkdown(UnaryOperator.identity());
+    }
+
+    private List<String> html() {
+        return postmortem().toHtml(UnaryOperator.identity());
+    }
+
     private String json() {
         return paper().toJson().toPrettyString();
     }
@@ -246,6 +268,8 @@ final class ExportTest {
                         .replace("&gt;", ">")
                         .replace("&quot;", "\"")
                         .replace("&#39;", "'")
+                        .replace("&#x3D;", "=")
+                        .replace("&#x60;", "`")
                         .replace("&amp;", "&"))
                 .toList();
     }

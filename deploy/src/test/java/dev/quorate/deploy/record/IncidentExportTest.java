@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,37 +60,37 @@ final class IncidentExportTest {
     void the_post_mortem_tells_the_whole_incident_in_order_and_then_its_plan() {
         var story = List.of(
                 "Incident 4c1d9e07 on prod-eu",
+                "carol acknowledged the incident at 02:06:52 UTC",
                 "Its disk is full.",
-                "carol at 02:06:52 UTC",
                 "Timeline",
-                "Called alice, bob (critical).",
-                "Called alice, bob again.",
-                "carol (unix:carol) acknowledged the incident",
-                "The bot was restarted",
-                "asked for plan",
-                ") approved ",
-                "Resolved at 03:11:42 UTC. prod-eu is healthy.",
-                "Phases",
-                "Run " + RecordedRun.RUN);
-        var html = String.join("\n", IncidentExport.toHtml(journal, ID));
+                "Quorate called alice and bob (critical).",
+                "Quorate called alice and bob again.",
+                "carol acknowledged the incident",
+                "Quorate was restarted",
+                "alice asked for plan",
+                "bob approved plan",
+                "The incident ended. prod-eu is healthy.",
+                "Appendix: plan",
+                RecordedRun.RUN.value(),
+                "Phases");
+        var export = PostmortemExport.ofIncident(ID, PostmortemExport.Source.of(journal));
+
+        var html = String.join("\n", export.toHtml(UnaryOperator.identity()));
         assertThat(html).containsSubsequence(story).doesNotContain("<script", RecordedRun.PASSWORD);
-        var markdown = IncidentExport.toMarkdown(journal, ID);
-        assertThat(String.join("\n", markdown))
-                .containsSubsequence(story.subList(0, 12))
-                .doesNotContain(RecordedRun.PASSWORD);
+        var markdown = export.toMarkdown(UnaryOperator.identity());
+        assertThat(String.join("\n", markdown)).containsSubsequence(story).doesNotContain(RecordedRun.PASSWORD);
         assertThat(markdown)
                 .filteredOn(line -> line.contains("<script"))
                 .hasSize(2)
-                .allMatch(line -> line.startsWith("    ") || line.matches("- [^`<]*`[^`]*`"));
+                .allMatch(line -> line.startsWith("    ") || line.contains("\\<script>alert(1)\\</script>"));
     }
 
     @Test
-    void the_export_of_a_plan_tells_of_its_incident() {
-        var export =
-                new RunExport(journal.entries(RecordedRun.RUN), List.of()).withIncidents(journal.incidents(), journal);
-        assertThat(export.toMarkdown())
-                .containsSubsequence("# Run " + RecordedRun.RUN, "## Incident 4c1d9e07 on prod-eu", "## Phases (UTC)");
-        assertThat(String.join("\n", export.toHtml())).contains("carol (unix:carol) acknowledged the incident");
+    void the_export_of_a_plan_is_the_post_mortem_of_its_incident() {
+        var source = PostmortemExport.Source.of(journal);
+
+        assertThat(PostmortemExport.ofRun(journal.entries(RecordedRun.RUN), source))
+                .isEqualTo(PostmortemExport.ofIncident(ID, source));
     }
 
     @Test

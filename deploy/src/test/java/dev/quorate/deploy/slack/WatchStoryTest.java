@@ -72,6 +72,11 @@ final class WatchStoryTest {
             picture.told(List.of(incident), slack::file);
             picture.typed("alice", request).told(List.of(card), slack::file);
             picture.save("watch");
+
+            slack.person(SlackPeople.BOB.id()).mentions(ROOM, "postmortem");
+            awaitMessage(slack, "Post-mortem: prod ran with 2 of 3 members");
+            Await.until("the file", () -> slack.messages(ROOM).toString().matches("(?s).*postmortem-\\w{8}\\.md.*"));
+            assertThat(slack.violations()).isEmpty();
         }
     }
 

@@ -169,7 +169,11 @@ final class MemoryBot implements ChatPort.Live {
                 post("call", "", "", told.text());
             case Notice.Incident told
             when told.stage() == Notice.Incident.Stage.OVER -> post("resolved", "", "", told.text());
-            case Notice.PlanPreviewed _, Notice.HostLines _, Notice.HostSpill _, Notice.Incident _ -> {}
+            case Notice.PlanPreviewed _,
+                    Notice.QuorumShown _,
+                    Notice.HostLines _,
+                    Notice.HostSpill _,
+                    Notice.Incident _ -> {}
         }
     }
 

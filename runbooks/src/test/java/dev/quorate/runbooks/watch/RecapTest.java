@@ -9,6 +9,8 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.notice.RunRecap;
+import dev.quorate.core.run.RunProgress;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -25,8 +27,17 @@ final class RecapTest {
 
     RecapTest() throws InterruptedException {}
 
-    private String ask(String words) throws InterruptedException {
-        return bot.reply("dave", words).text();
+    private String brief() throws InterruptedException {
+        return bot.reply(
+                        "dave",
+                        "brief "
+                                + bot.journal
+                                        .toStore()
+                                        .incidents()
+                                        .all()
+                                        .getFirst()
+                                        .shortId())
+                .text();
     }
 
     private static IncidentEvent.Assessed found(Fault... faults) {
@@ -65,7 +76,7 @@ final class RecapTest {
         bot.seconds(120);
         bot.cluster().kill(3);
         bot.seconds(60);
-        assertThat(ask("postmortem"))
+        assertThat(brief())
                 .contains(" is open.", "Impact: The cluster has no quorum", "does not say whether data was lost");
 
         bot.cluster().revive(3);
@@ -73,7 +84,7 @@ final class RecapTest {
         bot.cluster().revive(2);
         bot.seconds(60);
 
-        assertThat(ask("post-mortem on prod"))
+        assertThat(brief())
                 .contains("It lasted 5 min", "had no quorum for about ", "No plan changed the cluster.")
                 .containsPattern("no quorum for about (50 s|1 min)");
     }
@@ -86,21 +97,18 @@ final class RecapTest {
         bot.runs("recover cluster from 10.0.1.1");
         bot.seconds(30);
 
-        assertThat(ask("postmortem"))
+        assertThat(brief())
                 .contains("had no quorum", "Writes that never reached 10.0.1.1 are lost.", "Do not delete ")
                 .doesNotContain("You can delete", "no loss of data");
     }
 
     @Test
     void a_repair_without_an_incident_has_a_recap_too() throws InterruptedException {
-        assertThat(ask("postmortem")).startsWith("My record has no incident and no repair of prod");
-
         bot.cluster().wipeMemberData(2);
         bot.runs("replace member 10.0.1.2");
 
-        var recap = ask("postmortem");
-        assertThat(recap).contains("because its data is gone", "bob approved it", "all members held the same data");
-        assertThat(ask("postmortem " + recap.split(" ", -1)[1])).isEqualTo(recap);
-        assertThat(ask("postmortem 0000")).startsWith("I know no incident or plan `0000`");
+        var entries = bot.journal.entries(bot.journal.runs().getFirst());
+        assertThat(String.join("\n", RunRecap.linesOf(RunProgress.of(entries), entries)))
+                .contains("because its data is gone", "bob approved it", "does not say when the fault began");
     }
 }

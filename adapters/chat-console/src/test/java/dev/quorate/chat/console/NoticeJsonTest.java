@@ -69,7 +69,7 @@ final class NoticeJsonTest {
                         .filter(kind -> samples().values().stream().noneMatch(kind::isInstance))
                         .map(Class::getSimpleName))
                 .as("those that are written as another kind")
-                .containsExactlyInAnyOrder("Offered", "AlreadyAsked", "Timed", "Abridged");
+                .containsExactlyInAnyOrder("Offered", "AlreadyAsked", "Timed", "Abridged", "QuorumShown");
     }
 
     private static Map<String, Notice> samples() {

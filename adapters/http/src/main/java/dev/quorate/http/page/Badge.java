@@ -3,6 +3,7 @@ package dev.quorate.http.page;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.layout.CardHeadline;
+import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.watch.ClusterStatus;
 
@@ -40,6 +41,10 @@ record Badge(String tone, String label) {
             case READ -> new Badge(IDLE, "checksum only");
             case DAMAGED -> new Badge(BAD, testResult.word());
         };
+    }
+
+    static Badge of(IncidentSummary summary) {
+        return new Badge(summary.incident().isOpen() ? BAD : GOOD, summary.describeState());
     }
 
     static Badge of(RunProgress run) {

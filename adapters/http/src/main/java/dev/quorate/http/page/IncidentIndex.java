@@ -65,12 +65,12 @@ record IncidentIndex(IncidentRecord incidents, SecretMask secretMask, Clock cloc
     }
 
     IncidentRow toRow(Incident incident) {
-        var state = new IncidentSummary(incident, List.of()).describeState();
+
         return new IncidentRow(
                 SiteLink.to(incident.id()),
                 incident.opened().cluster(),
                 Utc.day(incident.opened().since()),
-                new Badge(incident.isOpen() ? Badge.BAD : Badge.GOOD, state),
+                Badge.of(new IncidentSummary(incident, List.of())),
                 secretMask.apply(incident.title()),
                 secretMask.apply(incident.cause().orElse("")),
                 incident.lastAcknowledgement().map(ack -> ack.event().person()).orElse(""));

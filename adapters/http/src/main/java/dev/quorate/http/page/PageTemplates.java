@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /// Fills the templates beside this class. Every value is masked and escaped here, so no page can forget it.
 final class PageTemplates {
@@ -32,14 +33,33 @@ final class PageTemplates {
     private final String icon = readResource("icon.svg");
 
     PageTemplates(SecretMask secretMask) {
-        var compiler = Mustache.compiler()
-                .emptyStringIsFalse(true)
-                .withEscaper(text -> Escapers.HTML.escape(TextEscaper.escapeForChat(secretMask.apply(text))));
+        var compiler = newCompiler(secretMask);
         for (var page : TEMPLATE_NAMES) {
             Mustache.TemplateLoader loader = part -> new StringReader(
                     readResource((part.equals("page") ? page : part) + ".html").strip());
             templates.put(page, compiler.withLoader(loader).compile(readResource("frame.html")));
         }
+    }
+
+    private static Mustache.Compiler newCompiler(UnaryOperator<String> mask) {
+        return Mustache.compiler()
+                .emptyStringIsFalse(true)
+                .withEscaper(text -> Escapers.HTML.escape(TextEscaper.escapeForChat(mask.apply(text))));
+    }
+
+    /// Fills a template that is a whole file, and so has the styles and the icon inside it.
+    static String renderFile(String template, Object page, UnaryOperator<String> mask) {
+        return newCompiler(mask)
+                .withLoader(
+                        part -> new StringReader(readResource(part + ".html").strip()))
+                .compile(readResource(template + ".html"))
+                .execute(Map.of(
+                        "page",
+                        page,
+                        "style",
+                        readResource("style.css") + readResource(template + ".css"),
+                        "icon",
+                        readResource("icon.svg").strip()));
     }
 
     HttpReply render(int status, String template, PageFrame frame, Object page) {

@@ -34,6 +34,11 @@ public interface RecordReader {
     /// The same as one page that needs no server.
     String toHtml(List<RunEntry> run, UnaryOperator<String> mask);
 
+    /// The post-mortem of an incident that exists.
+    String toMarkdown(IncidentId incident, UnaryOperator<String> mask);
+
+    String toHtml(IncidentId incident, UnaryOperator<String> mask);
+
     IncidentRecord incidents();
 
     /// The incident must exist.

@@ -1,6 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.layout.CardHeadline;
@@ -286,6 +287,17 @@ public final class WebSite {
             return notFoundReply("incident", viewer);
         }
         var incident = found.get();
+        var file = "postmortem-" + incident.id().shortId();
+        return switch (call.query("export").orElse("")) {
+            case "md" ->
+                downloadReply(file + ".md", "text/markdown", sources.texts().toMarkdown(incident.id(), secretMask));
+            case "html" ->
+                downloadReply(file + ".html", "text/html", sources.texts().toHtml(incident.id(), secretMask));
+            default -> showIncident(incident, call, viewer);
+        };
+    }
+
+    private HttpReply showIncident(Incident incident, HttpCall call, Viewer viewer) {
         var ids = incident.requestedPlans().reversed().stream()
                 .map(IncidentEvent.PlanAsked::run)
                 .toList();

@@ -35,6 +35,7 @@ public final class StoredForm {
                     Notice.Reported _,
                     Notice.Incident _,
                     Notice.Answered _,
+                    Notice.QuorumShown _,
                     Notice.Offered _,
                     Notice.AlreadyAsked _,
                     Notice.Broken _ -> notice;

@@ -67,6 +67,7 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
             case Notice.PlanPreviewed _,
                     Notice.Refused _,
                     Notice.Answered _,
+                    Notice.QuorumShown _,
                     Notice.Offered _,
                     Notice.Incident _,
                     Notice.AlreadyAsked _,

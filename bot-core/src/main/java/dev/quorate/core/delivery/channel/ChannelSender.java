@@ -149,6 +149,7 @@ public final class ChannelSender<M> {
                     Notice.PlanPreviewed _,
                     Notice.Refused _,
                     Notice.Answered _,
+                    Notice.QuorumShown _,
                     Notice.Reported _,
                     Notice.Offered _,
                     Notice.AlreadyAsked _,

@@ -38,6 +38,7 @@ final class FallbackText {
                     Notice.HostLines _,
                     Notice.HostSpill _,
                     Notice.Answered _,
+                    Notice.QuorumShown _,
                     Notice.Reported _,
                     Notice.Offered _,
                     Notice.AlreadyAsked _ -> "I have an answer that I cannot post here.";

@@ -11,6 +11,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
+import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
@@ -92,12 +93,28 @@ final class LineSender<M> {
     /// An answer that needs a file is posted for all to read, because no chat shows a file to one person.
     Instant sendNext(List<OutboxEntry> first) {
         var entry = first.getFirst();
+        if (noticeOf(entry) instanceof Notice.QuorumShown(var run)) {
+            return sendPicture(entry, run);
+        }
         var asker = channelMetadata
                 .originOf(entry.outgoing().place())
                 .filter(_ -> isOutsider
                         || (noticeOf(entry).audience() == Notice.Audience.ASKER
                                 && render(entry).file().isEmpty()));
         return asker.isPresent() ? sendPrivately(entry, asker.get()) : sendPublicly(entry, first);
+    }
+
+    /// The picture is a file without a message.
+    private Instant sendPicture(OutboxEntry entry, RunId run) {
+        var thread = channelMetadata.threadFor(entry.outgoing().place(), noticeOf(entry));
+        return QuorumPictureSender.drawIfStarted(run, context.auditRecord().entries(run))
+                .flatMap(picture -> {
+                    var title = titleWithTime(noticeOf(entry).text(), entry);
+                    var upload =
+                            new Upload(chatCaller.channel(), thread, picture.fileName(), title, picture.altText(), "");
+                    return upload(entry, upload, FileBody.of(picture.png()));
+                })
+                .orElseGet(() -> markDelivered(List.of(entry), thread));
     }
 
     private Instant sendPrivately(OutboxEntry entry, CommandOrigin commandOrigin) {
@@ -185,6 +202,7 @@ final class LineSender<M> {
         var notice = noticeOf(entry);
         if (notice.audience() == Notice.Audience.ASKER
                 || notice instanceof Notice.AlreadyAsked
+                || notice instanceof Notice.QuorumShown
                 || isSummary(entry)
                 || !channelMetadata.threadFor(entry.outgoing().place(), notice).equals(thread)) {
             return Optional.empty();
@@ -202,10 +220,18 @@ final class LineSender<M> {
     /// it is given up in a chat that takes no files.
     private Optional<Instant> uploadFile(OutboxEntry entry, TextAttachment file, Optional<String> thread) {
         var root = thread.or(() -> alreadySent.map(PostedMessage::id));
-        var title = file.title() + ", " + FILE_TIME_FORMAT.format(entry.at());
-        var upload = new Upload(chatCaller.channel(), root, file.fileName(), title, "", "");
+        var upload =
+                new Upload(chatCaller.channel(), root, file.fileName(), titleWithTime(file.title(), entry), "", "");
+        return upload(entry, upload, FileBody.of(file.text()));
+    }
+
+    private static String titleWithTime(String title, OutboxEntry entry) {
+        return title + ", " + FILE_TIME_FORMAT.format(entry.at());
+    }
+
+    private Optional<Instant> upload(OutboxEntry entry, Upload file, FileBody body) {
         var key = MessageKey.of(entry.number(), "file");
-        return switch (chatCaller.upload(upload, FileBody.of(file.text()), key, entry.at())) {
+        return switch (chatCaller.upload(file, body, key, entry.at())) {
             case Result.Done<String> _ -> Optional.empty();
             case Result.Later<String> _
             when chatCaller.areUploadsBlocked() -> {

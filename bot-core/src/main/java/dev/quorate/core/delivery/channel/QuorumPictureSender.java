@@ -82,12 +82,13 @@ public final class QuorumPictureSender<M> {
     }
 
     private static Optional<DrawnPicture> draw(RunId run, List<RunEntry> entries) {
+        return drawIfStarted(run, entries)
+                .map(picture -> new DrawnPicture(picture, entries.getLast().at()));
+    }
+
+    static Optional<PngImage> drawIfStarted(RunId run, List<RunEntry> entries) {
         try {
-            if (!hasStarted(entries)) {
-                return Optional.empty();
-            }
-            var ended = entries.getLast().at();
-            return Optional.of(new DrawnPicture(QuorumPicture.of(entries), ended));
+            return hasStarted(entries) ? Optional.of(QuorumPicture.of(entries)) : Optional.empty();
         } catch (RuntimeException e) {
             LOG.error("no picture of {}", run, e);
             return Optional.empty();

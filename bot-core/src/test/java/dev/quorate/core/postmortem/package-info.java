@@ -1,0 +1,4 @@
+@NullMarked
+package dev.quorate.core.postmortem;
+
+import org.jspecify.annotations.NullMarked;
