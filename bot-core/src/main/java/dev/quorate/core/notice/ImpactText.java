@@ -53,7 +53,7 @@ record ImpactText(Incident incident, List<RunRecap> runs) {
             ofRuns.forEach(items::add);
         }
         if (items.isEmpty()) {
-            items.add(incident.isOpen() ? "Reads and writes have kept working." : "Reads and writes kept working.");
+            items.add("Reads and writes kept working, as far as Quorate saw.");
             describeWorst(incident.eventsOf(IncidentEvent.Assessed.class).stream()
                             .map(assessed -> assessed.event().quorum()))
                     .ifPresent(items::add);

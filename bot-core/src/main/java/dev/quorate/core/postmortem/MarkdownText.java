@@ -19,7 +19,7 @@ final class MarkdownText {
     private MarkdownText() {}
 
     static String escape(String text) {
-        var parts = TextEscaper.escapeLine(text).strip().split("`", -1);
+        var parts = TextEscaper.escapeLine(text).split("`", -1);
         var line = new StringBuilder();
         for (var at = 0; at < parts.length; at++) {
             if (at % 2 == 0) {
@@ -30,7 +30,7 @@ final class MarkdownText {
                 appendProse(line, "'" + parts[at]);
             }
         }
-        return BLOCK_START.matcher(line).replaceFirst(start -> {
+        return BLOCK_START.matcher(line.toString().strip()).replaceFirst(start -> {
             var mark = start.group();
             var last = mark.length() - 1;
             return Matcher.quoteReplacement(mark.substring(0, last) + "\\" + mark.charAt(last));

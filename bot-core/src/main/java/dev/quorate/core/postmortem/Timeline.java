@@ -112,20 +112,20 @@ final class Timeline {
     private void addAssessment(Instant at, IncidentEvent.Assessed now) {
         var before = lastAssessment;
         lastAssessment = Optional.of(now);
-        var news = new ArrayList<String>();
+        var faults = describeNewFaults(now.faults());
+        var news = new ArrayList<>(faults);
         var hasServiceChanged =
                 before.filter(last -> last.service() == now.service()).isEmpty();
-        if (hasServiceChanged) {
-            news.add(now.service().describe());
-        }
+
         // While a plan runs, the watch names no fault, and the picture shows how the members come and go.
         var hasCountChanged = !now.faults().isEmpty()
                 && before.filter(last -> last.quorum().equals(now.quorum())).isEmpty();
         if (now.quorum().holds() && (hasServiceChanged || hasCountChanged)) {
             news.add(now.quorum().tally() + ".");
         }
-        var faults = describeNewFaults(now.faults());
-        news.addAll(faults);
+        if (hasServiceChanged) {
+            news.add(now.service().describe());
+        }
         var isBetter = faults.isEmpty()
                 && now.service() == Service.SERVING
                 && before.filter(last -> hasServiceChanged

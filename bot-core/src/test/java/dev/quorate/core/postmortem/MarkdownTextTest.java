@@ -29,6 +29,7 @@ final class MarkdownTextTest {
         \\`<b>` => \\\\`<b>`
         %# a% => \\# a
         > a => \\> a
+        `` > a => \\> a
         - a => \\- a
         1. a => 1\\. a
         """)
