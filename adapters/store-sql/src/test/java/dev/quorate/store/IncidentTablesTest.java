@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.incident.Fault;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.incident.Urgency;
@@ -39,7 +39,8 @@ final class IncidentTablesTest {
                     new IncidentEvent.Assessed(
                             Service.NO_QUORUM,
                             new Quorum(0, 0),
-                            List.of(new Fault("disk-full", "10.0.1.2", Fault.Role.CAUSE, "Its disk is full."))))
+                            List.of(new IncidentFault(
+                                    "disk-full", "10.0.1.2", IncidentFault.Role.CAUSE, "Its disk is full."))))
             .with(AT, new IncidentEvent.Called("m1", Urgency.OUTAGE, List.of("alice")))
             .with(AT, new IncidentEvent.Reminded("m2", List.of()))
             .with(AT, new IncidentEvent.Acknowledged("alice", "unix:alice", ""))

@@ -29,7 +29,7 @@ public sealed interface IncidentEvent {
     /// The values behind a diagnosis, recorded whenever they change. Releases up to 0.4.0 did not record them.
     ///
     /// - `quorum`: has no voters if the members could not be counted
-    record Assessed(Service service, Quorum quorum, List<Fault> faults) implements IncidentEvent {
+    record Assessed(Service service, Quorum quorum, List<IncidentFault> faults) implements IncidentEvent {
         public Assessed {
             faults = List.copyOf(faults);
         }
@@ -40,7 +40,7 @@ public sealed interface IncidentEvent {
         }
 
         private Set<String> keys() {
-            return faults.stream().map(Fault::key).collect(Collectors.toSet());
+            return faults.stream().map(IncidentFault::key).collect(Collectors.toSet());
         }
     }
 

@@ -2,9 +2,9 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.incident.Fault;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentFault;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ record CauseText(Incident incident, List<RunRecap> runs) {
 
     /// Never empty.
     List<String> listCauses() {
-        var causes = new ArrayList<>(describe(Fault.Role.CAUSE));
+        var causes = new ArrayList<>(describe(IncidentFault.Role.CAUSE));
         if (!causes.isEmpty()) {
             describeUnexplainedHosts().ifPresent(causes::add);
             return causes;
@@ -41,10 +41,10 @@ record CauseText(Incident incident, List<RunRecap> runs) {
     }
 
     List<String> listLosses() {
-        return describe(Fault.Role.DATA_LOSS);
+        return describe(IncidentFault.Role.DATA_LOSS);
     }
 
-    private List<String> describe(Fault.Role role) {
+    private List<String> describe(IncidentFault.Role role) {
         var byKey = new LinkedHashMap<String, String>();
         for (var assessed : incident.eventsOf(IncidentEvent.Assessed.class)) {
             assessed.event().faults().stream()
@@ -56,11 +56,11 @@ record CauseText(Incident incident, List<RunRecap> runs) {
 
     private Optional<String> describeUnexplainedHosts() {
         var explained = listFaults()
-                .filter(fault -> fault.role() != Fault.Role.SYMPTOM)
-                .map(Fault::host)
+                .filter(fault -> fault.role() != IncidentFault.Role.SYMPTOM)
+                .map(IncidentFault::host)
                 .toList();
         var hosts = listFaults()
-                .map(Fault::host)
+                .map(IncidentFault::host)
                 .filter(host -> !host.isEmpty() && !explained.contains(host))
                 .distinct()
                 .toList();
@@ -77,7 +77,7 @@ record CauseText(Incident incident, List<RunRecap> runs) {
             return incident.cause().orElse(notFound);
         }
         var hosts = listFaults()
-                .map(Fault::host)
+                .map(IncidentFault::host)
                 .filter(host -> !host.isEmpty())
                 .distinct()
                 .toList();
@@ -87,7 +87,7 @@ record CauseText(Incident incident, List<RunRecap> runs) {
                         : " The fault was on " + Amounts.list(hosts) + ", so etcd's log there may show it.");
     }
 
-    private Stream<Fault> listFaults() {
+    private Stream<IncidentFault> listFaults() {
         return incident.eventsOf(IncidentEvent.Assessed.class).stream()
                 .flatMap(assessed -> assessed.event().faults().stream());
     }

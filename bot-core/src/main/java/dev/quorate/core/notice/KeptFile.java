@@ -37,7 +37,8 @@ record KeptFile(Address host, String path, String what) {
     }
 
     private static boolean putsBack(Action action) {
-        return action instanceof Action.PutBack || action instanceof Action.RestoreCertificates;
+        return action.as(Action.PutBack.class).isPresent()
+                || action.as(Action.RestoreCertificates.class).isPresent();
     }
 
     private static Stream<KeptFile> madeBy(Plan plan, Action action) {

@@ -2,9 +2,9 @@ package dev.quorate.core.postmortem;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.incident.Fault;
 import dev.quorate.core.incident.IncidentEntry;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.RunRecap;
@@ -136,10 +136,10 @@ final class Timeline {
         }
     }
 
-    private List<String> describeNewFaults(List<Fault> faults) {
+    private List<String> describeNewFaults(List<IncidentFault> faults) {
         var news = new ArrayList<String>();
         for (var fault : faults) {
-            if (fault.role() != Fault.Role.SYMPTOM && told.add(fault.key())) {
+            if (fault.role() != IncidentFault.Role.SYMPTOM && told.add(fault.key())) {
                 told.add(fault.host());
                 news.add(fault.summary());
             }

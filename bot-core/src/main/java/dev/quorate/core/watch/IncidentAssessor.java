@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
-import dev.quorate.core.incident.Fault;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.question.StatusHeadline;
 import dev.quorate.core.watch.polling.IncidentTopic;
@@ -54,16 +54,16 @@ final class IncidentAssessor {
                 && !IncidentTopic.of(finding).isAboutData();
     }
 
-    private static Fault toFault(Finding finding) {
+    private static IncidentFault toFault(Finding finding) {
         var host = finding.subject() instanceof Subject.Host(var address) ? address.value() : "";
-        return new Fault(finding.code().id(), host, findRole(finding), finding.summary());
+        return new IncidentFault(finding.code().id(), host, findRole(finding), finding.summary());
     }
 
-    private static Fault.Role findRole(Finding finding) {
+    private static IncidentFault.Role findRole(Finding finding) {
         if (Findings.isLostData(finding) || IncidentTopic.of(finding).isAboutDamagedData()) {
-            return Fault.Role.DATA_LOSS;
+            return IncidentFault.Role.DATA_LOSS;
         }
-        return Findings.isOnlySymptom(finding) ? Fault.Role.SYMPTOM : Fault.Role.CAUSE;
+        return Findings.isOnlySymptom(finding) ? IncidentFault.Role.SYMPTOM : IncidentFault.Role.CAUSE;
     }
 
     private static Service findService(ClusterState seen, List<Finding> findings) {

@@ -3,9 +3,9 @@ package dev.quorate.runbooks.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.incident.Fault;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentFault;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.incident.Service;
 import dev.quorate.core.notice.IncidentSummary;
@@ -40,17 +40,25 @@ final class RecapTest {
                 .text();
     }
 
-    private static IncidentEvent.Assessed found(Fault... faults) {
+    private static IncidentEvent.Assessed found(IncidentFault... faults) {
         return new IncidentEvent.Assessed(Service.SERVING, new Quorum(5, 3), List.of(faults));
     }
 
     @Test
     void a_symptom_gives_way_to_its_cause_and_every_real_cause_is_named() {
-        var unknown = new Fault("down-cause-unknown", "node2", Fault.Role.SYMPTOM, "node2 is down.");
+        var unknown = new IncidentFault("down-cause-unknown", "node2", IncidentFault.Role.SYMPTOM, "node2 is down.");
         var incident = OPENED.with(AT, found(unknown))
-                .with(AT, found(new Fault("data-gone", "node2", Fault.Role.CAUSE, "node2 has no data.")))
-                .with(AT, found(new Fault("disk-full", "node3", Fault.Role.CAUSE, "node3 has no space.")))
-                .with(AT, found(unknown, new Fault("down-cause-unknown", "node4", Fault.Role.SYMPTOM, "Down.")));
+                .with(
+                        AT,
+                        found(new IncidentFault("data-gone", "node2", IncidentFault.Role.CAUSE, "node2 has no data.")))
+                .with(
+                        AT,
+                        found(new IncidentFault("disk-full", "node3", IncidentFault.Role.CAUSE, "node3 has no space.")))
+                .with(
+                        AT,
+                        found(
+                                unknown,
+                                new IncidentFault("down-cause-unknown", "node4", IncidentFault.Role.SYMPTOM, "Down.")));
 
         assertThat(new IncidentSummary(incident, List.of()).recap().causes())
                 .containsExactly(

@@ -4,7 +4,7 @@ package dev.quorate.core.incident;
 ///
 /// - `code`: the id of the finding's code
 /// - `host`: empty if it is not about one host
-public record Fault(String code, String host, Role role, String summary) {
+public record IncidentFault(String code, String host, Role role, String summary) {
 
     public enum Role {
         /// It says what is wrong, and not why.
