@@ -7,7 +7,9 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.CardView;
+import dev.quorate.core.layout.PlanExplanation;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Runbook;
@@ -41,6 +43,7 @@ class CardsTest {
     private static final Size FIVE = new Size(5, 0, 0);
 
     private final List<String> cards = new ArrayList<>();
+    private final List<String> explanations = new ArrayList<>();
     private final Set<String> runbooks = new HashSet<>();
 
     @Test
@@ -52,6 +55,7 @@ class CardsTest {
         var renewal = CertificateFiles.renewalWith(9);
         add("certificates that end soon", renewal, PlanText.card(renewal));
         Golden.matches("cards", String.join("\n\n", cards));
+        Golden.matches("explanations", String.join("\n\n", explanations));
 
         assertThat(Runbooks.all()).extracting(Runbook::name).isSubsetOf(runbooks);
     }
@@ -186,5 +190,8 @@ class CardsTest {
         PlanText.assertRiskIsInItsPlace(plan);
         runbooks.add(plan.ask().runbook());
         cards.add("=== " + name + "\n" + card);
+        var explanation = new PlanExplanation(plan, Scene.of(3).state());
+        var rows = PlanExplanation.TOPICS.stream().flatMap(topic -> explanation.rowsOn(topic).stream());
+        explanations.add("=== " + name + "\n" + Report.of(rows.toList()).text());
     }
 }

@@ -66,6 +66,8 @@ final class CommandsPageTest {
                         field -> field.name(),
                         field -> field.kind() == Phrase.Kind.COMMAND
                                 ? "save snapshot"
-                                : field.kind() == Phrase.Kind.TIME ? "2h" : "7f3a91c2")));
+                                : field.kind() == Phrase.Kind.TIME
+                                        ? "2h"
+                                        : field.kind() == Phrase.Kind.STEP ? "3" : "7f3a91c2")));
     }
 }

@@ -3,12 +3,14 @@ package dev.quorate.core.advice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
@@ -61,11 +63,11 @@ public final class Advisor {
     public Refusal addNextStep(Refusal refusal, Advice advice) {
         // The diagnosis knows better when an alternative applies, so it is left to tell those that it has too.
         var advised = Remedy.of(advice.nextStep()).commands();
-        var cures = dropUnwanted(
+        var cures = pointToWaitingPlans(dropUnwanted(
                 command -> isRefused(command)
                         || (command.turn() == Cure.Turn.INSTEAD && advised.contains(command.request())),
                 refusal.remedy().cures(),
-                Set.of());
+                Set.of()));
         var own = cures.isEmpty()
                 ? Remedy.diagnose().withCaution(refusal.remedy().caution())
                 : refusal.remedy().withCures(cures);
@@ -85,14 +87,51 @@ public final class Advisor {
 
     /// Returns why this command would be refused now.
     public Optional<Refusal> findRefusal(BotCommand command) {
-        return plannedCommands
-                .computeIfAbsent(command, _ -> planner.plan(command, seen))
-                .filter(Refusal.class::isInstance)
-                .map(Refusal.class::cast);
+        return plan(command).filter(Refusal.class::isInstance).map(Refusal.class::cast);
+    }
+
+    /// Returns the plan that this command would get now.
+    public Optional<Plan> findPlan(BotCommand command) {
+        return plan(command).filter(Plan.class::isInstance).map(Plan.class::cast);
+    }
+
+    /// Returns the plan for this command that already waits for approval. A title names its member in one way,
+    /// however it was typed.
+    public Optional<OpenRun> findWaitingPlan(BotCommand command) {
+        return seen.exam().runs().stream()
+                .filter(run -> !run.isUnderWay())
+                .filter(run -> run.title()
+                        .equals(findPlan(command).map(Plan::title).orElse(command.typed() + " in " + seen.name())))
+                .findFirst();
+    }
+
+    private Optional<Planned> plan(BotCommand command) {
+        return plannedCommands.computeIfAbsent(command, _ -> planner.plan(command, seen));
     }
 
     private Finding withWorkingCures(Finding finding) {
-        return finding.withCures(keepWorkingCures(finding.cures(), Set.of()));
+        return finding.withCures(pointToWaitingPlans(keepWorkingCures(finding.cures(), Set.of())));
+    }
+
+    /// A plan that waits for its approval is not asked for again.
+    private List<Cure> pointToWaitingPlans(List<Cure> cures) {
+        return cures.stream()
+                .map(cure -> switch (cure) {
+                    case Cure.Command(var words, var request, var turn)
+                    when turn != Cure.Turn.AFTERWARDS ->
+                        findWaitingPlan(request)
+                                .<Cure>map(run -> new Cure.Command(
+                                        (words.replaceFirst(":$", ".") + " Plan " + run.plan() + ", \"" + run.title()
+                                                        + "\", does that. It waits for approval on its card.")
+                                                .strip(),
+                                        BotCommand.explain(run),
+                                        turn))
+                                .orElse(cure);
+                    case Cure.Choice(var words, var yes, var no) ->
+                        new Cure.Choice(words, pointToWaitingPlans(yes), pointToWaitingPlans(no));
+                    case Cure.Command _, Cure.ByHand _ -> cure;
+                })
+                .toList();
     }
 
     /// Returns the accepted cures. If there are none, it returns what the refusal of the first asks for.

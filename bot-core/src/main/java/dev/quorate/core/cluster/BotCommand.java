@@ -43,6 +43,7 @@ public record BotCommand(Verb verb, String object, String clause) {
         RESUME("resume"),
         RETRY("retry"),
         ABORT("abort"),
+        EXPLAIN("explain"),
         /// A command that was given as text and has none of these verbs. The object holds all of it.
         OTHER("");
 
@@ -180,6 +181,10 @@ public record BotCommand(Verb verb, String object, String clause) {
 
     public static BotCommand abort(OpenRun run) {
         return of(Verb.ABORT, run.plan());
+    }
+
+    public static BotCommand explain(OpenRun run) {
+        return of(Verb.EXPLAIN, run.plan());
     }
 
     /// Returns this recovery or restore without these hosts.

@@ -35,11 +35,12 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
                 + " ){0,2}(?:on (?:it|this)|got (?:it|this)|investigating|(?:looking|checking)(?: (?:into|at))?(?: it|"
                 + " this)?|(?:take|taking|handle|handling) (?:it|this|over))$");
 
+    Optional<ParsedCommand> matchMuteOrCall() {
+        return matchMuteRequest().or(this::matchWakeUpRequest);
+    }
+
     Optional<ParsedCommand> match() {
-        return matchDryRun()
-                .or(this::matchMuteRequest)
-                .or(this::matchWakeUpRequest)
-                .or(() -> mentionsFault() ? Optional.empty() : matchPageOrSummary());
+        return matchDryRun().or(() -> mentionsFault() ? Optional.empty() : matchPageOrSummary());
     }
 
     /// `what happens if node2 dies` names no plan, and is a question about the cluster.
@@ -84,11 +85,7 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
             return Optional.of(replies.grammar().parse("page"));
         }
         if (sentence.matchesTyped(SUMMARY_REQUEST)) {
-            return Optional.of(
-                    replies.known().hasOpenRun().getAsBoolean()
-                            ? replies.answer("brief")
-                            : replies.diagnoseWithPreface(
-                                    "No plan is open. `history` lists recent plans.", sentence.onlyKnownHost()));
+            return Optional.of(sentence.inquire(Topic.OVERVIEW));
         }
         return matchAck();
     }

@@ -19,6 +19,8 @@ final class BuiltInCommands {
             CommandDefinition.of(
                     "withdraw PLAN:PLAN", "cancel your own plan before it runs", new CommandDefinition.Withdraw()),
             CommandDefinition.of(
+                    "explain PLAN:PLAN? [step N:STEP]", "what a plan does and risks", new CommandDefinition.Explain()),
+            CommandDefinition.of(
                     "recheck PLAN:PLAN",
                     "check whether a plan still matches the cluster",
                     new CommandDefinition.Recheck()),

@@ -29,6 +29,8 @@ record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
 
     record Recheck() implements Meaning {}
 
+    record Explain() implements Meaning {}
+
     record Preview() implements Meaning {}
 
     record Quiet() implements Meaning {}
@@ -46,7 +48,7 @@ record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
     /// Its heading in the help.
     String helpHeading() {
         return switch (meaning) {
-            case BotQuestion _, ClusterQuestion _, Recheck _ -> QUESTIONS_HEADING;
+            case BotQuestion _, ClusterQuestion _, Explain _, Recheck _ -> QUESTIONS_HEADING;
             case PlanRequest _, Preview _ -> PLANS_HEADING;
             case RunControl _, Approve _, Deny _, Withdraw _, Quiet _, Ack _ -> DECISIONS_HEADING;
         };
@@ -59,7 +61,7 @@ record CommandDefinition(Phrase phrase, String summary, Meaning meaning) {
 
     /// Whether it is a question about no particular plan.
     boolean isQuestion() {
-        return meaning instanceof BotQuestion || meaning instanceof ClusterQuestion;
+        return meaning instanceof BotQuestion || meaning instanceof ClusterQuestion || meaning instanceof Explain;
     }
 
     boolean namesMember() {

@@ -103,7 +103,8 @@ public final class CommandForm {
                     CommandDefinition.Approve _,
                     CommandDefinition.Quiet _,
                     CommandDefinition.Ack _ -> List.of(CLUSTER_FIELD, REASON_FIELD);
-            case CommandDefinition.RunControl _, CommandDefinition.ClusterQuestion _ -> List.of(CLUSTER_FIELD);
+            case CommandDefinition.RunControl _, CommandDefinition.ClusterQuestion _, CommandDefinition.Explain _ ->
+                List.of(CLUSTER_FIELD);
             case CommandDefinition.BotQuestion(var kind) -> isAboutClusters(kind) ? List.of(CLUSTER_FIELD) : List.of();
             case CommandDefinition.Deny _,
                     CommandDefinition.Withdraw _,

@@ -24,6 +24,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case COMMAND -> "a command, as you would type it";
             case REASON -> "the reason, which is kept in the audit record";
             case VERSION -> "a version of etcd, as in 3.6";
+            case STEP -> "the number of a step";
             case TIME -> "how long, as in 2h or 30m; or off";
         };
     }
@@ -35,7 +36,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case COMMAND, REASON -> value.strip();
             case TIME -> value.replaceAll("\\s+", "");
             case MEMBERS -> value.strip().replaceAll("[\\s,]+", ",");
-            case MEMBER, NAME, SNAPSHOT, ADDRESS, CLUSTER, PLAN, RUN, VERSION ->
+            case MEMBER, NAME, SNAPSHOT, ADDRESS, CLUSTER, PLAN, RUN, VERSION, STEP ->
                 value.strip().replaceAll("[\\s,]+", "_");
         };
     }

@@ -2,6 +2,7 @@ package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.RebootQuestion;
 import java.util.List;
 import java.util.Locale;
@@ -79,6 +80,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var replies = new FreeTextReplies(grammar, known, sentence.cluster());
         var planRequests = new PlanRequestMatcher(sentence, replies);
         var botRequests = new BotRequestMatcher(sentence, replies);
+        var inquiries = new InquiryMatcher(text, sentence, replies);
         var leadingCommand = grammar.findCommand(text).filter(command -> !command.isQuestion());
         if (leadingCommand.isPresent()) {
             return interpretPartialCommand(leadingCommand.get(), text, sentence, replies)
@@ -86,22 +88,27 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         }
         var questions = new QuestionMatcher(sentence, replies);
         return parseCorrected(text, parsed)
-                .or(() -> findObjection(text, sentence))
+                .or(() -> inquiries.isHypothetical() ? Optional.empty() : findObjection(text, sentence))
                 .or(() -> interpretPaste(text, sentence, replies))
+                .or(inquiries::matchInAnySituation)
+                .or(botRequests::matchMuteOrCall)
+                .or(questions::matchPeopleOrLogs)
+                .or(inquiries::matchOpenPlan)
                 .or(botRequests::match)
                 .or(() -> findHesitation(sentence))
                 .or(planRequests::match)
                 .or(questions::matchSpecificQuestion)
-                .or(() -> findInformalVote(sentence, replies))
-                .or(planRequests::matchUnknownChange)
-                .or(() -> new ObjectionMatcher(sentence).mayObjectToHost()
+                .or(inquiries::matchTopic)
+                .or(() -> inquiries.isQuestion() ? Optional.empty() : findInformalVote(sentence, replies))
+                .or(() -> inquiries.isOpenQuestion() ? Optional.empty() : planRequests.matchUnknownChange())
+                .or(() -> !inquiries.isQuestion() && new ObjectionMatcher(sentence).mayObjectToHost()
                         ? assumeObjection(questions)
                         : Optional.empty())
                 .or(questions::matchDiagnosis)
                 .or(() -> Optional.of(replies.advise(
                                 RefusalCode.NOT_UNDERSTOOD, "I am here.", Grammar.FIRST_STEPS_HINT, "diagnose", "help"))
                         .filter(_ -> questions.isSmallTalk()))
-                .or(() -> guessIntent(text, questions))
+                .or(() -> guessIntent(text, questions, inquiries))
                 .orElse(parsed);
     }
 
@@ -138,15 +145,34 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                 .or(() -> planRequests.match().filter(_ -> sentence.clauses().size() == 1));
     }
 
-    /// Admits that the words were not understood.
-    private Optional<ParsedCommand> guessIntent(String text, QuestionMatcher questions) {
+    /// Admits that the words were not understood. A question still gets the answer for the situation.
+    private Optional<ParsedCommand> guessIntent(String text, QuestionMatcher questions, InquiryMatcher inquiries) {
         var mayMatter = questions.mayBeAboutCluster()
                 || (URGENCY_SIGNS.matcher(text).find()
                         && grammar.correctTypos(text).isEmpty());
-        var host = questions.sentence().onlyKnownHost();
+        if (inquiries.isQuestion()
+                && grammar.correctTypos(text).isEmpty()
+                && known.hasOpenRun().getAsBoolean()) {
+            return Optional.of(inquiries.sentence().inquire(Topic.UNKNOWN));
+        }
         return assumeObjection(questions)
-                .or(() -> Optional.of(questions.replies().diagnoseWithPreface(Grammar.NOT_UNDERSTOOD, host)))
+                .or(() -> Optional.of(
+                        inquiries.replies().needsCluster()
+                                ? inquiries.replies().askForCluster(Grammar.NOT_UNDERSTOOD)
+                                : inquiries.sentence().inquire(Topic.UNKNOWN)))
                 .filter(_ -> mayMatter);
+    }
+
+    /// The members that a message may name, and their cluster if the message tells.
+    public record NamedMembers(Optional<ClusterName> cluster, List<Target> members) {
+        public NamedMembers {
+            members = List.copyOf(members);
+        }
+    }
+
+    public NamedMembers findNamedMembers(String typed) {
+        var sentence = Sentence.of(sanitize(typed), known);
+        return new NamedMembers(sentence.cluster(), sentence.members());
     }
 
     /// While a plan is open, unknown words may object to it, and a diagnosis would answer with the very cure that they
@@ -192,7 +218,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// `diagnose please`, `logs on node2` and `help etcd is down` fit the grammar only by accident.
     private boolean isIntendedCommand(ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> false;
+            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _, ParsedCommand.MemberNeeded _ -> false;
+            case ParsedCommand.Inquiry inquiry -> mayBeCluster(inquiry.cluster());
             case ParsedCommand.ClusterQuestion(_, var cluster, var member) ->
                 mayBeCluster(cluster) && member.stream().allMatch(target -> mayBeMember(lower(target.word())));
             case ParsedCommand.BotQuestion(var kind, var cluster, var word) ->
@@ -251,7 +278,7 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         var failed =
                 PastedErrorMatcher.containsError(text) || (advice.isEmpty() && PastedErrorMatcher.isLongPaste(text));
         return failed
-                ? Optional.of(replies.answerDiagnose(sentence.onlyKnownHost()))
+                ? Optional.of(sentence.inquire(Topic.STATE))
                 : advice.map(reply -> PasswordMasker.wasMasked(text) ? addPasswordWarning(reply) : reply);
     }
 
@@ -301,7 +328,9 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
         if (isHelp(meant.get())) {
             return meant.filter(_ -> !isCryForHelp(text) && !isHelp(parsed) && plain.length() + 1 >= text.length());
         }
-        if (meant.get() instanceof ParsedCommand.BotQuestion || meant.get() instanceof ParsedCommand.ClusterQuestion) {
+        if (meant.get() instanceof ParsedCommand.BotQuestion
+                || meant.get() instanceof ParsedCommand.ClusterQuestion
+                || meant.get() instanceof ParsedCommand.Inquiry) {
             return meant;
         }
         return parseWithoutTypos(text).map(_ -> parsed);

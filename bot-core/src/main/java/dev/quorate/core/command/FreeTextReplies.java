@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 ///
 /// - `cluster`: the one that the words are about
 record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> cluster) {
-    private static final int MAX_BUTTONS = 5;
 
     FreeTextReplies forCluster(ClusterName other) {
         return new FreeTextReplies(grammar, known, Optional.of(other));
@@ -44,14 +43,22 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
 
     /// Where the cluster is not clear, the line would be lost in the question which one is meant.
     ParsedCommand diagnoseWithPreface(String firstLine, Optional<String> member) {
-        return cluster.isEmpty() && known.clusters().size() > 1
-                ? ParsedCommand.NotUnderstood.of(
-                                RefusalCode.AMBIGUOUS,
-                                firstLine,
-                                "Say `diagnose on CLUSTER` to see the state of a cluster.",
-                                List.of())
-                        .withCommandFlag(false)
+        return needsCluster()
+                ? askForCluster(firstLine)
                 : answerWithPreface(_ -> firstLine + " Here is the state of the cluster.", diagnoseCommand(member));
+    }
+
+    boolean needsCluster() {
+        return cluster.isEmpty() && known.clusters().size() > 1;
+    }
+
+    ParsedCommand askForCluster(String firstLine) {
+        return ParsedCommand.NotUnderstood.of(
+                        RefusalCode.AMBIGUOUS,
+                        firstLine,
+                        "Say `diagnose on CLUSTER` to see the state of a cluster.",
+                        List.of())
+                .withCommandFlag(false);
     }
 
     ParsedCommand offerCommand(BotCommand command) {
@@ -64,28 +71,16 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
             return replyNoPlan(Optional.empty());
         }
         var exact = appendClusterName(command);
-        var refusal = new Refusal(
+        var refusal = Refusal.hint(
                 RefusalCode.NOT_UNDERSTOOD,
-                "I have not started anything yet.",
-                "I need the exact command.",
+                "I have not started anything yet. I need the exact command.",
                 "If this is what you want, say `" + exact + "`.");
         return new ParsedCommand.NotUnderstood(refusal, true, CommandButton.forCommands(List.of(exact)));
     }
 
-    /// Asks for the missing member, with a button for each.
-    ParsedCommand offerMembers(Verb verb) {
-        var commands = memberNames()
-                .map(member -> memberCommand(verb, member).typed())
-                .limit(MAX_BUTTONS)
-                .toList();
-        return commands.isEmpty()
-                ? askForMember(verb)
-                : advise(
-                        RefusalCode.AMBIGUOUS,
-                        "Which member? Name one of "
-                                + String.join(", ", memberNames().toList()) + ".",
-                        "For example, say `" + appendClusterName(commands.getFirst()) + "`.",
-                        commands.toArray(String[]::new));
+    /// Asks for the missing member, with a button for each that may be meant.
+    ParsedCommand askWhichMember(Verb verb) {
+        return new ParsedCommand.MemberNeeded(verb, cluster);
     }
 
     /// Asks for the missing member of a plan that no slip of a finger should pick.
@@ -157,12 +152,6 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
                 why,
                 instead,
                 Stream.of(commands).map(this::appendClusterName).toList());
-    }
-
-    private Stream<String> memberNames() {
-        return cluster.map(known::limitTo).orElse(known).hosts().stream()
-                .map(KnownNames.Host::word)
-                .distinct();
     }
 
     private static String diagnoseCommand(Optional<String> member) {

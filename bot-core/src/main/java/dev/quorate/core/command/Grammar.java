@@ -73,6 +73,13 @@ public final class Grammar {
                         new MissingSourceQuestion(kind), namedCluster(words), Optional.empty()));
     }
 
+    /// Whether the line begins with `stop`, `resume`, `retry` or `abort`.
+    public boolean beginsWithOrder(String line) {
+        return findCommand(line)
+                .filter(command -> command.meaning() instanceof CommandDefinition.RunControl)
+                .isPresent();
+    }
+
     /// Returns the command that the line begins with.
     Optional<CommandDefinition> findCommand(String line) {
         return findCommand(undoFalseClusterClause(CommandWords.of(line)));
@@ -160,6 +167,7 @@ public final class Grammar {
             case CommandDefinition.RunControl(var action) -> parseRunControl(command, action, rest);
             case CommandDefinition.ClusterQuestion(var question) -> parseQuestion(command, question, rest);
             case CommandDefinition.Recheck _ -> parsePlanId(command, rest, ParsedCommand.Recheck::new);
+            case CommandDefinition.Explain _ -> ExplainParser.parse(rest);
             case CommandDefinition.Preview _ -> parsePreview(rest);
             case CommandDefinition.Quiet _ -> QuietParser.parse(words.dropFirst(1));
             case CommandDefinition.Ack _ -> AckParser.parse(rest);
@@ -320,7 +328,7 @@ public final class Grammar {
         return switch (kind) {
             case ADDRESS -> new Ask.ForAddress(new Address(word));
             case NAME, SNAPSHOT -> new Ask.ForName(word);
-            case MEMBER, MEMBERS, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME ->
+            case MEMBER, MEMBERS, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME, STEP ->
                 new Ask.ForMember(new Target(word));
         };
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
@@ -36,6 +37,26 @@ public sealed interface ParsedCommand {
     record ClusterQuestion(
             dev.quorate.core.finding.Question question, Optional<ClusterName> cluster, Optional<Target> member)
             implements ParsedCommand {}
+
+    /// `explain`, or a question in somebody's own words. The situation chooses its answer.
+    ///
+    /// - `members`: the words in it that may name one; `plan`: the beginning of a digest; `steps`: their numbers,
+    ///   from 1
+    record Inquiry(
+            Topic topic,
+            Optional<ClusterName> cluster,
+            List<Target> members,
+            Optional<String> plan,
+            List<Integer> steps)
+            implements ParsedCommand {
+        public Inquiry {
+            members = List.copyOf(members);
+            steps = List.copyOf(steps);
+        }
+    }
+
+    /// Informal words for a command that lacks its member. Which members to suggest depends on their health.
+    record MemberNeeded(BotCommand.Verb verb, Optional<ClusterName> cluster) implements ParsedCommand {}
 
     /// A request for a plan. With `preview` the plan is only shown, and nobody is asked to approve it.
     record PlanRequest(
@@ -101,9 +122,13 @@ public sealed interface ParsedCommand {
             buttons = List.copyOf(buttons);
         }
 
+        /// Words that are no command get a hint. A command with a wrong argument is refused.
         static NotUnderstood of(RefusalCode code, String why, String instead, List<String> commands) {
+            var isHint = code == RefusalCode.NOT_UNDERSTOOD || code == RefusalCode.AMBIGUOUS;
             return new NotUnderstood(
-                    new Refusal(code, "I did nothing.", why, instead), true, CommandButton.forCommands(commands));
+                    isHint ? Refusal.hint(code, why, instead) : new Refusal(code, "I did nothing.", why, instead),
+                    true,
+                    CommandButton.forCommands(commands));
         }
 
         NotUnderstood withCommandFlag(boolean isCommand) {

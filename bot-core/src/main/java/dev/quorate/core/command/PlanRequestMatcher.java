@@ -142,10 +142,10 @@ record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     /// What is clear but lacks a part, and what the bot never does.
     private Optional<ParsedCommand> matchIncomplete(String clause) {
         if (matches(clause, "(?:re)?start(?: (?:all|etcd|service|members?))*")) {
-            return Optional.of(replies.offerMembers(Verb.RESTART_MEMBER));
+            return Optional.of(replies.askWhichMember(Verb.RESTART_MEMBER));
         }
         if (matches(clause, "(?:move|transfer) (?:etcd )?leader(?: to)?")) {
-            return Optional.of(replies.offerMembers(Verb.MOVE_LEADER));
+            return Optional.of(replies.askWhichMember(Verb.MOVE_LEADER));
         }
         for (var verb : List.of(Verb.REPLACE_MEMBER, Verb.REMOVE_MEMBER, Verb.PROMOTE_MEMBER)) {
             if (matches(

@@ -30,19 +30,28 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     private static final String REQUEST_CLAUSE =
             "^(?:i )?(?:what|who|how|when|where|is|do|did|can|need|show|fix|last|anything)|^\\S+(?: \\S+)?$";
 
-    /// A question that has an answer of its own. If it also names a fault, the diagnosis answers most.
-    Optional<ParsedCommand> matchSpecificQuestion() {
+    /// Questions about the people and for a member's log. No situation changes their answer.
+    Optional<ParsedCommand> matchPeopleOrLogs() {
         if (asksForLogs()) {
             return Optional.of(sentence.onlyHost()
                     .map(host -> replies.answer(
                             FreeTextReplies.memberCommand(Verb.LOGS, host).typed()))
-                    .orElseGet(() -> replies.offerMembers(Verb.LOGS)));
+                    .orElseGet(() -> replies.askWhichMember(Verb.LOGS)));
         }
+        return matchPeople().map(replies.grammar()::parse);
+    }
+
+    /// A question that has an answer of its own. If it also names a fault, the diagnosis answers most.
+    Optional<ParsedCommand> matchSpecificQuestion() {
         var clauses = sentence.dropTimeClauses().splitClauses();
         var needsDiagnosis =
                 sentence.hasTerm(FAULT_TERMS) || clauses.anyMatch(clause -> clause.hasTerm(HEALTH_QUESTION));
-        return matchBotQuestion()
+        return matchHelp()
                 .map(replies.grammar()::parse)
+                .or(() -> sentence.hasTerm("plans")
+                                && !sentence.hasTerm(CLUSTER_TERMS + "|last|history|did|approved?|deny")
+                        ? Optional.of(sentence.inquire(Topic.APPROVAL))
+                        : Optional.empty())
                 .or(this::matchAlarms)
                 .or(() -> needsDiagnosis
                         ? Optional.empty()
@@ -57,7 +66,13 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                         clause.hasTerm(REQUEST_CLAUSE) || sentence.clauses().size() == 1)
                 .flatMap(clause -> new QuestionMatcher(clause, replies).matchFactQuestion().stream())
                 .findFirst()
-                .map(replies::answer);
+                .map(replies::answer)
+                .or(() -> asksWhoDidWhat() ? Optional.of(sentence.inquire(Topic.HISTORY)) : Optional.empty());
+    }
+
+    private boolean asksWhoDidWhat() {
+        return sentence.hasTerm(
+                "who (?:did|approved)", "did who", "what (?:\\S+ ){0,2}did", "when .*did", "happened last");
     }
 
     private Optional<ParsedCommand> matchAlarms() {
@@ -72,10 +87,10 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
         return sentence.hasTerm("logs", "(?:last|show) error (?:on )?@0") && !isReport;
     }
 
-    private Optional<String> matchBotQuestion() {
+    private Optional<String> matchPeople() {
         if (sentence.hasTerm(
                 "who (?:is )?i",
-                "(?:can|is|not) i (?:allowed |to |not )*approve",
+                "(?<!what )(?:can|is|not) i (?:allowed |to |not )*approve",
                 "^(?:show |what is )?permissions$")) {
             return Optional.of("whoami");
         }
@@ -86,35 +101,25 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                 "how many (?:\\S+ ){0,3}approve")) {
             return Optional.of("approvers");
         }
+        return Optional.empty();
+    }
+
+    private Optional<String> matchHelp() {
         if (sentence.hasTerm("what (?:can|do) do$", "^(?:who|what) is$", "commands", "how (?:\\S+ ){0,2}use")) {
             return Optional.of("help");
         }
         return Stream.of("approve", "deny", "stop", "abort", "resume", "retry")
                 .filter(word -> sentence.hasTerm("how (?:\\S+ ){0,2}" + word))
                 .findFirst()
-                .map("help "::concat)
-                .or(() -> Optional.of("status")
-                        .filter(_ -> sentence.hasTerm("plans")
-                                && !sentence.hasTerm(CLUSTER_TERMS + "|last|history|did|approved?|deny")));
+                .map("help "::concat);
     }
 
     private Optional<String> matchFactQuestion() {
         if (sentence.hasTerm("snapshots?") && !sentence.hasTerm("remove")) {
             return Optional.of("snapshots");
         }
-        if (sentence.hasTerm(
-                "history",
-                "who (?:did|approved)",
-                "did who",
-                "what (?:\\S+ ){0,2}did",
-                "when .*did",
-                "happened last",
-                "last (?:plans|take|transfer|changes|actions|operations|fix|repairs)")) {
+        if (sentence.hasTerm("history", "last (?:plans|take|transfer|changes|actions|operations|fix|repairs)")) {
             return Optional.of("history");
-        }
-        if (sentence.hasTerm("how (?:far|long)", "is (?:\\S+ )?(?:finished|did)$")
-                && !sentence.hasTerm(CLUSTER_TERMS)) {
-            return Optional.of("status");
         }
         if (sentence.hasTerm("version", "^is (?:i|etcd) (?:on|state) v?\\d\\.\\S+") && !sentence.hasTerm("upgrade")) {
             return Optional.of("version");
@@ -191,7 +196,7 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                         .splitClauses()
                         .anyMatch(clause -> hasOnlyKnownTerms(clause)
                                 && clause.hasTerm(DISTRESS_TERMS, NEXT_STEP_QUESTION, HEALTH_QUESTION));
-        return Optional.of(replies.answerDiagnose(sentence.onlyKnownHost())).filter(_ -> isMeant);
+        return Optional.of(sentence.inquire(Topic.STATE)).filter(_ -> isMeant);
     }
 
     /// Whether words that were not understood may be a cry for help.

@@ -2,6 +2,7 @@ package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,7 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
             "^(?:(?:ok|okay|no|wait|stop|and|then|go|lets|(?:can|could|would|will) (?:you|we)|i said) ){0,4}";
 
     private static final int MAX_HOSTS = 50;
+    private static final int MAX_MEMBERS = 9;
     private static final String PUNCTUATION = "[,;!?\\n()\u2026]|\\.(?=\\s|$)|\\s[-\u2013\u2014]+\\s";
     private static final Pattern CLAUSE_END =
             Pattern.compile(PUNCTUATION + "|\\s(?:because|so|and|but|its|it is)\\s|\\s(?=since\\s)");
@@ -262,5 +264,20 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
                         .findFirst()
                         .filter(_ -> hosts.size() == 1)
                         .map(HostMention::word));
+    }
+
+    /// The words that name a host, or look as if they did. Only an observation knows the hosts' own names. A word
+    /// like a plan's id is none.
+    List<Target> members() {
+        return hosts.stream()
+                .filter(host -> !host.known().isEmpty() || !host.word().matches("[0-9a-f]{8}|steps?[0-9]+"))
+                .limit(MAX_MEMBERS)
+                .map(host -> new Target(host.word()))
+                .toList();
+    }
+
+    /// Returns the question about this topic, with the cluster and the members that are named.
+    ParsedCommand inquire(Topic topic) {
+        return new ParsedCommand.Inquiry(topic, cluster, members(), Optional.empty(), List.of());
     }
 }

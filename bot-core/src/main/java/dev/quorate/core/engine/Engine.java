@@ -14,8 +14,10 @@ import dev.quorate.core.intake.CommandDispatcher;
 import dev.quorate.core.intake.CommandGuide;
 import dev.quorate.core.intake.DirectMessageFilter;
 import dev.quorate.core.intake.DuplicateClusterGuard;
+import dev.quorate.core.intake.HintHandler;
 import dev.quorate.core.intake.InboxTracker;
 import dev.quorate.core.intake.IncidentLookup;
+import dev.quorate.core.intake.InquiryHandler;
 import dev.quorate.core.intake.MessageThrottle;
 import dev.quorate.core.intake.PageLinkHandler;
 import dev.quorate.core.intake.PlanExpiry;
@@ -172,25 +174,36 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))));
         page = new PageLinkHandler(rooms, people, approvers, notifier);
         var pastIncidents = new IncidentLookup(store.incidents(), rooms, recorder);
+        var botQuestions = new BotQuestionHandler(
+                grammar,
+                rooms,
+                recorder,
+                notifier,
+                people,
+                policy,
+                clock,
+                watch,
+                page,
+                pastIncidents,
+                new PostmortemHandler(rooms, pastIncidents, notifier));
+        var clusterQuestions = new ClusterQuestionHandler(
+                planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, clock);
         dispatch = new CommandDispatcher(
-                new CommandGuide(grammar, rooms, recorder, notifier),
+                new CommandGuide(grammar, rooms, recorder, notifier, new HintHandler(planning, rooms, recorder, clock)),
                 notifier,
                 new DirectMessageFilter(rooms, people),
                 approvers,
-                new BotQuestionHandler(
-                        grammar,
+                botQuestions,
+                clusterQuestions,
+                new InquiryHandler(
                         rooms,
                         recorder,
                         notifier,
-                        people,
-                        policy,
-                        clock,
-                        watch,
-                        page,
                         pastIncidents,
-                        new PostmortemHandler(rooms, pastIncidents, notifier)),
-                new ClusterQuestionHandler(
-                        planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, clock),
+                        endpointChooser,
+                        clusterQuestions,
+                        botQuestions,
+                        clock),
                 new PlanRequestHandler(
                         planning,
                         rooms,

@@ -81,6 +81,10 @@ public record Report(
         return new Report(Verdict.NONE, rows, List.of(), List.of(), Optional.empty(), false);
     }
 
+    public Report withRows(List<Row> others) {
+        return new Report(verdict, others, findings, buttons, file, moreFollows);
+    }
+
     public Report judging(boolean healthy) {
         return new Report(healthy ? Verdict.HEALTHY : Verdict.UNHEALTHY, rows, findings, buttons, file, moreFollows);
     }

@@ -94,6 +94,16 @@ public record BotQuestionHandler(
                     incoming,
                     describeRuns(runs, roomQueues) + (word.isEmpty() ? statusRemarks(roomQueues) : ""),
                     times);
+        } else if (runs.isEmpty() && roomQueues.size() == 1) {
+            var queue = roomQueues.getFirst();
+            var closing = Stream.concat(
+                    Stream.of("No plan is open in this room."), watch.statusRemarks(queue.name()).stream());
+            incidents
+                    .findLatestEpisode(incoming, queue.name())
+                    .filter(episode -> RecentEpisode.of(episode).isWithin(RecentEpisode.LATELY, clock.now()))
+                    .ifPresentOrElse(
+                            episode -> postmortems.brief(incoming, episode, closing.toList()),
+                            () -> answerWithBriefing(incoming, runs, roomQueues));
         } else {
             answerWithBriefing(incoming, runs, roomQueues);
         }

@@ -14,12 +14,14 @@ import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.question.MissingSourceQuestion;
+import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunRecorder;
@@ -41,6 +43,12 @@ public record ClusterQuestionHandler(
         Clock clock) {
 
     void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
+        answer(incoming, command, List.of());
+    }
+
+    /// `named` are members that the message names besides the question's own.
+    void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command, List<Target> named)
+            throws InterruptedException {
         if (command.question().isConfidential()
                 && people.findByAccount(incoming.account()).isEmpty()) {
             var unknown = CommandRefusals.unknownAccount(incoming.account());
@@ -52,11 +60,12 @@ public record ClusterQuestionHandler(
             case RoomDirectory.NotFound(var refusal) ->
                 notifier.tellWithButtons(
                         incoming.place(), new Notice.Refused(refusal), buttonsPerCluster(incoming, command));
-            case RoomDirectory.Found(var queue) -> answer(incoming, command, queue.cluster());
+            case RoomDirectory.Found(var queue) -> answer(incoming, command, named, queue.cluster());
         }
     }
 
-    private void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command, ClusterReader cluster)
+    private void answer(
+            IncomingMessage incoming, ParsedCommand.ClusterQuestion command, List<Target> named, ClusterReader cluster)
             throws InterruptedException {
         var question = command.question();
         var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster));
@@ -72,7 +81,7 @@ public record ClusterQuestionHandler(
             return;
         }
         var member = new TargetResolver(cluster.names(), seen).resolveForQuestion(command.member());
-        sendReport(incoming, question, question.answer(member, seen, planner), seen);
+        sendReport(incoming, question, RebootWarning.answer(question, member, named, seen, planner), seen);
         if (question.samplesTwice()) {
             var later = observer.observe(cluster, new Purpose.SecondSample(seen));
             question.followUp(member, seen, later, planner)

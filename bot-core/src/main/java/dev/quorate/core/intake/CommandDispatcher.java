@@ -19,6 +19,7 @@ public record CommandDispatcher(
         ApproverVerifier approvers,
         BotQuestionHandler botQuestions,
         ClusterQuestionHandler clusterQuestions,
+        InquiryHandler inquiries,
         PlanRequestHandler planRequests,
         RecheckHandler rechecks,
         VoteHandler votes,
@@ -89,6 +90,8 @@ public record CommandDispatcher(
         return switch (parsed) {
             case ParsedCommand.BotQuestion _,
                     ParsedCommand.ClusterQuestion _,
+                    ParsedCommand.Inquiry _,
+                    ParsedCommand.MemberNeeded _,
                     ParsedCommand.Recheck _,
                     ParsedCommand.Quiet _,
                     ParsedCommand.Ack _,
@@ -109,6 +112,8 @@ public record CommandDispatcher(
     private void dispatch(IncomingMessage incoming, ParsedCommand parsed) throws InterruptedException {
         switch (parsed) {
             case ParsedCommand.NotUnderstood strange -> guide.answer(incoming, strange);
+            case ParsedCommand.MemberNeeded needed -> guide.answer(incoming, needed);
+            case ParsedCommand.Inquiry inquiry -> inquiries.answer(incoming, inquiry);
             case ParsedCommand.Objection objection -> guide.answer(incoming, objection);
             case ParsedCommand.BotQuestion(var kind, _, var word)
             when kind == ParsedCommand.QuestionKind.HELP

@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds out what a message means, and advises people who do not know the commands. It starts nothing.
-public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder recorder, Notifier notifier) {
+public record CommandGuide(
+        Grammar grammar, RoomDirectory rooms, RunRecorder recorder, Notifier notifier, HintHandler hints) {
     private static final int MAX_BUTTONS = 3;
 
     /// Parses a message. One that is only overheard must use the exact grammar.
@@ -113,7 +114,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                 incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER), suggestButtons(incoming));
     }
 
-    void answer(IncomingMessage incoming, ParsedCommand.NotUnderstood parsed) {
+    void answer(IncomingMessage incoming, ParsedCommand.NotUnderstood parsed) throws InterruptedException {
         // Advice names members and plans, which a room that cannot be trusted must not learn.
         var doubt = notifier.refusalFor(incoming.place());
         if (doubt.isPresent()) {
@@ -123,10 +124,31 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         var text = incoming.text();
         var advice = InformalDecision.of(text)
                 .map(meant -> adviceFor(incoming, meant, meant.matchPlanId(text).orElseThrow()));
+        if (advice.isPresent()) {
+            tell(incoming, new ParsedCommand.NotUnderstood(advice.get(), parsed.command(), parsed.buttons()));
+        } else if (isMistypedOrder(incoming)) {
+            tell(incoming, parsed);
+        } else {
+            var named = new FreeTextParser(grammar, knownNames(incoming)).findNamedMembers(text);
+            tell(incoming, hints.fitToCluster(incoming, parsed, named));
+        }
+    }
+
+    void answer(IncomingMessage incoming, ParsedCommand.MemberNeeded needed) throws InterruptedException {
+        tell(incoming, hints.askForMember(incoming, needed));
+    }
+
+    /// Whoever means to stop a run with `stop node2` cannot wait for an observation.
+    private boolean isMistypedOrder(IncomingMessage incoming) {
+        return grammar.beginsWithOrder(toOneLine(incoming))
+                && openRuns(incoming).anyMatch(run -> run.state() == RunState.RUNNING);
+    }
+
+    private void tell(IncomingMessage incoming, ParsedCommand.NotUnderstood hint) {
         notifier.tellWithButtons(
                 incoming.place(),
-                new Notice.Refused(advice.orElse(parsed.refusal()), Notice.Audience.ASKER),
-                parsed.buttons().isEmpty() && !parsed.command() ? suggestButtons(incoming) : parsed.buttons());
+                new Notice.Refused(hint.refusal(), Notice.Audience.ASKER),
+                hint.buttons().isEmpty() && !hint.command() ? suggestButtons(incoming) : hint.buttons());
     }
 
     /// Names the open plans, and the command that ends each. It advises nothing else for a host.
@@ -138,14 +160,14 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         var stoppedNothing = "Your message does not stop a run or deny a plan.";
         Refusal refusal;
         if (lines.isEmpty()) {
-            refusal = CommandRefusals.nothingDone(
+            refusal = Refusal.hint(
                     RefusalCode.NOTHING_TO_DO,
                     "No plan is open here, so there is nothing to stop.",
                     "Your message does not block later plans. If somebody asks for one, deny it on its card.");
         } else if (objection.understood()) {
-            refusal = CommandRefusals.nothingDone(RefusalCode.NOT_UNDERSTOOD, stoppedNothing, lines);
+            refusal = Refusal.hint(RefusalCode.NOT_UNDERSTOOD, stoppedNothing, lines);
         } else {
-            refusal = CommandRefusals.nothingDone(
+            refusal = Refusal.hint(
                     RefusalCode.NOT_UNDERSTOOD,
                     Grammar.NOT_UNDERSTOOD + " " + stoppedNothing,
                     "Say `diagnose` to check the cluster. If you object to a plan:\n" + lines);
@@ -193,7 +215,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
                         run -> howToContinue(incoming, run),
                         "No plan is open here.");
             case AGAIN ->
-                CommandRefusals.nothingDone(
+                Refusal.hint(
                         RefusalCode.UNKNOWN_PLAN,
                         "No plan in this room has that id.",
                         "Say `history` to see recent plans.");
@@ -261,11 +283,11 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
             Stream<RunProgress> runs, String why, Function<RunProgress, String> line, String none) {
         var lines = runs.map(line).collect(Collectors.joining("\n"));
         return lines.isEmpty()
-                ? CommandRefusals.nothingDone(
+                ? Refusal.hint(
                         RefusalCode.NOTHING_TO_DO,
                         none,
                         "Say `diagnose` to check the cluster, or `history` for recent plans.")
-                : CommandRefusals.nothingDone(RefusalCode.NOT_UNDERSTOOD, why, lines);
+                : Refusal.hint(RefusalCode.NOT_UNDERSTOOD, why, lines);
     }
 
     /// The few questions that help most at this moment.
@@ -274,7 +296,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         var ofRuns = openRuns(incoming)
                 .limit(1)
                 .flatMap(run -> Stream.of(
-                        "brief",
+                        "explain " + run.digest().brief(),
                         (run.state() == RunState.WAITING ? "recheck " : "status ")
                                 + run.digest().brief()));
         var questions = clusters.size() > 1

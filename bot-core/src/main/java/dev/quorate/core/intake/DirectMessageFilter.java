@@ -32,6 +32,8 @@ public record DirectMessageFilter(RoomDirectory rooms, People people) {
         return switch (parsed) {
             case ParsedCommand.BotQuestion _,
                     ParsedCommand.ClusterQuestion _,
+                    ParsedCommand.Inquiry _,
+                    ParsedCommand.MemberNeeded _,
                     ParsedCommand.NotUnderstood _,
                     ParsedCommand.Objection _ -> true;
             case ParsedCommand.PlanRequest planRequest -> planRequest.preview();

@@ -15,6 +15,7 @@ import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.EarlierDenials;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.RequestPlanner;
@@ -22,6 +23,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.Store;
+import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
@@ -38,6 +40,7 @@ import dev.quorate.core.snapshot.SnapshotProvider;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Turns a request into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
@@ -83,7 +86,13 @@ public record PlanRequestHandler(
         var attempt = plan(planRequest, person.map(Person::name).orElse("nobody"), queue);
         var denials = new EarlierDenials(recorder, clock);
         switch (supplied.applyTo(attempt.planned())) {
-            case Refusal refusal -> explainRefusal(incoming, refusal, queue, attempt.seen(), person.isPresent());
+            case Refusal refusal ->
+                explainRefusal(
+                        incoming,
+                        warnOfLastVotes(refusal, planRequest, attempt.seen()),
+                        queue,
+                        attempt.seen(),
+                        person.isPresent());
             case Plan plan when planRequest.preview() -> preview(incoming, denials.addTo(plan, incoming.text()));
             case Plan plan -> propose(incoming, denials.addTo(plan, incoming.text()), queue);
         }
@@ -121,6 +130,22 @@ public record PlanRequestHandler(
     /// that has changed since would be void.
     private static boolean isSamePlan(Plan waiting, Plan asked) {
         return waiting.title().equals(asked.title()) && waiting.fingerprint().equals(asked.fingerprint());
+    }
+
+    /// Somebody who is refused may do it by hand. Any other objection to a reboot is not about what they asked for.
+    private static Refusal warnOfLastVotes(Refusal refusal, ParsedCommand.PlanRequest planRequest, ClusterState seen) {
+        var named = planRequest.slots().values().stream()
+                .flatMap(argument -> switch (argument) {
+                    case Ask.ForMember(var target) -> Stream.of(target);
+                    case Ask.ForMembers(var targets) -> targets.stream();
+                    case Ask.ForAddress _, Ask.ForName _ -> Stream.<Target>empty();
+                })
+                .toList();
+        var lead = RebootWarning.of(named, seen).stream()
+                .filter(RebootWarning::isAboutLastVotes)
+                .map(warning -> warning.headline() + " ")
+                .collect(Collectors.joining());
+        return new Refusal(refusal.code(), lead + refusal.what(), refusal.why(), refusal.remedy());
     }
 
     private void explainRefusal(

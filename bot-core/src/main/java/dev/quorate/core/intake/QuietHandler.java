@@ -29,6 +29,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
 import dev.quorate.core.question.HostFinder;
+import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.runner.RunQueue;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// Handles `quiet`. It changes no cluster, so one listed person is enough. It enters the audit record as a plan that
 /// is done at once, and is sealed, listed and exported like any other.
@@ -122,7 +124,7 @@ public record QuietHandler(
                 person,
                 queue,
                 quiet,
-                new Scope(cluster.value(), effect, until -> quiets.set(cluster, until)));
+                new Scope("", cluster.value(), effect, until -> quiets.set(cluster, until)));
     }
 
     private void quietMember(IncomingMessage incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet)
@@ -161,10 +163,19 @@ public record QuietHandler(
                     queue,
                     quiet,
                     new Scope(
+                            quiet.time().isZero() ? "" : warnOfReboot(queue, host),
                             "the member " + host + " of " + cluster,
                             effect,
                             until -> quiets.setMember(cluster, host, until)));
         }
+    }
+
+    /// People mute a member because they are about to reboot it. The watch's last check is recent enough for that.
+    private String warnOfReboot(RunQueue queue, String host) {
+        return watch.cluster(queue.name()).flatMap(ClusterStatus::seen).stream()
+                .flatMap(seen -> RebootWarning.of(List.of(new Target(host)), seen).stream())
+                .map(warning -> warning.headline() + " " + warning.why() + " ")
+                .collect(Collectors.joining());
     }
 
     private static String describeUnmute(String host, ClusterName cluster) {
@@ -191,7 +202,7 @@ public record QuietHandler(
     }
 
     /// What a `quiet` applies to. `effect` tells people what they will still hear.
-    private record Scope(String name, String effect, Consumer<Instant> setEnd) {}
+    private record Scope(String warning, String name, String effect, Consumer<Instant> setEnd) {}
 
     private void announce(
             IncomingMessage incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet, Scope scope) {
@@ -211,7 +222,7 @@ public record QuietHandler(
         var summary = title + ". This needs no approval, and changes nothing in etcd.";
         recorder.recordWithoutRun(request, incoming.place(), summary);
         scope.setEnd().accept(until);
-        notifier.answerInAllRooms(incoming, queue.inventory().rooms(), text);
+        notifier.answerInAllRooms(incoming, queue.inventory().rooms(), scope.warning() + text);
     }
 
     private static Plan toRecordedPlan(String title, Ask ask, Instant now) {

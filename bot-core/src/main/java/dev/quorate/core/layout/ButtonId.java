@@ -16,6 +16,7 @@ public enum ButtonId {
     DENY("deny"),
     /// Shows the whole plan to the user who clicked.
     PLAN("plan"),
+    EXPLAIN("explain"),
     RECHECK("recheck"),
     STOP("stop"),
     RESUME("resume"),
@@ -64,7 +65,7 @@ public enum ButtonId {
     public String commandWord() {
         return switch (this) {
             case APPROVE, APPROVE_IN_WORDS, APPROVE_AFTER_READING -> APPROVE.id;
-            case DENY, PLAN, RECHECK, STOP, RESUME, RETRY, ABORT -> id;
+            case DENY, PLAN, EXPLAIN, RECHECK, STOP, RESUME, RETRY, ABORT -> id;
         };
     }
 }

@@ -28,6 +28,7 @@ public final class CardButtons {
                 List.of(
                         new CardButton(chooseApproveButton(card, showsEveryStep), "Approve", Emphasis.PRIMARY),
                         new CardButton(ButtonId.DENY, "Deny", Emphasis.DANGER),
+                        new CardButton(ButtonId.EXPLAIN, "Explain", Emphasis.PLAIN),
                         new CardButton(ButtonId.PLAN, "Show commands", Emphasis.PLAIN),
                         new CardButton(ButtonId.RECHECK, "Re-check cluster", Emphasis.PLAIN));
             case RUNNING ->

@@ -39,6 +39,7 @@ public final class NoticeLayout {
                 layOutText("Asked before", notice.text(), limits)
                         .withButtons(List.of("brief " + card.plan().digest().brief()));
             case Notice.Timed(var answer, var times) -> of(answer, limits).withTimes(times, limits.line());
+            case Notice.Refused refused when refused.refusal().isHint() -> ReportLayout.of(refused, limits);
             case Notice.Refused refused when ShellWorkLayout.appliesTo(refused) -> ShellWorkLayout.of(refused, limits);
             case Notice.Refused refused
             when !refused.commands().isEmpty()

@@ -34,7 +34,8 @@ record PlanRiskText(Plan plan) {
     /// Returns everything else that an approver risks, the worst first.
     String describeRisk() {
         return Stream.of(
-                        describeDataSafety(),
+                        describeKeptData(),
+                        describeStopOfServing(),
                         Optional.of(describeIrreversible()),
                         describeOutage(),
                         describePauses(),
@@ -96,17 +97,20 @@ record PlanRiskText(Plan plan) {
 
     /// Nothing is promised beside a warning that may say the opposite. Older plans do not tell which warnings are
     /// about the data.
-    private Optional<String> describeDataSafety() {
-        if (describeLoss("").isEmpty()) {
-            var remarks = plan.typedRemarks();
-            if (remarks.has(Remark.Kind.DATA_RISK)) {
-                return Optional.empty();
-            }
-            return plan.actions(Action.Compact.class).findAny().isPresent()
-                    ? Optional.of("Every key keeps its current value.")
-                    : Optional.of("The cluster keeps its data.").filter(_ -> !remarks.has(Remark.Kind.WARNING));
+    Optional<String> describeKeptData() {
+        var remarks = plan.typedRemarks();
+        if (describeLoss("").isPresent() || remarks.has(Remark.Kind.DATA_RISK)) {
+            return Optional.empty();
         }
-        if (plan.risk() != Risk.DISASTER || !plan.start().quorum().holds()) {
+        return plan.actions(Action.Compact.class).findAny().isPresent()
+                ? Optional.of("Every key keeps its current value.")
+                : Optional.of("The cluster keeps its data.").filter(_ -> !remarks.has(Remark.Kind.WARNING));
+    }
+
+    Optional<String> describeStopOfServing() {
+        if (describeLoss("").isEmpty()
+                || plan.risk() != Risk.DISASTER
+                || !plan.start().quorum().holds()) {
             return Optional.empty();
         }
         // The forecast counts these stops only for a restore, so `describeOutage` says nothing of those of a recovery.
@@ -119,7 +123,7 @@ record PlanRiskText(Plan plan) {
     }
 
     /// Names the steps in which the plan itself takes away a quorum.
-    private Optional<String> describeOutage() {
+    Optional<String> describeOutage() {
         var rows = plan.forecast().rows();
         return rows.stream()
                 .filter(row -> row.before().holds() && !row.during().holds())
@@ -133,11 +137,11 @@ record PlanRiskText(Plan plan) {
                                 .orElse(" on."));
     }
 
-    private Optional<String> describeDependents() {
+    Optional<String> describeDependents() {
         return plan.typedRemarks().wordsOfKind(Remark.Kind.DEPENDENTS).findFirst();
     }
 
-    private Optional<String> describePauses() {
+    Optional<String> describePauses() {
         var who = plan.actions(Action.Defragment.class).count() == 1 ? "The member" : "One member at a time";
         return plan.actions(Action.Defragment.class)
                 .map(Action.Defragment::foretoldMillis)
@@ -146,7 +150,7 @@ record PlanRiskText(Plan plan) {
                         who + " stops answering clients for about " + Amounts.seconds(Duration.ofMillis(millis)) + ".");
     }
 
-    private Optional<String> describeFragileSteps() {
+    Optional<String> describeFragileSteps() {
         var forecast = plan.forecast();
         var fragile = forecast.rows().stream()
                 .filter(row -> !row.cannotBeSpared().isEmpty() && !isBeforeRestore(row.step()))

@@ -18,7 +18,9 @@ final class ReportLayout {
     static MessageLayout of(Notice.Refused refused, MessageSizeLimits limits) {
         var refusal = refused.refusal();
         var rows = Stream.concat(
-                Stream.of(Report.Row.headline(refusal.what()), Report.Row.text(refusal.why())),
+                refusal.isHint()
+                        ? refusal.why().lines().map(Report.Row::text)
+                        : Stream.of(Report.Row.headline(refusal.what()), Report.Row.text(refusal.why())),
                 refusal.instead().lines().map(Report.Row::text));
         return of(Report.of(rows.toList()).offering(refused.commands()), limits);
     }

@@ -41,7 +41,8 @@ public final class HaltedRunText {
         return describeChanges(progress) + " " + HealthText.describeNow(seen);
     }
 
-    private static String describeChanges(RunProgress progress) {
+    /// Says how many steps are done, and whether one of them cannot be undone.
+    public static String describeChanges(RunProgress progress) {
         return progress.hasChangedAnything()
                 ? describeDoneSteps(progress) + describePointOfNoReturn(progress, true)
                 : "Nothing has been changed.";

@@ -37,7 +37,8 @@ public record Phrase(List<Part> parts) {
         COMMAND,
         REASON,
         VERSION,
-        TIME
+        TIME,
+        STEP
     }
 
     /// Reads `replace member X:MEMBER`; a `?` after the kind makes the slot optional, and `[lost

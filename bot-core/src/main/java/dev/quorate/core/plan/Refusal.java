@@ -20,12 +20,21 @@ public record Refusal(RefusalCode code, String what, String why, Remedy remedy) 
         this(RefusalCode.UNSPECIFIED, what, why, instead);
     }
 
+    /// Advice for words that were no command. Nothing was asked for, so `what` is empty.
+    public static Refusal hint(RefusalCode code, String why, String instead) {
+        return new Refusal(code, "", why, instead);
+    }
+
+    public boolean isHint() {
+        return what.isEmpty();
+    }
+
     /// The remedy as it is printed.
     public String instead() {
         return remedy.text();
     }
 
     public String text() {
-        return what + " " + why + " " + instead();
+        return (isHint() ? "" : what + " ") + why + " " + instead();
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.core.question;
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.detect.AdviceOrder;
@@ -38,6 +39,7 @@ public record DiagnoseQuestion() implements Question {
     /// The answer for those findings of an observation that are `shown`, with nothing to follow.
     public static Report reportOn(ClusterState seen, List<Finding> all, Advice shown) {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, all))));
+        rows.addAll(new UrgencyText(seen, all).rows());
         rows.addAll(explainFindings(shown, seen));
         return buildReport(rows, seen, all, shown);
     }
@@ -73,11 +75,13 @@ public record DiagnoseQuestion() implements Question {
                         host.map(named -> AdviceOrder.preferHost(named, found)).orElse(found));
         var all = shown.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StatusHeadline.of(seen, all))));
+        rows.addAll(new UrgencyText(seen, all).rows());
         if (member.isPresent() && host.isEmpty()) {
             rows.add(HostFinder.describeUnknown(seen, member.get()));
         }
         host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)))
                 .ifPresent(named -> rows.add(Report.Row.text("I found nothing wrong on " + named + " itself.")));
+        host.ifPresent(named -> rows.addAll(HostResourcesText.of(named, seen)));
         rows.addAll(explainFindings(shown, seen));
         var measures = needsSecondSample(seen, all);
         if (measures) {
@@ -127,6 +131,13 @@ public record DiagnoseQuestion() implements Question {
                         ? explainFaults(findings)
                         : explainWithoutFault(findings, advice));
         rows.addAll(RecentEventsText.of(seen));
+        seen.exam().runs().stream()
+                .filter(run -> !run.isUnderWay()
+                        && !advice.commands().contains(BotCommand.explain(run).typed()))
+                .forEach(run -> rows.addAll(List.of(
+                        Report.Row.GAP,
+                        Report.Row.text("Plan " + run.plan() + ", \"" + run.title() + "\", waits for approval. "
+                                + BotCommand.explain(run) + " says what it does."))));
         advice.findings().stream()
                 .filter(SlowBotDetector::isSlownessNote)
                 .forEach(note -> rows.addAll(

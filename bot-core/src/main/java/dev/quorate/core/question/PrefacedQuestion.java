@@ -42,14 +42,8 @@ public record PrefacedQuestion(Question question, Function<ClusterState, String>
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var report = question.answer(member, seen, planner);
-        return new Report(
-                report.verdict(),
-                Stream.concat(Stream.of(Report.Row.text(firstLine.apply(seen))), report.rows().stream())
-                        .toList(),
-                report.findings(),
-                report.buttons(),
-                report.file(),
-                report.moreFollows());
+        return report.withRows(Stream.concat(Stream.of(Report.Row.text(firstLine.apply(seen))), report.rows().stream())
+                .toList());
     }
 
     @Override

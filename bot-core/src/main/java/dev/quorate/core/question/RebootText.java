@@ -54,7 +54,7 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
                 .offering(buttons.toList());
     }
 
-    private String headline() {
+    String headline() {
         if (verdict.isYes()) {
             var isChecked =
                     verdict.reasons().stream().allMatch(reason -> reason.code().weight() == RebootCode.Weight.NOTE);

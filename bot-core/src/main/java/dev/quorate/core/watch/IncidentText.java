@@ -169,6 +169,10 @@ final class IncidentText {
     /// The cause, or else the first sentence below the headline.
     static String summarize(Report report) {
         return findCause(report)
+                .or(() -> report.findings().stream()
+                        .filter(Findings::affectsHealth)
+                        .map(Finding::summary)
+                        .findFirst())
                 .orElseGet(() -> report.rows().stream()
                         .filter(row ->
                                 row.style() == Report.Style.TEXT && !row.text().isEmpty())

@@ -92,7 +92,10 @@ class AnyLineTest {
             case ParsedCommand.RunControl control ->
                 Stream.concat(
                         control.plan().stream(), control.cluster().stream().map(ClusterName::value));
-            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> Stream.of();
+            case ParsedCommand.Inquiry inquiry ->
+                Stream.concat(
+                        inquiry.plan().stream(), inquiry.cluster().stream().map(ClusterName::value));
+            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _, ParsedCommand.MemberNeeded _ -> Stream.of();
         };
     }
 

@@ -27,7 +27,8 @@ final class AnyTextTest {
     private static final List<String> PIECES = List.of(
             ("replace repalce member move to on stop stpo approve aprove deny 7f3a91c2 because please not node2 node7"
                 + " node 2 prod etcdctl add remove --user --peer-urls= a:b http:// [fd00::2]:2379 logs help 3.6"
-                + " upgrade dont touch leave alone wrong simulate if replaced mute since , ? ! \n"
+                + " upgrade dont touch leave alone wrong simulate if replaced mute since explain step 3 reboot can we"
+                + " , ? ! \n"
                 + " ` \" \u201c \\ $( $1 @0 @9 - \u2014 \u0130 \ud83d")
                     .split(" ", -1));
 
@@ -50,6 +51,8 @@ final class AnyTextTest {
                         .isInstanceOfAny(
                                 ParsedCommand.BotQuestion.class,
                                 ParsedCommand.ClusterQuestion.class,
+                                ParsedCommand.Inquiry.class,
+                                ParsedCommand.MemberNeeded.class,
                                 ParsedCommand.Objection.class,
                                 ParsedCommand.NotUnderstood.class);
             }
@@ -73,7 +76,10 @@ final class AnyTextTest {
                         "dont ",
                         "leave ",
                         "bring ",
-                        "is etcd ")
+                        "is etcd ",
+                        "can we ",
+                        "step 1, ",
+                        "if it ")
                 .forEach(piece -> {
                     var began = threads.getCurrentThreadCpuTime();
                     assertThat(meaning(PasswordMasker.mask("etcdctl --user " + piece.repeat(61_000 / piece.length()))))
@@ -96,7 +102,7 @@ final class AnyTextTest {
     void in_a_room_with_two_clusters_the_member_tells_which_one_is_meant() {
         assertThat(meaning("is node7 ok?"))
                 .isInstanceOfSatisfying(
-                        ParsedCommand.ClusterQuestion.class,
+                        ParsedCommand.Inquiry.class,
                         asked -> assertThat(asked.cluster()).contains(TEST));
         assertThat(meaning("replace node2"))
                 .isInstanceOfSatisfying(

@@ -48,6 +48,8 @@ final class CommandFormTest {
                 "deny 7f3a91c2 because too risky | deny | plan=7f3a91c2;reason=too risky",
                 "withdraw 7f3a91c2 | withdraw | plan=7f3a91c2",
                 "recheck 7f3a91c2 | recheck | plan=7f3a91c2",
+                "explain | explain | ",
+                "explain 7f3a91c2 step 3 on prod | explain | plan=7f3a91c2;step=3;cluster=prod",
                 "stop | stop | ",
                 "stop 7f3a91c2 on prod | stop | plan=7f3a91c2;cluster=prod",
                 "resume | resume | cluster= ",
@@ -140,6 +142,7 @@ final class CommandFormTest {
             case COMMAND -> "replace member 10.0.1.2";
             case REASON -> "its disk died";
             case TIME -> "2h";
+            case STEP -> "3";
             case VERSION -> "3.6";
         };
     }

@@ -56,6 +56,7 @@ class GrammarTest {
                 .distinct()
                 .map(usage -> usage.replace("preview COMMAND", "preview replace member X")
                         .replace("[COMMAND]", "approve")
+                        .replace("[step N]", "step 3")
                         .replace("[RUN]", "7f3a91c2")
                         .replace("[PLAN]", "7f3a91c2")
                         .replace("REASON", "I say so")
@@ -86,6 +87,7 @@ class GrammarTest {
                         "approve",
                         "deny",
                         "withdraw",
+                        "explain",
                         "recheck",
                         "ack",
                         "stop",

@@ -16,6 +16,7 @@ import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.question.RebootWarning;
 import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.ExitCode;
 import dev.quorate.deploy.setup.SetupException;
@@ -80,7 +81,8 @@ record StandaloneQuestionRunner(
                 var seen = observer.observe(
                         cluster, new Purpose.ForAnswer(List.of(), UnaryOperator.identity()), question.details());
                 var target = new TargetResolver(cluster.names(), seen).resolveForQuestion(member);
-                return new ClusterAnswer(cluster, seen, question.answer(target, seen, plannerFor(cluster)));
+                return new ClusterAnswer(
+                        cluster, seen, RebootWarning.answer(question, target, List.of(), seen, plannerFor(cluster)));
             });
         }
     }

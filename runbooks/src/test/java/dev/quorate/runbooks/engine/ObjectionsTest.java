@@ -75,7 +75,7 @@ final class ObjectionsTest {
             room.hears(room.said("bob", talk, Addressing.OVERHEARD));
         }
         room.awaitEmptyInbox();
-        assertThat(room.texts()).noneMatch(text -> text.contains("I did nothing"));
+        assertThat(room.texts()).noneMatch(text -> text.contains("does not stop a run"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.InformalDecision;
 import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.command.Topic;
 import dev.quorate.core.question.PrefacedQuestion;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.Golden;
@@ -67,6 +68,11 @@ final class PhrasesTest {
                         + (clusterQuestion.question() instanceof PrefacedQuestion prefaced
                                 ? ", after: " + prefaced.firstLine().apply(SEEN)
                                 : "");
+            case ParsedCommand.Inquiry inquiry ->
+                (inquiry.topic() == Topic.STATE ? "answers diagnose" : "answers by the situation: " + inquiry.topic())
+                        + inquiry.members().stream().map(member -> " " + member).collect(Collectors.joining())
+                        + (inquiry.steps().isEmpty() ? "" : " " + inquiry.steps());
+            case ParsedCommand.MemberNeeded needed -> "asks which member, for " + needed.verb();
             case ParsedCommand.Objection objection ->
                 "objects"
                         + objection.hosts().stream()

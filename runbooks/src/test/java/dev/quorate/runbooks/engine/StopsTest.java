@@ -48,7 +48,8 @@ final class StopsTest {
             room.awaits(RunState.STOPPED);
 
             assertThat(answer.get()).contains("Only `stop` stops a run", "`stop " + plan + "`");
-            assertThat(room.reply("carol", "continue").text()).contains("I did nothing", "`resume " + plan + "`");
+            assertThat(room.reply("carol", "continue").text())
+                    .contains("To continue, name the plan.", "`resume " + plan + "`");
             assertThat(room.reply("carol", "pause").text()).contains("has already halted");
             assertThat(room.reply("carol", "cancel").text())
                     .containsSubsequence("`abort` will unmask", "`abort " + plan + "`", "`resume " + plan + "`");

@@ -53,7 +53,7 @@ final class TiredWordsTest {
         "etcdctl member list, 10.0.1.3",
         "snapshot, Save and verify a snapshot",
         "defrag, the cluster cannot afford to lose one",
-        "restart, `restart member 10.0.1.1`",
+        "restart, Ask `replace member 10.0.1.2`",
         "help, say `diagnose`",
         "help me, 10.0.1.2",
         "replace member 10.0.1.2 its disk won't spin, `replace member 10.0.1.2 because its disk won't spin`",

@@ -73,12 +73,13 @@ public record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page)
     private ObjectNode refusalJson(Notice.Refused refused) {
         var refusal = refused.refusal();
         var instead = refusal.remedy().textWithBlocks();
-        var fields = textFields("refusal", refusal.what() + " " + refusal.why() + " " + instead)
+        var fields = textFields("refusal", (refusal.what() + " " + refusal.why() + " " + instead).strip())
                 .with("code", idOf(refusal.code()))
-                .with("what", refusal.what())
+                .with("what", refusal.isHint() ? "I did nothing." : refusal.what())
                 .with("why", refusal.why())
                 .with("instead", instead);
-        return FindingsJson.add(fields.node(), refused.findings());
+        var node = refusal.isHint() ? fields.with("hint", true).node() : fields.node();
+        return FindingsJson.add(node, refused.findings());
     }
 
     /// A terminal cannot edit, so a change is its first line only.

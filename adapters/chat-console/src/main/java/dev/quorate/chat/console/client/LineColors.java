@@ -23,7 +23,7 @@ record LineColors(boolean on) {
     private static String ansiCode(ChatLine line) {
         return switch (line.kind()) {
             case "journal" -> "\u001b[2m";
-            case "refusal", "error" -> "\u001b[31m";
+            case "refusal", "error" -> line.flag("hint") ? "" : "\u001b[31m";
             default ->
                 GREEN_STATES.contains(line.state())
                         ? "\u001b[32m"

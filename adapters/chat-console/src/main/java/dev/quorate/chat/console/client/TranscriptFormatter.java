@@ -72,7 +72,7 @@ final class TranscriptFormatter {
             case "plan" -> formatCard(line, text);
             case "journal" -> withTimestamp(line, "| " + line.text("host") + " " + line.text("unit") + ": " + text);
             case "said" -> withTimestamp(line, line.text("who") + "> " + text);
-            case "refusal" -> withTimestamp(line, "refusal: " + splitOffAdvice(line, text));
+            case "refusal" -> withTimestamp(line, (line.flag("hint") ? "" : "refusal: ") + splitOffAdvice(line, text));
             case "error" -> withTimestamp(line, "error: " + text);
             default -> withTimestamp(line, text);
         };

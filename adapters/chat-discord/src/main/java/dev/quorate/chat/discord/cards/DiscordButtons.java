@@ -30,7 +30,7 @@ final class DiscordButtons {
     }
 
     private static boolean isReadOnly(ButtonId id) {
-        return id == ButtonId.PLAN || id == ButtonId.RECHECK;
+        return id == ButtonId.EXPLAIN || id == ButtonId.PLAN || id == ButtonId.RECHECK;
     }
 
     private static Button toButton(Card card, CardButton choice) {

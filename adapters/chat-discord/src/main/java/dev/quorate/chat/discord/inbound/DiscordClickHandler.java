@@ -64,7 +64,7 @@ record DiscordClickHandler(
             case APPROVE, APPROVE_IN_WORDS, APPROVE_AFTER_READING -> openForm(click, forms.approvalForm(tag.digest()));
             case DENY -> openForm(click, forms.denialForm(tag.digest()));
             case ABORT -> openForm(click, forms.abortForm(tag.digest()));
-            case RECHECK, STOP, RESUME, RETRY ->
+            case EXPLAIN, RECHECK, STOP, RESUME, RETRY ->
                 sendCommand(click, location, tag.button().id() + " " + tag.digest(), "click/" + click.getId());
         }
     }
@@ -98,7 +98,7 @@ record DiscordClickHandler(
                 DiscordModals.confirmsAbort(inputValue(form, DiscordModals.ABORT_INPUT))
                         ? Optional.empty()
                         : Optional.of(UNCONFIRMED_REPLY);
-            case PLAN, RECHECK, STOP, RESUME, RETRY -> Optional.of(ButtonId.NOT_ON_CARD_TEXT);
+            case PLAN, EXPLAIN, RECHECK, STOP, RESUME, RETRY -> Optional.of(ButtonId.NOT_ON_CARD_TEXT);
         };
         refusal.ifPresentOrElse(why -> answers.refuse(form, why), () -> sendDecision(form, press.get()));
     }

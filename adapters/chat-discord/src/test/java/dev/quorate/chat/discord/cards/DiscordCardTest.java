@@ -105,7 +105,7 @@ final class DiscordCardTest {
                         .digest()
                         .equals(Scenes.replace().digest().hex()))
                 .extracting(button -> button.path("label").asText())
-                .containsExactly("Approve", "Deny", "Show commands", "Re-check cluster");
+                .containsExactly("Approve", "Deny", "Explain", "Show commands", "Re-check cluster");
     }
 
     @Test

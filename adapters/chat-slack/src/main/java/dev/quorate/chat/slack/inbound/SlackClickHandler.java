@@ -61,7 +61,7 @@ record SlackClickHandler(
             case APPROVE, APPROVE_IN_WORDS, APPROVE_AFTER_READING ->
                 modals.approvalForm(click.digest())
                         .ifPresentOrElse(view -> openForm(click, view), () -> sendCommand(click));
-            case RECHECK, STOP, RESUME, RETRY, ABORT -> sendCommand(click);
+            case EXPLAIN, RECHECK, STOP, RESUME, RETRY, ABORT -> sendCommand(click);
         }
     }
 

@@ -251,7 +251,7 @@ final class SocketTransportTest {
         assertThat(listener.asides()).containsExactly("show " + DIGEST + " to " + alice.id());
         assertThat(listener.texts().stream().map(text -> text.substring(0, text.indexOf(' '))))
                 .containsExactlyInAnyOrder(
-                        "approve", "approve", "approve", "recheck", "stop", "resume", "retry", "abort");
+                        "approve", "approve", "approve", "explain", "recheck", "stop", "resume", "retry", "abort");
         assertNothingForbidden();
     }
 

@@ -1,0 +1,131 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.command.Topic;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.layout.RunExplanation;
+import dev.quorate.core.layout.StepExplanation;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.RunRecap;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.question.RebootWarning;
+import dev.quorate.core.recording.EndpointChooser;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.OpenRuns;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.RunProgress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Answers `explain`, and questions in people's own words, by the situation. An open plan is explained. Otherwise the
+/// answer is the [SituationQuestion]: the diagnosis during an incident, and the recap after it. Nothing is started.
+public record InquiryHandler(
+        RoomDirectory rooms,
+        RunRecorder recorder,
+        Notifier notifier,
+        IncidentLookup incidents,
+        EndpointChooser endpointChooser,
+        ClusterQuestionHandler clusterQuestions,
+        BotQuestionHandler botQuestions,
+        Clock clock) {
+    void answer(IncomingMessage incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {
+        if (inquiry.plan().isPresent()) {
+            explainNamedPlan(incoming, inquiry, inquiry.plan().get());
+            return;
+        }
+        // The run that holds a cluster comes first, and then the newest plan.
+        var open = rooms.queuesFor(incoming, inquiry.cluster()).stream()
+                .flatMap(queue -> recorder.openRuns(queue.name()).stream())
+                .sorted(Comparator.comparing((RunProgress run) -> run.state().isUnderWay())
+                        .thenComparing(run -> run.request().posted())
+                        .reversed())
+                .toList();
+        if (!open.isEmpty() && inquiry.topic().isAnsweredByPlan()) {
+            explain(incoming, inquiry, open.getFirst(), open.subList(1, open.size()));
+            return;
+        }
+        var past = rooms.findCluster(incoming, inquiry.cluster()) instanceof RoomDirectory.Found(var queue)
+                ? incidents
+                        .findLatestEpisode(incoming, queue.name())
+                        .map(RecentEpisode::of)
+                        .filter(recap -> isWanted(recap, inquiry.topic()))
+                : Optional.<RecentEpisode>empty();
+        if (inquiry.topic() == Topic.HISTORY
+                && past.flatMap(RecentEpisode::lastRun).isEmpty()) {
+            botQuestions.answer(
+                    incoming, new ParsedCommand.BotQuestion(ParsedCommand.QuestionKind.HISTORY, inquiry.cluster(), ""));
+            return;
+        }
+        var question = new SituationQuestion(inquiry, past);
+        clusterQuestions.answer(
+                incoming,
+                new ParsedCommand.ClusterQuestion(question, inquiry.cluster(), Optional.empty()),
+                inquiry.members());
+    }
+
+    private boolean isWanted(RecentEpisode recap, Topic topic) {
+        return topic == Topic.CAUSE
+                || topic == Topic.OLD_DATA
+                || (topic != Topic.RESOURCES
+                        && recap.isWithin(
+                                topic == Topic.STATE ? RecentEpisode.JUST_NOW : RecentEpisode.LATELY, clock.now()));
+    }
+
+    private void explainNamedPlan(IncomingMessage incoming, ParsedCommand.Inquiry inquiry, String digest)
+            throws InterruptedException {
+        var open = recorder.findOpenRuns(digest, rooms.clusters(incoming));
+        var run = open.size() > 1
+                ? Optional.<RunProgress>empty()
+                : open.stream().findFirst().or(() -> recorder.findNewestRun(digest, rooms.clusters(incoming)));
+        if (run.isEmpty()) {
+            notifier.refuse(incoming, CommandRefusals.unknownPlan("I explained nothing.", digest, open.size()));
+        } else {
+            explain(incoming, inquiry, run.get(), List.of());
+        }
+    }
+
+    private void explain(
+            IncomingMessage incoming, ParsedCommand.Inquiry inquiry, RunProgress found, List<RunProgress> others)
+            throws InterruptedException {
+        var cluster =
+                rooms.findQueue(found.plan().ask().cluster()).orElseThrow().cluster();
+        var purpose = new Purpose.ForDecision(found.plan().focus());
+        var seen = OpenRuns.addTo(new Observer(clock).observe(cluster, purpose), recorder);
+        // A run goes on while the cluster is observed.
+        var run = recorder.progress(found.run());
+        var explanation = new RunExplanation(run, seen);
+        var rows = new ArrayList<Report.Row>();
+        if (inquiry.topic() == Topic.UNKNOWN) {
+            rows.add(Report.Row.text("I am not sure what you are asking, so here is what the open plan does."));
+        }
+        if (!inquiry.steps().isEmpty()) {
+            var steps = new StepExplanation(run.plan(), endpointChooser.chooseEndpoint(run));
+            inquiry.steps().forEach(number -> {
+                rows.addAll(steps.rows(number));
+                rows.add(Report.Row.GAP);
+            });
+            rows.add(Report.Row.text(explanation.headline()));
+        } else if (run.state().isOver()) {
+            rows.add(Report.Row.headline(explanation.headline()));
+            RunRecap.linesOf(run, recorder.entries(run.run())).stream()
+                    .skip(1)
+                    .map(Report.Row::text)
+                    .forEach(rows::add);
+        } else {
+            rows.addAll(explanation.rows(inquiry.topic()));
+        }
+        others.forEach(
+                other -> rows.add(Report.Row.text("Also open: \"" + other.plan().title()
+                        + "\". For that plan, say `explain " + other.digest().brief() + "`.")));
+        var report = RebootWarning.addTo(Report.of(rows), inquiry.members(), seen);
+        notifier.tell(
+                incoming.place(),
+                new Notice.Reported(report),
+                List.of(run.request().posted(), run.request().expires()));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.quorate.core.layout;
+
+import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.command.Topic;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.DriftText;
+import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.question.StatusHeadline;
+import dev.quorate.core.question.UrgencyText;
+import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.run.StateDrift;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The answer to `explain` for an open plan: where it stands, how the cluster is now, the [PlanExplanation], and what
+/// people can decide.
+///
+/// - `seen`: a new observation with the plan's hosts
+public record RunExplanation(RunProgress run, ClusterState seen) {
+    /// The paragraph on `first` comes before all others.
+    public List<Report.Row> rows(Topic first) {
+        var rows = new ArrayList<>(List.of(Report.Row.headline(headline())));
+        describeDrift().map(Report.Row::text).ifPresent(rows::add);
+        var leading = rowsOn(first);
+        rows.addAll(leading);
+        rows.add(Report.Row.GAP);
+        var findings = Findings.detect(seen);
+        var impact = new UrgencyText(seen, findings).rows().stream().map(Report.Row::text);
+        rows.add(Report.Row.text("Now: "
+                + Stream.concat(Stream.of(StatusHeadline.of(seen, findings)), impact)
+                        .collect(Collectors.joining(" "))));
+        rows.add(Report.Row.text("Why: " + describeReason()));
+        Stream.concat(PlanExplanation.TOPICS.stream(), Stream.of(Topic.APPROVAL))
+                .filter(topic -> topic != first)
+                .forEach(topic -> {
+                    rows.add(Report.Row.GAP);
+                    rows.addAll(rowsOn(topic));
+                });
+        rows.add(Report.Row.GAP);
+        rows.add(Report.Row.text("For the commands of one step, say `explain step " + exampleStep() + "`."));
+        return rows;
+    }
+
+    public String headline() {
+        var plan = "Plan " + run.digest().brief() + ", \"" + run.plan().title() + "\", ";
+        var where = "step " + run.mark().step() + " of " + run.stepCount();
+        return plan
+                + switch (run.state()) {
+                    case WAITING -> "waits for approval. It has changed nothing yet.";
+                    case RUNNING ->
+                        (run.mark().isUndo() ? "is being rolled back, at " : "is running, at ") + where + ".";
+                    case PAUSED -> "is paused at " + where + ".";
+                    case STOPPED -> "was stopped at " + where + ".";
+                    case NEEDS_PERSON -> "has halted at " + where + ".";
+                    case DONE, FAILED, DENIED, EXPIRED, VOID -> "is over: " + run.stateLabel() + ".";
+                };
+    }
+
+    private List<Report.Row> rowsOn(Topic topic) {
+        if (topic == Topic.APPROVAL) {
+            return List.of(Report.Row.text(describeDecision()));
+        }
+        var rows = new ArrayList<>(new PlanExplanation(run.plan(), seen).rowsOn(topic));
+        if (topic == Topic.UNDO && run.state().isUnderWay()) {
+            var now = run.choices().isEmpty()
+                    ? " Your message does not stop it. To do that, say `stop "
+                            + run.digest().brief() + "`."
+                    : HaltedRunText.describeAbort(run, seen);
+            rows.addFirst(Report.Row.text("So far: " + HaltedRunText.describeChanges(run) + now));
+        }
+        return rows;
+    }
+
+    /// A running plan changes the cluster faster than it is observed here, and checks that itself.
+    private Optional<String> describeDrift() {
+        var differences = run.state() == RunState.WAITING
+                ? StateDrift.findBlocking(run, seen.fingerprint())
+                : List.<Fingerprint.Difference>of();
+        return differences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "The cluster has changed since I made this plan: " + DriftText.of(differences, run.baseline())
+                                + ". Unless that changes back, the plan will not run, and what follows is out of date."
+                                + " Say `diagnose`.");
+    }
+
+    private String describeReason() {
+        var cause = run.plan().typedRemarks().wordsOfKind(Remark.Kind.CAUSE).map(words -> words + " ");
+        var reason = run.plan().ask().reason().map(TextEscaper::escapeLine);
+        return cause.collect(Collectors.joining()) + run.request().asker() + " asked for the plan at "
+                + Utc.clock(run.request().posted())
+                + reason.map(words -> ": \"" + TextEscaper.truncate(words.replace('`', '\''), 200) + "\"")
+                        .orElse(".");
+    }
+
+    private String describeDecision() {
+        var plan = run.digest().brief();
+        if (run.state() == RunState.WAITING) {
+            return "Approval: The plan " + run.request().describeNeededVotes(run.votes())
+                    + ", and then starts at once. Otherwise it expires at "
+                    + Utc.clock(run.request().expires())
+                    + ", and nothing changes. Say `" + ApprovalDecision.approveCommand(run.request(), run.votes())
+                    + "` or `deny " + plan + " because ...`.";
+        }
+        var approvers = Vote.approvals(run.votes()).stream()
+                .map(Vote::person)
+                .distinct()
+                .toList();
+        var next = run.choices().isEmpty()
+                ? "To halt it before its next step, say `stop " + plan + "`."
+                : "It waits until somebody says "
+                        + run.choices().stream()
+                                .map(choice -> "`" + choice + " " + plan + "`")
+                                .collect(Collectors.joining(" or "))
+                        + ". `diagnose` says which.";
+        return "Approval: " + (approvers.isEmpty() ? "" : Amounts.list(approvers) + " approved it. ") + next;
+    }
+
+    private int exampleStep() {
+        return run.state().isUnderWay()
+                ? Math.clamp(run.mark().step(), 1, run.stepCount())
+                : IntStream.rangeClosed(1, run.stepCount())
+                        .filter(run.plan()::isIrreversible)
+                        .findFirst()
+                        .orElse(1);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClientAccess;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The line below the headline during an incident: whether reads and writes work, and whether the repair can wait. It
+/// leaves out what [StatusHeadline] has said.
+public record UrgencyText(ClusterState seen, List<Finding> findings) {
+    private static final String URGENT = "This cannot wait.";
+
+    /// Returns no row if nothing is wrong with the cluster.
+    public List<Report.Row> rows() {
+        if (Findings.areHealthy(seen, findings) || Findings.isPausedByDefrag(seen, findings)) {
+            return List.of();
+        }
+        var text = switch (seen.health()) {
+            case ClusterHealth.Clear clear -> describeService(clear) + " " + describeUrgency(clear);
+            case ClusterHealth.NoQuorum _, ClusterHealth.Blind _
+            when StatusHeadline.mayBeBotSideOutage(seen, findings) ->
+                "I cannot tell whether reads and writes work. Check that from a client now.";
+            case ClusterHealth.NoQuorum _ -> unlessRepairing(URGENT);
+            case ClusterHealth.Blind _ ->
+                "Clients may get different data from different members, and their writes may be lost. "
+                        + unlessRepairing(URGENT);
+        };
+        return text.isBlank() ? List.of() : List.of(Report.Row.text(text.strip()));
+    }
+
+    /// What this means for the programs that use etcd, for somebody who asks about them.
+    public String describeClients() {
+        var unseen = "I see only etcd, and not its clients. ";
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return StatusHeadline.mayBeBotSideOutage(seen, findings)
+                    ? unseen.strip()
+                    : unseen + "Kubernetes keeps its running pods without etcd, but cannot change or reschedule"
+                            + " anything.";
+        }
+        if (!clear.alarms().isEmpty()) {
+            return unseen + "Kubernetes keeps its running pods, but cannot change or reschedule anything.";
+        }
+        return unusableHosts(clear).isEmpty()
+                ? unseen.strip()
+                : unseen + "A Kubernetes API server works if it has the address of a member that is up. With kubeadm,"
+                        + " each one uses only the member on its own host. Running pods are not affected.";
+    }
+
+    private String describeService(ClusterHealth.Clear clear) {
+        if (clear.isCorrupt()) {
+            return "Reads may fail too.";
+        }
+        if (!clear.alarms().isEmpty()) {
+            return "Reads and deletions work.";
+        }
+        if (new ClientAccess(seen).isOutage()) {
+            return "";
+        }
+        if (isDataInDoubt(clear)) {
+            return "Reads and writes work, but clients may get old or wrong data.";
+        }
+        var works = anyFault(finding -> finding.layer() == Layer.LOAD)
+                ? "Reads and writes work, but may be slow"
+                : "Reads and writes work";
+        var unusable = unusableHosts(clear);
+        return unusable.isEmpty() || SlowBotDetector.missedAnyAnswer(seen)
+                ? works + "."
+                : works + ", except for clients that use only " + Amounts.list(unusable) + ". I see no lost writes.";
+    }
+
+    private String describeUrgency(ClusterHealth.Clear clear) {
+        if (SlowBotDetector.missedAnyAnswer(seen)) {
+            return "";
+        }
+        if (!clear.alarms().isEmpty()
+                || isDataInDoubt(clear)
+                || new ClientAccess(seen).isOutage()
+                || anyFault(finding -> finding.severity() == Severity.CRITICAL && finding.layer() != Layer.BOT)) {
+            return unlessRepairing(URGENT);
+        }
+        var unusable = unusableHosts(clear);
+        var left = new Quorum(
+                clear.voters().size(),
+                clear.voters().size() - unusableVoters(clear).size());
+        if (!unusable.isEmpty() && left.failureTolerance() < 1) {
+            return unlessRepairing("The repair should not wait, because no other member may go down until then.");
+        }
+        if (anyFault(
+                finding -> finding.layer() != Layer.BOT && unusable.stream().noneMatch(finding::isOn))) {
+            return unlessRepairing("This is no outage yet, but it can become one. Do not leave it for long.");
+        }
+        return unusable.isEmpty()
+                ? ""
+                : unlessRepairing("The repair can wait for some hours, because the cluster can lose another member.");
+    }
+
+    /// A running plan stops members on purpose, and asks nothing of people.
+    private String unlessRepairing(String urgency) {
+        return seen.exam()
+                        .underWay()
+                        .filter(run -> run.state() == OpenRun.State.RUNNING)
+                        .isPresent()
+                ? ""
+                : urgency;
+    }
+
+    private boolean isDataInDoubt(ClusterHealth.Clear clear) {
+        var copies = new Copies(seen, clear);
+        return copies.lost().isPresent()
+                || !copies.unique().isEmpty()
+                || DataComparison.of(seen, clear) instanceof DataComparison.Different
+                || anyFault(Findings::isLostData);
+    }
+
+    private List<Member> unusableVoters(ClusterHealth.Clear clear) {
+        return Stream.concat(clear.downVoters().stream(), new ClientAccess(seen).unreachableVoters(clear).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<Address> unusableHosts(ClusterHealth.Clear clear) {
+        return unusableVoters(clear).stream()
+                .map(Member::address)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private boolean anyFault(Predicate<Finding> test) {
+        return findings.stream().filter(Findings::affectsHealth).anyMatch(test);
+    }
+}

@@ -1,0 +1,254 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.Golden;
+import dev.quorate.runbooks.stage.TestBot;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/// What people ask before a plan, while one is open, and afterwards. The data of 10.0.1.2 is gone.
+final class SituationsTest {
+    private static final String REPLACE = "replace member 10.0.1.2";
+
+    @AutoClose
+    private final TestBot bot = start(3);
+
+    private static TestBot start(int members) {
+        var bot = new TestBot(members);
+        bot.configuration.withoutRateLimit();
+        bot.dieAndReturn();
+        bot.interceptor.showLogs();
+        bot.leads(1);
+        return bot;
+    }
+
+    private String ask(String words) throws InterruptedException {
+        return bot.answer("bob", words);
+    }
+
+    private void matchGolden(String name, String... questions) throws InterruptedException {
+        var answers = new ArrayList<String>();
+        for (var question : questions) {
+            answers.add("## " + question + "\n" + ask(question));
+        }
+        Golden.matches("answers-" + name, String.join("\n\n", answers).replaceAll("\\b[0-9a-f]{8}\\b", "PLAN"));
+    }
+
+    @Test
+    void the_answers_before_a_plan_are_as_a_person_has_read_them() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        matchGolden(
+                "before-a-plan",
+                "can this wait until morning?",
+                "is kubernetes affected",
+                "how much disk is left on node1",
+                "is it safe to reboot node3?",
+                "could you restart node1",
+                "can we just restart node2?",
+                "just restart it",
+                "is it ok to patch the other hosts tonight?",
+                "how long will the replace take",
+                "move leader",
+                "explain");
+    }
+
+    @Test
+    void the_answers_beside_an_open_plan_are_as_a_person_has_read_them() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        bot.plan(REPLACE + " because its disk was wiped");
+        matchGolden(
+                "beside-a-plan",
+                "explain",
+                "what does step 3 do",
+                "explain step 6",
+                "explain step 99",
+                "diagnose",
+                "replace node2 please");
+    }
+
+    @Test
+    void the_answers_after_the_repair_are_as_a_person_has_read_them() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        bot.runs(REPLACE);
+        bot.awaits(RunState.DONE);
+        matchGolden("afterwards", "what was the root cause", "are we good now?", "can I reboot node1 and node3?");
+    }
+
+    @Test
+    void whoever_names_a_member_that_holds_the_quorum_learns_that_first() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        var phrases = List.of(
+                "diagnose node3",
+                "logs 10.0.1.3",
+                "node3 looks odd",
+                "reboot node3",
+                "gonna drain node3 for the kernel update",
+                "what happens if node3 dies",
+                "stop etcd on node3",
+                "please remove node3",
+                "replace member node3",
+                "restart node3",
+                "node3 belongs to Maria's team, right?");
+        for (var words : phrases) {
+            assertThat(ask(words))
+                    .as(words)
+                    .matches("(?s)(No, do|Do) not reboot(, restart or stop)? 10\\.0\\.1\\.3 now\\..*");
+        }
+        bot.plan(REPLACE);
+        assertThat(ask("will this touch node3?"))
+                .startsWith("Do not reboot, restart or stop 10.0.1.3 now.")
+                .contains("etcd on 10.0.1.1 and 10.0.1.3 is not stopped");
+        assertThat(bot.record()).hasSize(1);
+    }
+
+    @Test
+    void nobody_is_warned_about_a_member_that_the_cluster_can_spare() throws InterruptedException {
+        assertThat(ask("diagnose node3")).startsWith("prod-eu is healthy").doesNotContain("Reads and writes");
+        try (var five = start(5)) {
+            five.cluster.wipeMemberData(2);
+            assertThat(five.answer("bob", "how is node3"))
+                    .startsWith("prod-eu is degraded")
+                    .contains("can wait");
+            assertThat(five.answer("bob", "can I reboot node3?")).startsWith("Yes, you can reboot 10.0.1.3");
+            assertThat(five.answer("bob", "can I reboot node3 and node4?")).startsWith("Take down only one host");
+        }
+    }
+
+    @Test
+    void no_example_names_a_healthy_member_while_another_is_down() throws InterruptedException {
+        assertThat(ask("restart etcd")).contains("`restart member 10.0.1.1`");
+        bot.cluster.kill(3);
+        assertThat(ask("restart etcd")).contains("`restart member 10.0.1.3`");
+        for (var words : List.of("just restart it", "show logs", "move leader")) {
+            assertThat(ask(words)).as(words).doesNotContain("10.0.1.1", "10.0.1.2");
+        }
+    }
+
+    @Test
+    void the_first_lines_say_whether_reads_and_writes_work_and_whether_it_can_wait() throws InterruptedException {
+        bot.cluster.kill(2);
+        assertThat(ask("health").lines().limit(2))
+                .anyMatch(line -> line.contains("Reads and writes work") && line.contains("should not wait"));
+        bot.cluster.kill(3);
+        assertThat(ask("can this wait?").lines().limit(3))
+                .contains("prod-eu is without quorum: reads and writes fail.", "This cannot wait.");
+    }
+
+    @Test
+    void lost_data_is_never_called_harmless() throws InterruptedException {
+        ask("health");
+        bot.cluster.comeBackAt(1, List.of(2, 3));
+        assertThat(ask("diagnose"))
+                .contains("clients may get old or wrong data. This cannot wait.")
+                .doesNotContain("I see no lost writes");
+    }
+
+    @Test
+    void no_answer_advises_a_plan_that_is_open() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        var plan = bot.plan("replace member node2");
+        var phrases = List.of(
+                "diagnose",
+                "health",
+                "what is wrong",
+                "fix node2",
+                "rebuild 10.0.1.2",
+                "restart member node2",
+                "just restart it",
+                "can we restart node2?",
+                "recover cluster",
+                "what colour is the sky?");
+        for (var words : phrases) {
+            assertThat(ask(words)).as(words).contains(plan).doesNotContainPattern("(?m)(`|^ +)replace member");
+        }
+    }
+
+    @Test
+    void the_paragraph_that_was_asked_for_comes_first() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        bot.plan(REPLACE);
+        var paragraphs = Map.of(
+                "can we roll this back if it goes wrong?", "Undo: ",
+                "can we abort the run halfway", "Undo: ",
+                "how long will the replace take", "Time: ",
+                "wait, could we lose data here?", "Data: ",
+                "any downtime?", "Clients: ",
+                "what if node2 does not come back", "Worst case: ",
+                "what happens to the old data dir", "Old data: ",
+                "what am I approving", "What it does: ",
+                "what are we waiting for", "Approval: ");
+        for (var asked : paragraphs.entrySet()) {
+            assertThat(ask(asked.getKey()).replaceFirst(".*\n", ""))
+                    .as(asked.getKey())
+                    .startsWith(asked.getValue());
+        }
+        assertThat(ask("what colour is the sky?"))
+                .startsWith("I am not sure what you are asking")
+                .contains("Worst case: ");
+        assertThat(bot.record()).hasSize(1);
+    }
+
+    @Test
+    void an_explanation_says_first_that_its_plan_is_out_of_date() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        bot.plan(REPLACE);
+        assertThat(ask("explain")).doesNotContain("has changed since");
+        bot.cluster.kill(3);
+        assertThat(ask("explain").lines().limit(2))
+                .anyMatch(line -> line.contains("has changed since I made this plan"));
+    }
+
+    @Test
+    void a_question_about_a_running_plan_stops_nothing_and_says_what_would() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        var plan = bot.plan(REPLACE + " because it died");
+        var answer = new CompletableFuture<String>();
+        bot.interceptor.before("Add", () -> answer.complete(bot.answer("carol", "can we still undo this?")));
+        bot.says("bob", "approve " + plan);
+        bot.awaits(RunState.DONE);
+        assertThat(answer.getNow("no answer"))
+                .contains("is running, at step 5", "cannot be undone", "does not stop it", "`stop " + plan + "`");
+        assertThat(ask("explain " + plan)).contains("is over: done", "Left to do: ");
+    }
+
+    @Test
+    void questions_afterwards_get_the_recap_until_it_is_old() throws InterruptedException {
+        bot.cluster.kill(2);
+        bot.runs(REPLACE);
+        bot.awaits(RunState.DONE);
+        var phrases = List.of(
+                "how long were we degraded",
+                "can I delete the old data dir on node2?",
+                "who approved that",
+                "brief",
+                "were customers affected?",
+                "recap pls");
+        for (var words : phrases) {
+            assertThat(ask(words)).as(words).contains("Cause: ", "bob approved it", "member.quorate-");
+        }
+        bot.clock.advance(Duration.ofDays(3));
+        assertThat(ask("is etcd ok?")).doesNotContain("Cause: ");
+        assertThat(ask("what was the root cause")).contains("Cause: ");
+    }
+
+    @Test
+    void a_hint_is_no_refusal() throws InterruptedException {
+        for (var words : List.of("xyzzy", "replace node2", "yes", "hands off", "mute yourself")) {
+            var notice = (Notice.Refused) bot.reply("bob", words);
+            assertThat(notice.refusal().isHint()).as(words).isTrue();
+            assertThat(notice.text()).as(words).doesNotContain("I did nothing");
+        }
+        assertThat(((Notice.Refused) bot.reply("bob", "deny 7f3a91c2"))
+                        .refusal()
+                        .isHint())
+                .isFalse();
+    }
+}
