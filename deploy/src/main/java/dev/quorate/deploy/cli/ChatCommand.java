@@ -44,8 +44,10 @@ public record ChatCommand(Arguments given, CommandOutput streams) implements Com
 
     @Override
     public int run() {
-        return new ConsoleClient(clientOptions(StandardInput.ofThisProcess()), System.in, streams.out(), streams.err())
-                .run();
+        var options = clientOptions(StandardInput.ofThisProcess());
+        var client = new ConsoleClient(options, System.in, streams.out(), streams.err());
+        var isUndeclaredPipe = options.command().isPresent() && !given.has(COMMAND) && !options.json();
+        return isUndeclaredPipe ? client.runOnPipe() : client.run();
     }
 
     public ClientOptions clientOptions(StandardInput input) {

@@ -1,5 +1,6 @@
 package dev.quorate.chat.console.client;
 
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,20 @@ public record ConsoleClient(ClientOptions options, InputStream in, PrintStream o
             Thread.currentThread().interrupt();
             return ChatExitCode.TIMED_OUT;
         }
+    }
+
+    /// Like `run`, for a pipe that the user has not declared to hold commands. Until it has one, the room is printed.
+    public int runOnPipe() {
+        var buffered = new BufferedInputStream(in);
+        try {
+            IdlePipeListener.listenUntilInput(buffered, options, out);
+        } catch (BotUnreachableException e) {
+            return reportUnreachable(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ChatExitCode.TIMED_OUT;
+        }
+        return new ConsoleClient(options, buffered, out, err).run();
     }
 
     /// Sends the commands in order, even if one fails, and prints an empty line after each one's output. Returns the

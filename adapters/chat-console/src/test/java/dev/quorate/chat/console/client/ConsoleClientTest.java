@@ -14,6 +14,8 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -224,6 +226,26 @@ final class ConsoleClientTest {
 
                 """);
             assertThat(fixture.heard).extracting(IncomingMessage::text).containsExactly("members", "health", "help");
+        }
+    }
+
+    @Test
+    void a_pipe_without_a_command_listens_to_the_room_until_it_has_one() throws Exception {
+        try (var fixture = lodge().on("health", Samples.health(false))) {
+            var pipe = new PipedOutputStream();
+            var client = new ConsoleClient(
+                    options("-", false, false, Optional.empty()),
+                    new PipedInputStream(pipe),
+                    new PrintStream(out, true, StandardCharsets.UTF_8),
+                    new PrintStream(err, true, StandardCharsets.UTF_8));
+            var task = new FutureTask<>(client::runOnPipe);
+            Thread.ofVirtual().start(task);
+            fixture.tell("ops", new Notice.Answered("Calling bob."));
+            Await.until("the room's line", () -> out().contains("Calling bob."));
+            pipe.write("health\n".getBytes(StandardCharsets.UTF_8));
+            pipe.close();
+            assertThat(Await.result("the client", task)).isEqualTo(1);
+            assertThat(out()).containsOnlyOnce("unhealthy: 10.0.1.2 is down");
         }
     }
 
