@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.KeptFile;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -245,27 +245,15 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
     }
 
     private List<String> describeOldData() {
-        var hostsByPath = new LinkedHashMap<String, Set<Address>>();
-        BiConsumer<String, Address> keep = (path, host) ->
-                hostsByPath.computeIfAbsent(path, _ -> new LinkedHashSet<>()).add(host);
-        plan.actions(Action.CopyData.class)
-                .forEach(copy ->
-                        keep.accept("copied to `" + copy.dataDirectory() + "/member." + copy.suffix(), copy.host()));
-        plan.actions(Action.BackUpData.class)
-                .forEach(copy ->
-                        keep.accept("copied to `" + copy.dataDirectory() + "/backup." + copy.suffix(), copy.host()));
-        plan.actions(Action.SetAside.class)
-                .forEach(aside -> keep.accept(
-                        "renamed to `" + aside.dataDirectory() + "/member." + aside.suffix(), aside.host()));
+        var hostsByFile = KeptFile.plannedBy(plan).stream()
+                .collect(Collectors.groupingBy(
+                        KeptFile::describe,
+                        LinkedHashMap::new,
+                        Collectors.mapping(KeptFile::host, Collectors.toList())));
         var sentences = new ArrayList<String>();
-        hostsByPath.forEach(
-                (path, hosts) -> sentences.add("Any etcd data on " + Amounts.list(hosts) + " is " + path + "`."));
-        plan.actions(Action.InstallCertificates.class)
-                .findFirst()
-                .ifPresent(install ->
-                        sentences.add("Each old certificate and key is kept beside the new one, with the ending `."
-                                + install.suffix() + "`."));
-        sentences.add(sentences.isEmpty() ? "No data directory is moved or deleted." : "I never delete it.");
+        hostsByFile.forEach((file, hosts) ->
+                sentences.add(Amounts.list(hosts) + Amounts.plural(hosts.size(), " keeps ", " keep ") + file + "."));
+        sentences.add(sentences.isEmpty() ? "No data directory is moved or deleted." : "I delete none of it.");
         return sentences;
     }
 

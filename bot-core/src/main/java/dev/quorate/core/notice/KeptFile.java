@@ -14,7 +14,14 @@ import java.util.stream.Stream;
 /// A file or directory that a run has left on a host, and that only a person deletes.
 ///
 /// - `what`: such as `the old data`
-record KeptFile(Address host, String path, String what) {
+public record KeptFile(Address host, String path, String what) {
+
+    /// Returns what the plan leaves if all its steps run.
+    public static List<KeptFile> plannedBy(Plan plan) {
+        return plan.steps().stream()
+                .flatMap(step -> madeBy(plan, step.action()))
+                .toList();
+    }
 
     /// A step that was already done has left nothing, and neither has one whose undo put the files back.
     static List<KeptFile> leftBy(Plan plan, List<RunEntry> entries) {
@@ -58,7 +65,7 @@ record KeptFile(Address host, String path, String what) {
         };
     }
 
-    String describe() {
+    public String describe() {
         return what + " in `" + path + "`";
     }
 }
