@@ -27,9 +27,10 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     private static final Pattern WEB_PAGE_REQUEST = Sentence.wholeWords(
             "dashboard|browser|gui|ui|web ?(?:page|site|ui|interface)|status page|(?:open|show|see|wheres|where"
                     + " is|to|for) (?:me )?(?:the|your) page|(?:the|a) link$|^link$");
-    private static final Pattern SUMMARY_REQUEST =
-            Sentence.wholeWords("summary|summari[sz]e|sum (?:\\S+ )?up|recap|tl ?dr|^tl$"
-                    + "|handover|(?:catch|fill|brief) (?:me|us)|up to speed|what (?:did|have) (?:i|we) miss(?:ed)?");
+    private static final Pattern SUMMARY_REQUEST = Sentence.wholeWords(
+            "summary|summari[sz]e|sum (?:\\S+ )?up|recap|tl ?dr|^tl$|(?:leadership|status|management)"
+                    + " update|handover|(?:catch|fill|brief) (?:me|us)|up to speed|what (?:did|have) (?:i|we)"
+                    + " miss(?:ed)?");
     private static final Pattern ACK_PHRASE = Sentence.wholeWords(
             "^(?:ack|acked|acking|acknowledged?|roger|noted)|^(?:(?:ok|im|i am|ill|i will|i|ive|we are|were)"
                 + " ){0,2}(?:on (?:it|this)|got (?:it|this)|investigating|(?:looking|checking)(?: (?:into|at))?(?: it|"

@@ -20,8 +20,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
 
     private static final Pattern ADDRESS_PREFIX = Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/|please +)");
 
-    /// Whoever shouts, or writes a sentence or a script that we do not know, most likely has an incident.
-    private static final Pattern URGENCY_SIGNS = Pattern.compile("!|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
+    /// Whoever shouts or asks, or writes a sentence or a script that we do not know, most likely has an incident.
+    private static final Pattern URGENCY_SIGNS = Pattern.compile("[!?]|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
 
     /// A whole phrase in lower case, and the command for it.
     private static final List<Map.Entry<String, String>> SHORTHANDS = List.of(

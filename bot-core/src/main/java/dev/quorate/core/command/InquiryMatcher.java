@@ -55,7 +55,8 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
 
     /// The future, a condition, or the thing that the room is looking at.
     private static final Pattern POINTS_AT_PLAN = Sentence.wholeWords("plans?|steps?|will|wont|would|gonna|going to|if"
-            + "|during|while|afterwards|once|this|thing|approv\\w+|repair|replac\\w+|remov\\w+|learner|mask\\w*");
+            + "|during|while|afterwards|once|this|thing|approv\\w+|repair|replac\\w+|remov\\w+|learner|mask\\w*"
+            + "|first|restor\\w+|(?:exact|these|the|which) commands");
 
     private static final Pattern HAS_OWN_ANSWER =
             Sentence.wholeWords("(?:do|did) we have|(?:last|latest|recent|newest) (?:\\S+ )?(?:snapshot|backup)");
@@ -68,11 +69,12 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
 
     /// The first that fits decides.
     private static final List<Map.Entry<Topic, Pattern>> TOPICS = Stream.of(
+                    Map.entry(Topic.RESTORE, "restor(?:e|ing)|force new cluster"),
                     Map.entry(
                             Topic.OLD_DATA,
                             "(?:old|previous|original|existing|stale|its) (?:\\S+ )?(?:data|dir\\w*|files?|folder)"
                                     + "|left ?overs?|left (?:behind|to do)|clean\\w* ?up|aside|follow ?ups?"
-                                    + "|action items?|anything (?:else|left)|to ?dos?"),
+                                    + "|action items?|anything (?:else|left)|todos?|to dos"),
                     Map.entry(
                             Topic.UNDO,
                             "roll\\w* ?(?:\\S+ )?back|undo\\w*|revert\\w*|(?:ir)?reversible|reverse|abort\\w*"
@@ -102,10 +104,6 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
                             "(?:dont|not|nobody|no ?one|never) approves?|(?:plan|it|this) expires?|deadline|waiting"
                                     + " (?:for|on)|(?:have|need) to approve"),
                     Map.entry(
-                            Topic.STATE,
-                            "(?:can|could) (?:\\S+ ){0,3}wait|urgent\\w*|serious|how"
-                                    + " bad|sever\\w+|morning|tomorrow|bed|sleep"),
-                    Map.entry(
                             Topic.OVERVIEW,
                             "(?:is|are) (?:\\S+ ){0,2}(?:finished|done|over|fixed|resolved|completed?)|did (?:\\S+"
                                     + " ){0,2}(?:work|succeed|finish|go)|progress"),
@@ -113,6 +111,10 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
                             Topic.RISK,
                             "risk\\w*|worst|worse|danger\\w*|safe|safely|go(?:es)? (?:wrong|bad|south)|what if|if"
                                     + " (?:\\S+ ){1,4}(?:fails?|dies|breaks?|goes)"),
+                    Map.entry(
+                            Topic.STATE,
+                            "(?:can|could) (?:\\S+ ){0,3}wait|urgent\\w*|serious|how"
+                                    + " bad|sever\\w+|morning|tomorrow|bed|sleep"),
                     Map.entry(Topic.RESOURCES, "disks?|memory|mem|ram|resources|(?:free|much) space|space left"),
                     Map.entry(
                             Topic.STEPS,
@@ -169,7 +171,8 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
         }
         var topic = findTopic();
         if (sentence.matchesTyped(POINTS_AT_PLAN)) {
-            return Optional.of(sentence.inquire(topic.orElse(Topic.OVERVIEW)));
+            var other = sentence.hasTerm("approve") ? Topic.APPROVAL : Topic.OVERVIEW;
+            return Optional.of(sentence.inquire(topic.orElse(other)));
         }
         return topic.filter(found -> found == Topic.UNDO && isOpenQuestion()).map(sentence::inquire);
     }
@@ -179,6 +182,10 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
         var isComplaint = sentence.hasTerm("why") && sentence.hasTerm("trouble|error");
         return findTopic()
                 .filter(topic -> topic == Topic.CAUSE || (isQuestion() && !isComplaint))
+                // Without a plan, `did we lose data` is about the fault, and not about its repair.
+                .map(topic -> topic == Topic.DATA && !sentence.matchesTyped(POINTS_AT_PLAN) && !hasOpenRun()
+                        ? Topic.CAUSE
+                        : topic)
                 .map(sentence::inquire);
     }
 

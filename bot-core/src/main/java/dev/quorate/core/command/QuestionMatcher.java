@@ -84,12 +84,14 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     private boolean asksForLogs() {
         var isRequest = sentence.hasTerm("^(?:(?:can|i|need) )*(?:show|logs|fix logs)", "show (?:\\S+ ){0,3}logs");
         var isReport = sentence.hasTerm("^logs (?:say|says|show|is)") || (sentence.hasTerm("trouble") && !isRequest);
-        return sentence.hasTerm("logs", "(?:last|show) error (?:on )?@0") && !isReport;
+        return sentence.hasTerm("logs", "(?:last|show) error (?:on )?@0")
+                && !isReport
+                && !sentence.hasTerm("history logs");
     }
 
     private Optional<String> matchPeople() {
         if (sentence.hasTerm(
-                "who (?:is )?i",
+                "who (?:is )?i(?! plans)",
                 "(?<!what )(?:can|is|not) i (?:allowed |to |not )*approve",
                 "^(?:show |what is )?permissions$")) {
             return Optional.of("whoami");
@@ -109,7 +111,7 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
             return Optional.of("help");
         }
         return Stream.of("approve", "deny", "stop", "abort", "resume", "retry")
-                .filter(word -> sentence.hasTerm("how (?:\\S+ ){0,2}" + word))
+                .filter(word -> sentence.hasTerm("how (?:\\S+ ){0,2}" + word) && !sentence.hasTerm("happened"))
                 .findFirst()
                 .map("help "::concat);
     }
@@ -132,7 +134,10 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                 && !sentence.hasTerm("disk|memory|cpu")) {
             return Optional.of("size");
         }
-        if (sentence.hasTerm("^(?:show |fix )?(?:all |etcd )*certificate$", "(?:when|how long) .*certificate")) {
+        if (sentence.hasTerm(
+                "^(?:show |fix )?(?:all |etcd )*certificate$",
+                "(?:when|how long) .*certificate",
+                "certificate valid")) {
             return Optional.of("certificates");
         }
         if (sentence.hasTerm("state")) {

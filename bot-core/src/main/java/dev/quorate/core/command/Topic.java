@@ -17,6 +17,8 @@ public enum Topic {
     UNKNOWN,
     /// A plan as a whole, as `explain` asks.
     PLAN,
+    /// A restore, which need not be the plan that is open or advised.
+    RESTORE,
     STEPS,
     CLIENTS,
     DATA,

@@ -103,6 +103,9 @@ public record InquiryHandler(
         if (inquiry.topic() == Topic.UNKNOWN) {
             rows.add(Report.Row.text("I am not sure what you are asking, so here is what the open plan does."));
         }
+        if (inquiry.topic() == Topic.RESTORE && !run.plan().makesItAnew()) {
+            rows.add(Report.Row.text(SituationQuestion.RESTORE_CAUTION + " The open plan is no restore."));
+        }
         if (!inquiry.steps().isEmpty()) {
             var steps = new StepExplanation(run.plan(), endpointChooser.chooseEndpoint(run));
             inquiry.steps().forEach(number -> {

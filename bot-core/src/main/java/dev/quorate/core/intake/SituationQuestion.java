@@ -35,6 +35,9 @@ import java.util.stream.Stream;
 ///
 /// - `past`: the newest incident or repair, if it is recent enough for this topic
 record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> past) implements Question {
+    /// Keeps the answer about a milder repair from passing for one about a restore.
+    static final String RESTORE_CAUTION = "A restore stops the cluster, and loses every write since its snapshot.";
+
     private static final DiagnoseQuestion DIAGNOSIS = new DiagnoseQuestion();
 
     @Override
@@ -104,6 +107,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
     private List<Report.Row> withPreface(List<Report.Row> rows) {
         var preface = switch (inquiry.topic()) {
             case UNKNOWN -> Stream.of(Grammar.NOT_UNDERSTOOD + " Here is the state of the cluster.");
+            case RESTORE -> Stream.of(RESTORE_CAUTION);
             case PLAN, STEPS, APPROVAL -> Stream.of("No plan is open.");
             case STATE, RESOURCES, CAUSE, HISTORY, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
                 Stream.<String>empty();

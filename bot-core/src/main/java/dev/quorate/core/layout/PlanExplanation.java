@@ -48,7 +48,7 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
             case UNDO -> paragraph("Undo", describeUndo());
             case OLD_DATA -> paragraph("Old data", describeOldData());
             case DURATION -> paragraph("Time", describeDuration());
-            case STATE, RESOURCES, CAUSE, HISTORY, OVERVIEW, UNKNOWN, PLAN, APPROVAL -> List.of();
+            case STATE, RESOURCES, CAUSE, HISTORY, OVERVIEW, UNKNOWN, PLAN, RESTORE, APPROVAL -> List.of();
         };
     }
 
@@ -59,6 +59,17 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
     private List<Report.Row> describeSteps() {
         var rows = new ArrayList<>(paragraph("What it does", describeHosts()));
         PlanPhase.of(plan).forEach(phase -> rows.add(Report.Row.columns(describePhase(phase))));
+        var rejoining = plan.start().seats().stream()
+                .filter(seat -> firstStep(step -> step.action().change().equals(new Change.RemoveMember(seat.id())))
+                        .isPresent())
+                .filter(seat -> plan.membersAfter(plan.steps().size()).seats().stream()
+                        .anyMatch(after -> after.peerUrl().equals(seat.peerUrl())))
+                .map(Arithmetic.Seat::where)
+                .toList();
+        if (!rejoining.isEmpty()) {
+            rows.add(Report.Row.text(Amounts.list(rejoining) + Amounts.plural(rejoining.size(), " comes", " come")
+                    + " back at the same address, empty and with a new member id."));
+        }
         if (plan.actions(Action.AddLearner.class).findAny().isPresent()) {
             rows.add(Report.Row.text("A learner is a member without a vote. It copies the data from the leader, and"
                     + " votes only when it has caught up."));

@@ -184,7 +184,7 @@ final class SituationsTest {
                 "what if node2 does not come back", "Worst case: ",
                 "what happens to the old data dir", "Old data: ",
                 "what am I approving", "What it does: ",
-                "what are we waiting for", "Approval: ");
+                "who are we waiting on", "Approval: ");
         for (var asked : paragraphs.entrySet()) {
             assertThat(ask(asked.getKey()).replaceFirst(".*\n", ""))
                     .as(asked.getKey())
@@ -194,6 +194,15 @@ final class SituationsTest {
                 .startsWith("I am not sure what you are asking")
                 .contains("Worst case: ");
         assertThat(bot.record()).hasSize(1);
+    }
+
+    @Test
+    void the_harmlessness_of_a_repair_does_not_pass_for_that_of_a_restore() throws InterruptedException {
+        bot.cluster.wipeMemberData(2);
+        var question = "would restoring from backup lose any writes";
+        assertThat(ask(question)).startsWith("A restore stops the cluster, and loses every write");
+        bot.plan(REPLACE);
+        assertThat(ask(question)).startsWith("A restore stops the cluster").contains("The open plan is no restore.");
     }
 
     @Test
