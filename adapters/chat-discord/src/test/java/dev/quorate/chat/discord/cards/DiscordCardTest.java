@@ -78,7 +78,7 @@ final class DiscordCardTest {
 
     @Test
     void buttons_are_those_of_the_state_and_what_only_looks_is_below() {
-        assertThat(rows("waiting")).containsExactly("approve deny", "plan recheck");
+        assertThat(rows("waiting")).containsExactly("approve deny", "explain plan recheck");
         assertThat(rows("running")).containsExactly("stop");
         assertThat(rows("taking-back")).containsExactly("stop");
         assertThat(rows("stopped")).containsExactly("resume abort");
@@ -139,7 +139,7 @@ final class DiscordCardTest {
         var card = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
         var message = DiscordCard.of(card, Optional.empty());
         Measure.isWithinLimits(message);
-        assertThat(rows(card)).containsExactly("approve-after-reading deny", "plan recheck");
+        assertThat(rows(card)).containsExactly("approve-after-reading deny", "explain plan recheck");
         assertThat(read(message))
                 .containsPattern("\\d+ steps \\(1 without a way back\\) are not shown here")
                 .doesNotContain("you can type");

@@ -84,7 +84,7 @@ final class SlackCardTest {
 
     @Test
     void buttons_are_those_of_the_state() {
-        assertThat(actions("waiting")).containsExactly("approve", "deny", "plan", "recheck");
+        assertThat(actions("waiting")).containsExactly("approve", "deny", "explain", "plan", "recheck");
         assertThat(actions("running")).containsExactly("stop");
         assertThat(actions("stopped")).containsExactly("resume", "abort");
         assertThat(actions("needs-person")).containsExactly("retry", "abort");
