@@ -9,7 +9,7 @@ final class BuiltInCommands {
     static final List<CommandDefinition> ALL = List.of(
             CommandDefinition.of(
                     "preview COMMAND:COMMAND",
-                    "show a plan with all its commands, without a vote",
+                    "show a plan's commands, without a vote",
                     new CommandDefinition.Preview()),
             CommandDefinition.of(
                     "approve PLAN:PLAN",
@@ -21,13 +21,11 @@ final class BuiltInCommands {
             CommandDefinition.of(
                     "explain PLAN:PLAN? [step N:STEP]", "what a plan does and risks", new CommandDefinition.Explain()),
             CommandDefinition.of(
-                    "recheck PLAN:PLAN",
-                    "check whether a plan still matches the cluster",
-                    new CommandDefinition.Recheck()),
+                    "recheck PLAN:PLAN", "whether a plan still matches the cluster", new CommandDefinition.Recheck()),
             runControl("stop PLAN:PLAN?", "stop the run before its next step", RunAction.STOP),
             runControl("resume PLAN:PLAN?", "continue a stopped run", RunAction.RESUME),
             runControl("retry PLAN:PLAN?", "try the failed step again", RunAction.RETRY),
-            runControl("abort PLAN:PLAN?", "end a halted run, and undo the steps that can be undone", RunAction.ABORT),
+            runControl("abort PLAN:PLAN?", "end a halted run, and undo what can be undone", RunAction.ABORT),
             CommandDefinition.of("ack", "acknowledge an incident", new CommandDefinition.Ack()),
             CommandDefinition.of(
                     "quiet member X:MEMBER TIME:TIME", "mute my calls about one member", new CommandDefinition.Quiet()),

@@ -11,6 +11,7 @@ import dev.quorate.core.detect.bot.OpenRunDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.bot.SnapshotFaultDetector;
 import dev.quorate.core.detect.data.DataLossDetector;
+import dev.quorate.core.detect.data.DeletedKeysDetector;
 import dev.quorate.core.detect.data.InconsistencyDetector;
 import dev.quorate.core.detect.data.SnapshotHashDetector;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -169,6 +170,11 @@ public final class Findings {
     public static boolean isLostData(Finding finding) {
         return List.of(DataLossDetector.DATA_AHEAD, DataLossDetector.REVISION_WENT_BACK)
                 .contains(finding.code());
+    }
+
+    /// Whether keys were deleted that etcd's history may hold only for minutes.
+    public static boolean isMassDeletion(Finding finding) {
+        return new DeletedKeysDetector().codes().contains(finding.code());
     }
 
     public static boolean isAboutOpenRun(Finding finding) {

@@ -51,7 +51,7 @@ public record DiagnoseQuestion() implements Question {
 
     @Override
     public String summary() {
-        return "what is wrong, the evidence, and the mildest cure";
+        return "what is wrong, and the mildest cure";
     }
 
     @Override

@@ -37,7 +37,7 @@ public record HealthQuestion() implements Question {
 
     @Override
     public String summary() {
-        return "the state of the cluster, and one line per member";
+        return "the state of the cluster and its members";
     }
 
     @Override

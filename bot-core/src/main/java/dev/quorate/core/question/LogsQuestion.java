@@ -38,7 +38,7 @@ record LogsQuestion() implements Question {
 
     @Override
     public String summary() {
-        return "the last errors and lines of a member's log";
+        return "the end of a member's log";
     }
 
     @Override

@@ -28,7 +28,7 @@ record MembersQuestion() implements Question {
 
     @Override
     public String summary() {
-        return "the member list with ids, roles and addresses";
+        return "their ids, roles and addresses";
     }
 
     @Override

@@ -24,7 +24,7 @@ record SizeQuestion() implements Question {
 
     @Override
     public String summary() {
-        return "the size of each member's database, and its quota";
+        return "each database's size and quota";
     }
 
     @Override

@@ -35,7 +35,7 @@ record SnapshotsQuestion() implements Question {
 
     @Override
     public String summary() {
-        return "my snapshots, with age, restore test and location";
+        return "my snapshots, their age and location";
     }
 
     @Override

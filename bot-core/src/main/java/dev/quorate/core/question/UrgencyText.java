@@ -80,7 +80,8 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
         var unusable = unusableHosts(clear);
         return unusable.isEmpty() || SlowBotDetector.missedAnyAnswer(seen)
                 ? works + "."
-                : works + ", except for clients that use only " + Amounts.list(unusable) + ". I see no lost writes.";
+                : works + ", except for clients that use only " + Amounts.list(unusable)
+                        + (anyFault(Findings::isMassDeletion) ? "." : ". I see no lost writes.");
     }
 
     private String describeUrgency(ClusterHealth.Clear clear) {
@@ -89,6 +90,7 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
         }
         if (!clear.alarms().isEmpty()
                 || isDataInDoubt(clear)
+                || anyFault(Findings::isMassDeletion)
                 || new ClientAccess(seen).isOutage()
                 || anyFault(finding -> finding.severity() == Severity.CRITICAL && finding.layer() != Layer.BOT)) {
             return unlessRepairing(URGENT);

@@ -24,7 +24,7 @@ public final class RestoreCluster extends BuiltInRunbook {
         super(
                 "restore-cluster",
                 "restore cluster from SNAPSHOT:SNAPSHOT [lost Y,Z:MEMBERS]",
-                "make a new cluster on the old hosts from a snapshot's file, or `latest`");
+                "make a new cluster from a snapshot, or `latest`");
     }
 
     @Override
