@@ -37,7 +37,10 @@ public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHo
     private final Map<Thread, Times> times = new ConcurrentHashMap<>();
     private final Map<Address, Duration> queues = new ConcurrentHashMap<>();
     private final Map<Address, List<Duration>> deadlines = new ConcurrentHashMap<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // Each machine measures its own threads.
     private final InheritableThreadLocal<Times> measuring = new InheritableThreadLocal<>();
+
     private volatile Duration longestLoss = Duration.ZERO;
 
     public StarvedMachine(SimulatedCluster cluster) {

@@ -120,12 +120,14 @@ final class SetupWizardTest {
         var setup = setup(config);
         setup.write(found(Optional.empty()), setup.newRouteFinder(AnsibleInventory.NONE));
         var before = Files.readString(config);
-        var yaml = "    # The login.\n"
-                + "    ssh:\n"
-                + "      user: core\n"
-                + "      key: KEY\n"
-                + "      known-hosts: known_hosts\n"
-                + "    hosts: {}\n";
+        var yaml = """
+                # The login.
+                ssh:
+                  user: core
+                  key: KEY
+                  known-hosts: known_hosts
+                hosts: {}
+            """;
         assertThatThrownBy(() -> addSsh(config, yaml)).hasMessageContaining("there is no file");
         assertThat(config).hasContent(before);
         var valid = yaml.replace("KEY", "id_ed25519");
