@@ -27,8 +27,9 @@ record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     private static final Pattern WEB_PAGE_REQUEST = Sentence.wholeWords(
             "dashboard|browser|gui|ui|web ?(?:page|site|ui|interface)|status page|(?:open|show|see|wheres|where"
                     + " is|to|for) (?:me )?(?:the|your) page|(?:the|a) link$|^link$");
-    private static final Pattern SUMMARY_REQUEST = Sentence.wholeWords(
-            "summary|summari[sz]e|sum (?:\\S+ )?up|recap|tl ?dr|^tl$|(?:leadership|status|management)"
+    private static final Pattern SUMMARY_REQUEST =
+            Sentence.wholeWords("(?:to|for) (?:the |my )?(?:leadership|management|manager|boss|execs?|stakeholders)|"
+                    + "summary|summari[sz]e|sum (?:\\S+ )?up|recap|tl ?dr|^tl$|(?:leadership|status|management)"
                     + " update|handover|(?:catch|fill|brief) (?:me|us)|up to speed|what (?:did|have) (?:i|we)"
                     + " miss(?:ed)?");
     private static final Pattern ACK_PHRASE = Sentence.wholeWords(

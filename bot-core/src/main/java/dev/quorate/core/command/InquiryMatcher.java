@@ -19,11 +19,14 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
             "^(?:(?:ok|okay|and|also|wait|hold on|hang on|sorry|um+|uh+|hm+|well|then|yo|lol|btw|quick"
                     + " (?:q|question)|cluster) ){0,3}";
 
+    /// A question word at the start, or anywhere a verb before its subject.
     private static final Pattern QUESTION = Sentence.wholeWords(LEAD_IN
             + "(?:wh?[au]ts?|why|hows?|when|wheres?|whos?|which|any|anything|is|isnt|are|arent|am|was|were|do(?! not)"
             + "|does|doesnt|did|didnt|has|have|can|cant|could|will|wont|would|should|shall|safe|eta|explain|tell"
             + "|describe|show|give|walk|summari[sz]e|eli5|i wonder|wondering|(?:i )?(?:want|need) to (?:know"
-            + "|understand))");
+            + "|understand))"
+            + "|(?:can|could|should|will|would|do|does|did|is|are|have|has)(?:nt|t)? (?:we|i|you|u|there)"
+            + "|(?:can|could|should|will|would|does|did|is|has)(?:nt|t)? (?:it|this)");
 
     private static final Pattern REQUEST = Sentence.wholeWords(LEAD_IN + "(?:can|could|would|will) you");
 
@@ -35,8 +38,9 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
 
     /// An intention. `node2 does not restart`, `it keeps restarting` and `I restarted it` report a fault.
     private static final Pattern TAKE_DOWN = Sentence.wholeWords(
-            "(?:(?:can|cant|could|may|should|shall|do) (?:i|we)|not we|to|gonna|wanna|ill|(?:i|we) (?:will|can|could"
-                    + "|should|might)|if (?:i|we)|why not|try) (?:(?:still|safely|also|simply|quickly|go|and) ){0,2}(?:"
+            "(?:(?:can|could|may|should|shall|do)(?:nt|t)? (?:i|we)|not we|to|gonna|wanna|ill|(?:i|we)"
+                    + " (?:will|can|could|should|might)|if (?:i|we)|why not|try)"
+                    + " (?:(?:still|safely|also|simply|quickly|go|and) ){0,2}(?:"
                     + TAKE_DOWN_VERBS + "|stop (?:etcd|@)|upgrade @)"
                     + "|(?:im|i am|we are|were|about|try|would|will|is|about to start|^) ?(?:reboot|drain|patch|cordon"
                     + "|shutt)ing|(?:im|i am|we are|try|would|will) restarting"
@@ -56,10 +60,11 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
     /// The future, a condition, or the thing that the room is looking at.
     private static final Pattern POINTS_AT_PLAN = Sentence.wholeWords("plans?|steps?|will|wont|would|gonna|going to|if"
             + "|during|while|afterwards|once|this|thing|approv\\w+|repair|replac\\w+|remov\\w+|learner|mask\\w*"
-            + "|first|restor\\w+|(?:exact|these|the|which) commands");
+            + "|first|snapshots?|back ?ups?|restor\\w+|(?:exact|these|the|which) commands");
 
-    private static final Pattern HAS_OWN_ANSWER =
-            Sentence.wholeWords("(?:do|did) we have|(?:last|latest|recent|newest) (?:\\S+ )?(?:snapshot|backup)");
+    private static final Pattern HAS_OWN_ANSWER = Sentence.wholeWords(
+            "how old|list|(?:where|when) (?:is|are|was)|(?:do|did) we have|(?:last|latest|recent|newest) (?:\\S+"
+                    + " )?(?:snapshot|backup)");
 
     private static final Pattern HYPOTHETICAL =
             Sentence.wholeWords("if|after|once|later|half ?way|midway|mid|middle|partway|anytime|possible");
@@ -69,6 +74,7 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
 
     /// The first that fits decides.
     private static final List<Map.Entry<Topic, Pattern>> TOPICS = Stream.of(
+                    Map.entry(Topic.CAUSE, "(?:this|it|that) (?:from )?happen(?:ing)?|do we know|in the first place"),
                     Map.entry(Topic.RESTORE, "restor(?:e|ing)|force new cluster"),
                     Map.entry(
                             Topic.OLD_DATA,
@@ -171,10 +177,16 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
         }
         var topic = findTopic();
         if (sentence.matchesTyped(POINTS_AT_PLAN)) {
-            var other = sentence.hasTerm("approve") ? Topic.APPROVAL : Topic.OVERVIEW;
+            var other = sentence.hasTerm("snapshots?")
+                    ? Topic.DATA
+                    : sentence.hasTerm("approve") ? Topic.APPROVAL : Topic.OVERVIEW;
             return Optional.of(sentence.inquire(topic.orElse(other)));
         }
-        return topic.filter(found -> found == Topic.UNDO && isOpenQuestion()).map(sentence::inquire);
+        var isHesitant = new ObjectionMatcher(sentence).hasHesitation()
+                && !new QuestionMatcher(sentence, replies).namesCluster();
+        return isOpenQuestion() && (isHesitant || topic.equals(Optional.of(Topic.UNDO)))
+                ? Optional.of(sentence.inquire(topic.orElse(Topic.OVERVIEW)))
+                : Optional.empty();
     }
 
     /// `why are users seeing timeouts` is a complaint, and needs the whole diagnosis.
@@ -182,11 +194,17 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
         var isComplaint = sentence.hasTerm("why") && sentence.hasTerm("trouble|error");
         return findTopic()
                 .filter(topic -> topic == Topic.CAUSE || (isQuestion() && !isComplaint))
-                // Without a plan, `did we lose data` is about the fault, and not about its repair.
-                .map(topic -> topic == Topic.DATA && !sentence.matchesTyped(POINTS_AT_PLAN) && !hasOpenRun()
-                        ? Topic.CAUSE
-                        : topic)
+                .map(topic -> topic == Topic.DATA ? refineDataTopic() : topic)
                 .map(sentence::inquire);
+    }
+
+    /// Without a plan, `did we lose data` is about the fault, and not about its repair. With more words around it, it
+    /// may well report a new one.
+    private Topic refineDataTopic() {
+        if (sentence.matchesTyped(POINTS_AT_PLAN) || hasOpenRun()) {
+            return Topic.DATA;
+        }
+        return sentence.clauses().size() == 1 ? Topic.OVERVIEW : Topic.STATE;
     }
 
     private Optional<Topic> findTopic() {

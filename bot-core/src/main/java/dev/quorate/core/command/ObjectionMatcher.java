@@ -70,7 +70,11 @@ record ObjectionMatcher(Sentence sentence) {
 
     /// Whether the words would be an objection if a plan were open. `wait, is etcd ok?` is a question.
     boolean isHesitant() {
-        return sentence.matchesTyped(HESITANT_OBJECTION) && !isQuestion();
+        return hasHesitation() && !isQuestion();
+    }
+
+    boolean hasHesitation() {
+        return sentence.matchesTyped(HESITANT_OBJECTION);
     }
 
     /// Whether the words say no about a host: `node2 is not yours`.

@@ -71,8 +71,7 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     }
 
     private boolean asksWhoDidWhat() {
-        return sentence.hasTerm(
-                "who (?:did|approved)", "did who", "what (?:\\S+ ){0,2}did", "when .*did", "happened last");
+        return sentence.hasTerm("who (?:did|approved)", "did who", "what (?:\\S+ ){0,2}did", "happened last");
     }
 
     private Optional<ParsedCommand> matchAlarms() {
@@ -178,6 +177,10 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                                 + " new version, `restart members` rolls it out.",
                         "Name the version, as in `check upgrade 3.6`.",
                         "version")));
+    }
+
+    boolean namesCluster() {
+        return sentence.hasTerm(CLUSTER_TERMS);
     }
 
     /// Whether it is only a greeting or thanks.

@@ -55,8 +55,11 @@ public record InquiryHandler(
                         .map(RecentEpisode::of)
                         .filter(recap -> isWanted(recap, inquiry.topic()))
                 : Optional.<RecentEpisode>empty();
-        if (inquiry.topic() == Topic.HISTORY
-                && past.flatMap(RecentEpisode::lastRun).isEmpty()) {
+        var hasOlderRuns = past.flatMap(RecentEpisode::lastRun).isEmpty()
+                && rooms.queuesFor(incoming, inquiry.cluster()).stream()
+                        .anyMatch(queue ->
+                                !recorder.auditRecord().runs(queue.name()).isEmpty());
+        if (inquiry.topic() == Topic.HISTORY && hasOlderRuns) {
             botQuestions.answer(
                     incoming, new ParsedCommand.BotQuestion(ParsedCommand.QuestionKind.HISTORY, inquiry.cluster(), ""));
             return;

@@ -109,7 +109,11 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             case UNKNOWN -> Stream.of(Grammar.NOT_UNDERSTOOD + " Here is the state of the cluster.");
             case RESTORE -> Stream.of(RESTORE_CAUTION);
             case PLAN, STEPS, APPROVAL -> Stream.of("No plan is open.");
-            case STATE, RESOURCES, CAUSE, HISTORY, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
+            case HISTORY ->
+                past.flatMap(RecentEpisode::lastRun).isPresent()
+                        ? Stream.<String>empty()
+                        : Stream.of("I have run no plan here, and I do not see what people do on the hosts.");
+            case STATE, RESOURCES, CAUSE, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
                 Stream.<String>empty();
         };
         return Stream.concat(preface.map(Report.Row::text), rows.stream()).toList();
@@ -124,6 +128,11 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
             }
             recap.lastRun().ifPresent(run -> rows.addAll(describeSteps(run.plan(), seen)));
             recap.lines().stream().map(Report.Row::text).forEach(rows::add);
+            if (inquiry.topic() == Topic.CAUSE) {
+                rows.add(Report.Row.text(
+                        "My record does not show who or what brought that about, so it may happen again. Look"
+                                + " for it in the host's journal and your automation, shortly before the fault."));
+            }
         });
         return rows;
     }

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.CompletedRunText;
 import dev.quorate.core.notice.KeptFile;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
@@ -59,16 +60,11 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
     private List<Report.Row> describeSteps() {
         var rows = new ArrayList<>(paragraph("What it does", describeHosts()));
         PlanPhase.of(plan).forEach(phase -> rows.add(Report.Row.columns(describePhase(phase))));
-        var rejoining = plan.start().seats().stream()
-                .filter(seat -> firstStep(step -> step.action().change().equals(new Change.RemoveMember(seat.id())))
-                        .isPresent())
-                .filter(seat -> plan.membersAfter(plan.steps().size()).seats().stream()
-                        .anyMatch(after -> after.peerUrl().equals(seat.peerUrl())))
-                .map(Arithmetic.Seat::where)
-                .toList();
+        var rejoining = CompletedRunText.listRejoinedHosts(plan);
         if (!rejoining.isEmpty()) {
-            rows.add(Report.Row.text(Amounts.list(rejoining) + Amounts.plural(rejoining.size(), " comes", " come")
-                    + " back at the same address, empty and with a new member id."));
+            rows.add(Report.Row.text("etcd takes a member without its old data only as a new one. So "
+                    + Amounts.list(rejoining) + Amounts.plural(rejoining.size(), " comes", " come")
+                    + " back at the same address, with a new member id."));
         }
         if (plan.actions(Action.AddLearner.class).findAny().isPresent()) {
             rows.add(Report.Row.text("A learner is a member without a vote. It copies the data from the leader, and"

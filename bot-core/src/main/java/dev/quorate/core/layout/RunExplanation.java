@@ -32,8 +32,10 @@ import java.util.stream.Stream;
 public record RunExplanation(RunProgress run, ClusterState seen) {
     /// The paragraph on `first` comes before all others.
     public List<Report.Row> rows(Topic first) {
-        var rows = new ArrayList<>(List.of(Report.Row.headline(headline())));
-        describeDrift().map(Report.Row::text).ifPresent(rows::add);
+        var drift = describeDrift();
+        var matches = run.state() == RunState.WAITING && drift.isEmpty() ? " It still matches the cluster." : "";
+        var rows = new ArrayList<>(List.of(Report.Row.headline(headline() + matches)));
+        drift.map(Report.Row::text).ifPresent(rows::add);
         var leading = rowsOn(first);
         rows.addAll(leading);
         rows.add(Report.Row.GAP);

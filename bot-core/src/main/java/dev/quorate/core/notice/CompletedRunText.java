@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -54,6 +55,17 @@ public final class CompletedRunText {
                         + adviseEndpointUpdate(plan)
                         + warnBeforeUpgrade(plan)
                         + (plan.onlyClears() ? again : adviseIfMembersAreDown(verified)));
+    }
+
+    /// Returns the hosts whose members the plan removes and adds again.
+    public static List<String> listRejoinedHosts(Plan plan) {
+        var after = plan.membersAfter(plan.steps().size()).seats();
+        return plan.start().seats().stream()
+                .filter(seat -> plan.actions(Action.RemoveMember.class)
+                        .anyMatch(removal -> removal.member().equals(seat.id())))
+                .filter(seat -> after.stream().anyMatch(later -> later.peerUrl().equals(seat.peerUrl())))
+                .map(Arithmetic.Seat::where)
+                .toList();
     }
 
     private static String adviseIfMembersAreDown(List<RunEvent.Verified> verified) {

@@ -113,12 +113,26 @@ public record RunRecap(RunProgress run, List<RunEntry> entries) implements Episo
         var took = Amounts.duration(Duration.between(run.permitted(), run.updated()));
         var step = "step " + run.mark().step() + " of " + run.stepCount();
         return switch (run.state()) {
-            case DONE -> "It was done in " + took + ".";
+            case DONE -> "It was done in " + took + describeHalts() + describeNewIds();
             case FAILED -> (run.mark().isUndo() ? "It was aborted after " : "It failed after ") + took + ".";
             case DENIED, EXPIRED, VOID -> "It ended unfinished after " + took + ": " + run.stateLabel() + ".";
             case WAITING, RUNNING, PAUSED -> "It is at " + step + ".";
             case NEEDS_PERSON, STOPPED -> "It has halted at " + step + ".";
         };
+    }
+
+    private String describeHalts() {
+        var halts = entries.stream()
+                .filter(entry -> entry.event() instanceof RunEvent.NeedsPerson)
+                .count();
+        return halts == 0 ? ", and no step failed." : ", after " + Amounts.count(halts, "halt") + ".";
+    }
+
+    private String describeNewIds() {
+        var hosts = CompletedRunText.listRejoinedHosts(run.plan());
+        return hosts.isEmpty()
+                ? ""
+                : " " + Amounts.list(hosts) + Amounts.plural(hosts.size(), " has", " have") + " a new member id now.";
     }
 
     private List<String> describeImpact() {

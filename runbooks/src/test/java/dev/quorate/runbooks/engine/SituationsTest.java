@@ -176,20 +176,33 @@ final class SituationsTest {
         bot.cluster.wipeMemberData(2);
         bot.plan(REPLACE);
         var paragraphs = Map.of(
-                "can we roll this back if it goes wrong?", "Undo: ",
-                "can we abort the run halfway", "Undo: ",
-                "how long will the replace take", "Time: ",
-                "wait, could we lose data here?", "Data: ",
-                "any downtime?", "Clients: ",
-                "what if node2 does not come back", "Worst case: ",
-                "what happens to the old data dir", "Old data: ",
-                "what am I approving", "What it does: ",
-                "who are we waiting on", "Approval: ");
+                "can we roll this back if it goes wrong?",
+                "Undo: ",
+                "if it blows up halfway can we back out",
+                "Undo: ",
+                "how long will the replace take",
+                "Time: ",
+                "wait, could we lose data here?",
+                "Data: ",
+                "we grab a snapshot before deleting anything, right?",
+                "Data: ",
+                "any downtime?",
+                "Clients: ",
+                "what if node2 does not come back",
+                "Worst case: ",
+                "what happens to the old data dir",
+                "Old data: ",
+                "what am I approving",
+                "What it does: ",
+                "who are we waiting on",
+                "Approval: ");
         for (var asked : paragraphs.entrySet()) {
             assertThat(ask(asked.getKey()).replaceFirst(".*\n", ""))
                     .as(asked.getKey())
                     .startsWith(asked.getValue());
         }
+        assertThat(ask("can we abort the run halfway").lines().limit(2)).anyMatch(line -> line.startsWith("Undo: "));
+        assertThat(ask("wait is it already running?")).contains("waits for approval", "still matches the cluster");
         assertThat(ask("what colour is the sky?"))
                 .startsWith("I am not sure what you are asking")
                 .contains("Worst case: ");
@@ -239,6 +252,7 @@ final class SituationsTest {
                 "who approved that",
                 "brief",
                 "were customers affected?",
+                "three sentences for leadership pls",
                 "recap pls");
         for (var words : phrases) {
             assertThat(ask(words)).as(words).contains("Cause: ", "bob approved it", "member.quorate-");

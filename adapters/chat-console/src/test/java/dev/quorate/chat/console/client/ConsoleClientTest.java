@@ -240,7 +240,7 @@ final class ConsoleClientTest {
                     new PrintStream(err, true, StandardCharsets.UTF_8));
             var task = new FutureTask<>(client::runOnPipe);
             Thread.ofVirtual().start(task);
-            fixture.tell("ops", new Notice.Answered("Calling bob."));
+            fixture.tell("console:ops", new Notice.Answered("Calling bob."));
             Await.until("the room's line", () -> out().contains("Calling bob."));
             pipe.write("health\n".getBytes(StandardCharsets.UTF_8));
             pipe.close();
