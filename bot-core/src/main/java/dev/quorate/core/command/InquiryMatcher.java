@@ -60,7 +60,7 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
     /// The future, a condition, or the thing that the room is looking at.
     private static final Pattern POINTS_AT_PLAN = Sentence.wholeWords("plans?|steps?|will|wont|would|gonna|going to|if"
             + "|during|while|afterwards|once|this|thing|approv\\w+|repair|replac\\w+|remov\\w+|learner|mask\\w*"
-            + "|first|snapshots?|back ?ups?|restor\\w+|(?:exact|these|the|which) commands");
+            + "|first|snapshots?|back ?ups?|restor\\w+|(?:exact|actual|these|the|which) commands");
 
     private static final Pattern HAS_OWN_ANSWER = Sentence.wholeWords(
             "how old|list|(?:where|when) (?:is|are|was)|(?:do|did) we have|(?:last|latest|recent|newest) (?:\\S+"
@@ -121,6 +121,9 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
                             Topic.STATE,
                             "(?:can|could) (?:\\S+ ){0,3}wait|urgent\\w*|serious|how"
                                     + " bad|sever\\w+|morning|tomorrow|bed|sleep"),
+                    Map.entry(
+                            Topic.MEMBERS,
+                            "same data|in sync|behind|caught up|catching up|voting|voter|still (?:a )?learner"),
                     Map.entry(Topic.RESOURCES, "disks?|memory|mem|ram|resources|(?:free|much) space|space left"),
                     Map.entry(
                             Topic.STEPS,

@@ -19,6 +19,8 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     private static final String NEXT_STEP_QUESTION =
             "^(?:what(?: is)?(?: next| happened)?|where is i|what (?:(?:can|do|should|i|to) )+do(?: next)?)$";
 
+    private static final String OWN_APPROVAL = "(?<!what )(?:can|is|not) i (?:allowed |to |not )*approve";
+
     private static final String SUBJECT_TERMS = "(?:(?:etcd|kubernetes|members?|db|all|i|@\\d+) )";
 
     /// `is etcd ok`, `how is node2`. In `is etcd running 3.5` the state is not the point.
@@ -37,6 +39,10 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
                     .map(host -> replies.answer(
                             FreeTextReplies.memberCommand(Verb.LOGS, host).typed()))
                     .orElseGet(() -> replies.askWhichMember(Verb.LOGS)));
+        }
+        // Whether somebody may approve depends on who has asked for the plan.
+        if (sentence.hasTerm(OWN_APPROVAL) && replies.known().hasOpenRun().getAsBoolean()) {
+            return Optional.of(sentence.inquire(Topic.APPROVAL));
         }
         return matchPeople().map(replies.grammar()::parse);
     }
@@ -89,10 +95,10 @@ record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     }
 
     private Optional<String> matchPeople() {
-        if (sentence.hasTerm(
-                "who (?:is )?i(?! plans)",
-                "(?<!what )(?:can|is|not) i (?:allowed |to |not )*approve",
-                "^(?:show |what is )?permissions$")) {
+        if (sentence.hasTerm(OWN_APPROVAL) && sentence.hasTerm("own|myself")) {
+            return Optional.of("approvers");
+        }
+        if (sentence.hasTerm("who (?:is )?i(?! plans)", OWN_APPROVAL, "^(?:show |what is )?permissions$")) {
             return Optional.of("whoami");
         }
         if (sentence.hasTerm(

@@ -18,7 +18,7 @@ final class Synonyms {
     private static final String TABLE = """
         -: please pls plz plis kindly quorate bot hi hey hello dear sir guys team folks sorry the a an our my your
         -: this that these those some any now just asap quick quickly immediately again also then still already
-        -: systemctl sudo you u me us it its there here currently current right very really maybe one new
+        -: systemctl sudo you u me us it its there here currently current right very really maybe one new actually
         thanks: thank thx ty cheers
         i: we im ive
         is: are am was were be been being has have had got getting seems looks

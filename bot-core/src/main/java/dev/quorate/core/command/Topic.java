@@ -5,6 +5,8 @@ package dev.quorate.core.command;
 public enum Topic {
     /// How the cluster is now. Every complaint is about that.
     STATE,
+    /// Whether the members vote and hold the same data.
+    MEMBERS,
     /// The disk and the memory of hosts.
     RESOURCES,
     /// Why it happened, when, and for how long.
@@ -30,6 +32,6 @@ public enum Topic {
 
     /// Whether an open plan answers it.
     public boolean isAnsweredByPlan() {
-        return this != STATE && this != RESOURCES && this != CAUSE;
+        return this != STATE && this != MEMBERS && this != RESOURCES && this != CAUSE;
     }
 }

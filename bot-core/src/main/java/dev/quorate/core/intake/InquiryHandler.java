@@ -2,6 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
+import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.RunExplanation;
 import dev.quorate.core.layout.StepExplanation;
@@ -11,6 +12,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
@@ -64,7 +66,8 @@ public record InquiryHandler(
                     incoming, new ParsedCommand.BotQuestion(ParsedCommand.QuestionKind.HISTORY, inquiry.cluster(), ""));
             return;
         }
-        var question = new SituationQuestion(inquiry, past);
+        Question question =
+                inquiry.topic() == Topic.MEMBERS ? new HealthQuestion() : new SituationQuestion(inquiry, past);
         clusterQuestions.answer(
                 incoming,
                 new ParsedCommand.ClusterQuestion(question, inquiry.cluster(), Optional.empty()),

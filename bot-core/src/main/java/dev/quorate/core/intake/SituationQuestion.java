@@ -113,7 +113,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 past.flatMap(RecentEpisode::lastRun).isPresent()
                         ? Stream.<String>empty()
                         : Stream.of("I have run no plan here, and I do not see what people do on the hosts.");
-            case STATE, RESOURCES, CAUSE, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
+            case STATE, MEMBERS, RESOURCES, CAUSE, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
                 Stream.<String>empty();
         };
         return Stream.concat(preface.map(Report.Row::text), rows.stream()).toList();

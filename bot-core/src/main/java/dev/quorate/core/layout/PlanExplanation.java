@@ -49,7 +49,7 @@ public record PlanExplanation(Plan plan, ClusterState seen) {
             case UNDO -> paragraph("Undo", describeUndo());
             case OLD_DATA -> paragraph("Old data", describeOldData());
             case DURATION -> paragraph("Time", describeDuration());
-            case STATE, RESOURCES, CAUSE, HISTORY, OVERVIEW, UNKNOWN, PLAN, RESTORE, APPROVAL -> List.of();
+            case STATE, MEMBERS, RESOURCES, CAUSE, HISTORY, OVERVIEW, UNKNOWN, PLAN, RESTORE, APPROVAL -> List.of();
         };
     }
 

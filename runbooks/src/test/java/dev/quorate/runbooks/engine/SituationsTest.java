@@ -201,6 +201,9 @@ final class SituationsTest {
                     .as(asked.getKey())
                     .startsWith(asked.getValue());
         }
+        assertThat(bot.answer("alice", "am I allowed to sign off on my own plan"))
+                .contains("(not alice)");
+        assertThat(ask("are the other two in sync?")).contains("Seen at ");
         assertThat(ask("can we abort the run halfway").lines().limit(2)).anyMatch(line -> line.startsWith("Undo: "));
         assertThat(ask("wait is it already running?")).contains("waits for approval", "still matches the cluster");
         assertThat(ask("what colour is the sky?"))
