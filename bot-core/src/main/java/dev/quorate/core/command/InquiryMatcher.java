@@ -66,6 +66,9 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
             "how old|list|(?:where|when) (?:is|are|was)|(?:do|did) we have|(?:last|latest|recent|newest) (?:\\S+"
                     + " )?(?:snapshot|backup)");
 
+    private static final Pattern WISH_TO_KNOW =
+            Sentence.wholeWords("help me understand|clarify|(?:exact|actual) commands");
+
     private static final Pattern HYPOTHETICAL =
             Sentence.wholeWords("if|after|once|later|half ?way|midway|mid|middle|partway|anytime|possible");
 
@@ -175,7 +178,9 @@ record InquiryMatcher(String text, Sentence sentence, FreeTextReplies replies) {
 
     /// While a plan is open, a question about the future is about that plan, whatever else it names.
     Optional<ParsedCommand> matchOpenPlan() {
-        if (!isQuestion() || sentence.matchesTyped(HAS_OWN_ANSWER) || !hasOpenRun()) {
+        if (!(isQuestion() || sentence.matchesTyped(WISH_TO_KNOW))
+                || sentence.matchesTyped(HAS_OWN_ANSWER)
+                || !hasOpenRun()) {
             return Optional.empty();
         }
         var topic = findTopic();

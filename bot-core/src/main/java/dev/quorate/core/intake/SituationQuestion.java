@@ -142,6 +142,15 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         past.flatMap(RecentEpisode::openSince)
                 .ifPresent(since -> rows.add(Report.Row.text("I first saw the fault at " + Utc.clock(since) + ", "
                         + Amounts.roughly(Duration.between(since, seen.at())) + " ago.")));
+        if (inquiry.topic() == Topic.UNKNOWN || inquiry.topic() == Topic.OVERVIEW || inquiry.topic() == Topic.RESTORE) {
+            rows.add(Report.Row.text(seen.catalog()
+                    .bestToRestore()
+                    .map(snapshot -> "My newest good snapshot is from " + Utc.day(snapshot.at()) + ".")
+                    .orElse("I have no snapshot to restore.")));
+        }
+        if (inquiry.topic() == Topic.UNKNOWN && seen.exam().runs().isEmpty()) {
+            rows.add(Report.Row.text("No plan is open. `help` lists what you can ask."));
+        }
         if (inquiry.topic() == Topic.CLIENTS) {
             rows.add(Report.Row.text(new UrgencyText(seen, diagnosis.findings()).describeClients()));
         }

@@ -57,7 +57,8 @@ final class SituationsTest {
                 "is it ok to patch the other hosts tonight?",
                 "how long will the replace take",
                 "move leader",
-                "explain");
+                "explain",
+                "anyone had a crack at it yet?");
     }
 
     @Test
@@ -204,6 +205,8 @@ final class SituationsTest {
         assertThat(bot.answer("alice", "am I allowed to sign off on my own plan"))
                 .contains("(not alice)");
         assertThat(ask("are the other two in sync?")).contains("Seen at ");
+        assertThat(ask("kindly help me understand why the member is removed first"))
+                .contains("only as a new one");
         assertThat(ask("can we abort the run halfway").lines().limit(2)).anyMatch(line -> line.startsWith("Undo: "));
         assertThat(ask("wait is it already running?")).contains("waits for approval", "still matches the cluster");
         assertThat(ask("what colour is the sky?"))
