@@ -189,7 +189,12 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var clusterQuestions = new ClusterQuestionHandler(
                 planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, clock);
         dispatch = new CommandDispatcher(
-                new CommandGuide(grammar, rooms, recorder, notifier, new HintHandler(planning, rooms, recorder, clock)),
+                new CommandGuide(
+                        grammar,
+                        rooms,
+                        recorder,
+                        notifier,
+                        new HintHandler(planning, rooms, recorder, clusterQuestions, clock)),
                 notifier,
                 new DirectMessageFilter(rooms, people),
                 approvers,

@@ -2,6 +2,7 @@ package dev.quorate.core.intake;
 
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Clue;
@@ -20,6 +21,7 @@ import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.Notifier;
@@ -87,6 +89,12 @@ public record ClusterQuestionHandler(
             question.followUp(member, seen, later, planner)
                     .ifPresent(report -> sendReport(incoming, question, report, later));
         }
+    }
+
+    /// Observes as for `health`, so that no other answer knows less about lost data. `focus` are a plan's hosts.
+    ClusterState observeHealth(ClusterReader cluster, List<HostFocus> focus) throws InterruptedException {
+        return observer.observe(
+                cluster, new Purpose.ForAnswer(focus, addPast), detailsFor(new HealthQuestion(), cluster));
     }
 
     /// A question that names causes also says what `abort` would do to a halted run.

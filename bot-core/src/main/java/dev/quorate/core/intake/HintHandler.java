@@ -9,16 +9,13 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
-import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.RebootWarning;
-import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.runner.RunQueue;
 import java.util.List;
@@ -28,7 +25,12 @@ import java.util.stream.Collectors;
 
 /// Fits a hint to the cluster before it is given. The words alone would offer to restart the member that holds the
 /// quorum, or to ask for a plan that already waits.
-public record HintHandler(PlanFactory planning, RoomDirectory rooms, RunRecorder recorder, Clock clock) {
+public record HintHandler(
+        PlanFactory planning,
+        RoomDirectory rooms,
+        RunRecorder recorder,
+        ClusterQuestionHandler clusterQuestions,
+        Clock clock) {
     private static final int MAX_BUTTONS = 5;
 
     /// Returns the hint with a warning about the `named` members, and without a command that would not work.
@@ -145,8 +147,7 @@ public record HintHandler(PlanFactory planning, RoomDirectory rooms, RunRecorder
     }
 
     private ClusterState observe(RunQueue queue) throws InterruptedException {
-        var purpose = new Purpose.ForAnswer(List.of(), seen -> OpenRuns.addTo(seen, recorder));
-        return new Observer(clock).observe(queue.cluster(), purpose, new HealthQuestion().details());
+        return clusterQuestions.observeHealth(queue.cluster(), List.of());
     }
 
     private Advisor advisorFor(RunQueue queue, ClusterState seen) {

@@ -8,15 +8,12 @@ import dev.quorate.core.layout.RunExplanation;
 import dev.quorate.core.layout.StepExplanation;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.RunRecap;
-import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.core.recording.Notifier;
-import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;
 import java.util.ArrayList;
@@ -100,8 +97,7 @@ public record InquiryHandler(
             throws InterruptedException {
         var cluster =
                 rooms.findQueue(found.plan().ask().cluster()).orElseThrow().cluster();
-        var purpose = new Purpose.ForDecision(found.plan().focus());
-        var seen = OpenRuns.addTo(new Observer(clock).observe(cluster, purpose), recorder);
+        var seen = clusterQuestions.observeHealth(cluster, found.plan().focus());
         // A run goes on while the cluster is observed.
         var run = recorder.progress(found.run());
         var explanation = new RunExplanation(run, seen);

@@ -153,6 +153,17 @@ final class SituationsTest {
     }
 
     @Test
+    void an_explanation_and_a_hint_know_of_lost_data_as_the_diagnosis_does() throws InterruptedException {
+        ask("health");
+        bot.cluster.comeBackAt(1, List.of(2, 3));
+        bot.cluster.wipeMemberData(1);
+        assertThat(ask("diagnose")).contains("clients may get old or wrong data");
+        bot.plan("accept data loss");
+        assertThat(ask("explain")).contains("clients may get old or wrong data").doesNotContain("I see no lost writes");
+        assertThat(ask("just restart it")).contains("revision");
+    }
+
+    @Test
     void no_answer_advises_a_plan_that_is_open() throws InterruptedException {
         bot.cluster.wipeMemberData(2);
         var plan = bot.plan("replace member node2");
