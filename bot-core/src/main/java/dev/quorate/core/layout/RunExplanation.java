@@ -96,7 +96,8 @@ public record RunExplanation(RunProgress run, ClusterState seen) {
                 : Optional.of(
                         "The cluster has changed since I made this plan: " + DriftText.of(differences, run.baseline())
                                 + ". Unless that changes back, the plan will not run, and what follows is out of date."
-                                + " Say `diagnose`.");
+                                + " Say `diagnose`, or `ask again "
+                                + run.digest().brief() + "` for a new plan.");
     }
 
     private String describeReason() {

@@ -242,7 +242,7 @@ final class SituationsTest {
         assertThat(ask("explain")).doesNotContain("has changed since");
         bot.cluster.kill(3);
         assertThat(ask("explain").lines().limit(2))
-                .anyMatch(line -> line.contains("has changed since I made this plan"));
+                .anyMatch(line -> line.contains("has changed since I made this plan") && line.contains("`ask again "));
     }
 
     @Test
