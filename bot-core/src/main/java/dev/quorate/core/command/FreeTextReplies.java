@@ -28,10 +28,6 @@ record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> 
         return grammar.parse(appendClusterName(question));
     }
 
-    ParsedCommand answerDiagnose(Optional<String> member) {
-        return answer(diagnoseCommand(member));
-    }
-
     /// Answers the question below a first line.
     ParsedCommand answerWithPreface(Function<ClusterState, String> firstLine, String question) {
         return switch (answer(question)) {
