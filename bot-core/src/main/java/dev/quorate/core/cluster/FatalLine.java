@@ -1,28 +1,43 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.cluster.ParsedLine.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Picks the line of a log that best says why etcd ended or does not come up. That is seldom the last one: etcd logs
 /// dozens of warnings while it shuts down.
 public final class FatalLine {
-    /// etcd's fatal messages, and systemd's reason for ending it. A removed member logs its exit as a mere warning.
-    private static final List<Pattern> FATAL_PATTERNS = compileAll(
-            "\"level\":\"(fatal|panic)\"| C \\| |(^| )(panic|fatal error): |flag provided but not defined"
-                    + "|\"msg\":\"server error\"|has been permanently removed",
-            "Failed at step |oom-kill|OOM killer|Killed process \\d+ \\(etcd|start(-pre)? operation timed out");
+    /// A line that was logged as fatal or as a panic, whatever it says.
+    public static final LogPattern LOGGED_AS_FATAL = LogPattern.of("^").atLeast(Level.FATAL);
+
+    /// A removed member logs its exit as a mere warning.
+    private static final LogPattern ENDED_BY_ITSELF = LOGGED_AS_FATAL.or(LogPattern.of(
+            "(?:^| )(?:panic|fatal error): ",
+            "flag provided but not defined",
+            "^server error",
+            "has been permanently removed"));
+
+    private static final LogPattern ENDED_BY_HOST = LogPattern.of(
+                    "Failed at step ", "start(?:-pre)? operation timed out")
+            .orFrom("systemd", "oom-kill", "OOM killer")
+            .orFrom("the kernel", "Killed process \\d+ \\(etcd");
+    private static final LogPattern ERROR_LINE =
+            LogPattern.of("^").atLeast(Level.ERROR).orFrom("Podman", "^Error: ");
+    private static final LogPattern EXIT_STATUS_LINE = LogPattern.of("status=[1-9]");
+    private static final LogPattern UNIT_FAILURE_LINE = LogPattern.of("Failed (?:to|with) ");
+    private static final LogPattern FAILED_EXIT = LogPattern.of("[Mm]ain process exited, code=exited, status=[1-9]");
+
+    private static final List<Predicate<LogLine>> FATAL_KINDS =
+            List.of(ENDED_BY_ITSELF::matches, ENDED_BY_HOST::matches);
+
     /// etcd's errors, its failures to reach peers, and at last the mere exit.
-    private static final List<Pattern> ERROR_PATTERNS = compileAll(
-            "\"level\":\"error\"| E \\| |^Error: ",
-            "\"level\":\"warn\".*\"error\":| W \\| ",
-            "status=[1-9]",
-            "Failed (to|with) ");
-    private static final Pattern FAILED_EXIT = Pattern.compile("[Mm]ain process exited, code=exited, status=[1-9]");
+    private static final List<Predicate<LogLine>> ERROR_KINDS = List.of(
+            ERROR_LINE::matches, FatalLine::isWarningOfError, EXIT_STATUS_LINE::matches, UNIT_FAILURE_LINE::matches);
 
     /// Lines that are further apart belong to different exits.
     private static final Duration SAME_EXIT_WINDOW = Duration.ofSeconds(10);
@@ -39,40 +54,42 @@ public final class FatalLine {
         return last.map(end -> {
             var lastLines =
                     own.stream().filter(line -> line.at().isAfter(end.at().minus(SAME_EXIT_WINDOW)));
-            return findBestMatch(FATAL_PATTERNS, lastLines.toList(), LogLine::text)
-                    .orElse(end);
+            return findBestMatch(FATAL_KINDS, lastLines.toList()).orElse(end);
         });
     }
 
     /// Returns that line, or else the most telling error.
     public static Optional<String> orError(List<String> lines) {
-        return findBestMatch(FATAL_PATTERNS, lines, line -> line)
-                .or(() -> findBestMatch(ERROR_PATTERNS, lines, line -> line));
+        var log = lines.stream().map(text -> new LogLine(Instant.EPOCH, text)).toList();
+        return findBestMatch(FATAL_KINDS, log)
+                .or(() -> findBestMatch(ERROR_KINDS, log))
+                .map(LogLine::text);
     }
 
     private static boolean isFatal(LogLine line) {
-        return FATAL_PATTERNS.stream()
-                .anyMatch(kind -> kind.matcher(line.text()).find());
+        return FATAL_KINDS.stream().anyMatch(kind -> kind.test(line));
+    }
+
+    /// Only a line with fields tells whether it has an error.
+    private static boolean isWarningOfError(LogLine line) {
+        var parsed = line.parsed();
+        return parsed.level() == Level.WARNING
+                && (parsed.fields().isEmpty() || parsed.error().isPresent());
     }
 
     /// The journal gets the lines of etcd 3.4 without their level, and a wrapper's have none.
     private static Optional<LogLine> findLineBeforeExit(List<LogLine> log) {
         return log.reversed().stream()
-                .dropWhile(line -> !FAILED_EXIT.matcher(line.text()).find())
+                .dropWhile(line -> !FAILED_EXIT.matches(line))
                 .skip(1)
                 .findFirst()
                 .filter(line -> line.source() == LogLine.Source.ETCD
-                        && (line.isTrouble() || line.text().equals(line.message())));
+                        && (line.isTrouble() || line.parsed().level() == Level.UNKNOWN));
     }
 
-    private static <T> Optional<T> findBestMatch(List<Pattern> kinds, List<T> lines, Function<T, String> text) {
+    private static Optional<LogLine> findBestMatch(List<Predicate<LogLine>> kinds, List<LogLine> lines) {
         return kinds.stream()
-                .flatMap(kind -> lines.reversed().stream()
-                        .filter(line -> kind.matcher(text.apply(line)).find()))
+                .flatMap(kind -> lines.reversed().stream().filter(kind))
                 .findFirst();
-    }
-
-    private static List<Pattern> compileAll(String... kinds) {
-        return Stream.of(kinds).map(Pattern::compile).toList();
     }
 }

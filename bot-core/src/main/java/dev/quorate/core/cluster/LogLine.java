@@ -1,33 +1,12 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
-import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-/// A line of etcd's log, or of what others say about etcd, without secrets. `at` is by the host's clock.
 
-public record LogLine(Instant at, Source source, String text) {
+/// A line of etcd's log, or of what others say about etcd, without secrets. `at` is by the host's clock. `text` is
+/// for showing; to recognize a line, use a [LogPattern].
+public record LogLine(Instant at, Source source, String text, ParsedLine parsed) {
     private static final int MAX_SUMMARY_LENGTH = 200;
-
-    /// A value may lack its closing quote, because long lines are cut.
-    private static final String JSON_VALUE = "\":\"((?:[^\"\\\\]++|\\\\.)*+)";
-
-    private static final Pattern LEVEL_FIELD = Pattern.compile("^\\{\"level" + JSON_VALUE);
-    private static final Pattern MESSAGE_FIELD = Pattern.compile("\"msg" + JSON_VALUE);
-    private static final Pattern ERROR_FIELD = Pattern.compile("\"(?:error|reason|err)" + JSON_VALUE);
-    private static final Pattern DURATION_FIELD = Pattern.compile("\"(?:took|exceeded-duration)" + JSON_VALUE);
-
-    /// etcd up to 3.4: `2026-01-02 03:04:05.678901 C | etcdmain: `.
-    private static final Pattern PLAIN_PREFIX =
-            Pattern.compile("^\\d{4}-\\d\\d-\\d\\d [\\d:.]+ ([A-Z]) \\| (?:[\\w/]+: )?");
-
-    /// Its raft library: `raft2026/01/02 03:04:05 INFO: `.
-    private static final Pattern RAFT_PREFIX =
-            Pattern.compile("^raft\\d{4}/\\d\\d/\\d\\d [\\d:.]+ (?:([A-Z])[A-Z]+: )?");
-
-    /// Kubernetes: `E0102 03:04:05.678901  812 file.go:187] `.
-    private static final Pattern KLOG_PREFIX = Pattern.compile("^([IWEF])\\d{4} [\\d:.]+ +\\d+ \\S+\\] ");
 
     /// The journal gets etcd's plain lines without their level, so the words must tell.
     private static final Pattern ALARMING_WORDS = Pattern.compile(
@@ -43,6 +22,10 @@ public record LogLine(Instant at, Source source, String text) {
         KUBELET
     }
 
+    public LogLine(Instant at, Source source, String text) {
+        this(at, source, text, LogLineParser.parse(text));
+    }
+
     /// Creates a line that etcd wrote.
     public LogLine(Instant at, String text) {
         this(at, Source.ETCD, text);
@@ -50,17 +33,10 @@ public record LogLine(Instant at, Source source, String text) {
 
     /// Returns what the line says, without its time and level. Of JSON that is the message and the error.
     public String message() {
-        var message = findField(LEVEL_FIELD).flatMap(_ -> findField(MESSAGE_FIELD));
-        if (message.isEmpty()) {
-            return findPrefix()
-                    .map(found -> text.substring(found.end()))
-                    .orElse(text)
-                    .strip();
-        }
-        var whole = message.get()
-                + findField(DURATION_FIELD).map(took -> " (" + took + ")").orElse("")
-                + findField(ERROR_FIELD).map(error -> ": " + error).orElse("");
-        return whole.replace("\\\"", "\"").replace("\\n", " ").strip();
+        var took = parsed.field("took").or(() -> parsed.field("exceeded-duration"));
+        return parsed.message()
+                + took.map(time -> " (" + time + ")").orElse("")
+                + parsed.error().map(error -> ": " + error.strip()).orElse("");
     }
 
     /// Returns the message, short enough to be quoted. A long one loses its middle, because the error stands last.
@@ -76,24 +52,13 @@ public record LogLine(Instant at, Source source, String text) {
     /// Whether it was logged as a warning or worse. Where a line has no level, whether it reads like one.
     public boolean isTrouble() {
         return source == Source.KERNEL
-                || findField(LEVEL_FIELD)
-                        .map(level -> !level.equals("info") && !level.equals("debug"))
-                        .or(() -> findPrefix().map(found -> found.group(1)).map("WECFP"::contains))
-                        .orElseGet(() -> ALARMING_WORDS.matcher(text).find());
+                || (parsed.level() == ParsedLine.Level.UNKNOWN
+                        ? ALARMING_WORDS.matcher(text).find()
+                        : parsed.level() != ParsedLine.Level.INFO);
     }
 
-    /// Whether the line has these words, as logged or in its message.
+    /// Whether the line has these words, as logged or in its message. It stays for code that others wrote.
     public boolean says(Pattern words) {
         return words.matcher(text).find() || words.matcher(message()).find();
-    }
-
-    private Optional<String> findField(Pattern field) {
-        return field.matcher(text).results().findFirst().map(found -> found.group(1));
-    }
-
-    private Optional<MatchResult> findPrefix() {
-        return Stream.of(PLAIN_PREFIX, RAFT_PREFIX, KLOG_PREFIX)
-                .flatMap(form -> form.matcher(text).results().limit(1))
-                .findFirst();
     }
 }

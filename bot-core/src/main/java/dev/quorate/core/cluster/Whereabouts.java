@@ -12,6 +12,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "::1");
     private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
+    private static final LogPattern LOOKUP_LINE = LogPattern.of("lookup ([\\w.-]{1,253})[ :]");
 
     /// Empty if no host is seen to have the member, or if several are.
     public static Optional<Whereabouts> of(ClusterState seen, ClusterId cluster, Member member) {
@@ -57,8 +58,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
         return peerUrl().filter(url -> !url.host().equalsIgnoreCase(listed)).isPresent()
                 && seen.addresses().stream()
                         .flatMap(other -> seen.exam().log(other).stream())
-                        .anyMatch(line -> line.text().contains("lookup " + listed + " ")
-                                || line.text().contains("lookup " + listed + ":"));
+                        .anyMatch(line -> LOOKUP_LINE.captures(line, listed));
     }
 
     /// Whether it listens at a new peer URL that it advertises, and also at the old one that the member list has.

@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Where no cause is known, says how a member differs from its own past, and from the members that work.
@@ -30,8 +29,6 @@ record SetupChanges(ObservedMember member) {
 
     /// etcd may say that it is ready, and fail over a setting of its client port a moment later.
     private static final Duration SAME_START_MARGIN = Duration.ofSeconds(2);
-
-    private static final Pattern FATAL_LINE = Pattern.compile("\"level\":\"fatal\"| C \\| ");
 
     /// A finding that only asks for a start is not the whole truth if etcd has ended with an error, and nothing shows
     /// that its cause is gone.
@@ -60,7 +57,7 @@ record SetupChanges(ObservedMember member) {
         if (newest.isPresent() && lastReadyAt().isPresent()) {
             return Optional.of(addDifferences(finding));
         }
-        if (!FATAL_LINE.matcher(fatal.text()).find()) {
+        if (!FatalLine.LOGGED_AS_FATAL.matches(fatal)) {
             return Optional.empty();
         }
         return Optional.of(addDifferences(finding.curedBy(new Cure.ByHand("On " + member.host()
@@ -124,11 +121,11 @@ record SetupChanges(ObservedMember member) {
     private Optional<Instant> lastReadyAt() {
         var log = member.seen().exam().log(member.host());
         var failures = log.stream()
-                .filter(line -> FATAL_LINE.matcher(line.text()).find())
+                .filter(FatalLine.LOGGED_AS_FATAL::matches)
                 .map(LogLine::at)
                 .toList();
         return log.reversed().stream()
-                .filter(line -> StartLog.READY_LINE.matcher(line.text()).find())
+                .filter(StartLog.READY_LINE::matches)
                 .map(LogLine::at)
                 .filter(at -> failures.stream()
                         .noneMatch(end -> !end.isBefore(at) && end.isBefore(at.plus(SAME_START_MARGIN))))

@@ -1,15 +1,19 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.ParsedLine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.OutputGapMarker;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Lays out lines of a host's journal. They get a gutter prefix and separate messages, so that none can be mistaken
@@ -20,11 +24,10 @@ public final class HostOutputLayout {
     static final int MAX_LINE_CHARS = 240;
     private static final int MAX_LIVE_LINES = 15;
     private static final int MAX_ERRORS = 6;
-    private static final Pattern ERROR_PATTERN =
-            Pattern.compile("\"level\":\"(error|fatal|panic)\"| [EC] \\| |^panic: |Failed (to|with) |status=[1-9]");
+    private static final LogPattern ERROR_PATTERN =
+            LogPattern.of("^").atLeast(ParsedLine.Level.ERROR).or(LogPattern.of("Failed (?:to|with) ", "status=[1-9]"));
     /// What a healthy etcd logs whenever it starts, stops or joins, in the words of 3.4 and of later versions.
-    private static final Pattern EXPECTED_PATTERN = Pattern.compile(String.join(
-            "|",
+    private static final LogPattern EXPECTED_PATTERN = LogPattern.of(
             "failed to find (member \\p{XDigit}+|remote peer) in cluster",
             "this is strongly discouraged!",
             "simple token is not cryptographically signed",
@@ -33,20 +36,17 @@ public final class HostOutputLayout {
             "Deprecated '--logger=capnslog' flag",
             "lost (the )?TCP streaming connection with",
             "became inactive \\(message send to peer failed\\)",
-            "failed to read \\p{XDigit}+ on stream [\\w ]+ \\(context canceled\\)"));
-
-    private static final Pattern FATAL_PATTERN = Pattern.compile("\"level\":\"(fatal|panic)\"| C \\| |^panic: ");
+            "failed to read \\p{XDigit}+ on stream [\\w ]+ \\(context canceled\\)");
 
     /// What systemd says when it starts or stops a unit, and what etcd says as it joins, serves and ends.
-    private static final Pattern MILESTONE_PATTERN = Pattern.compile(String.join(
-            "|",
+    private static final LogPattern MILESTONE_PATTERN = LogPattern.of(
             "^(Starting|Started|Stopping|Stopped) ",
             "Main process exited",
             "elected leader \\p{XDigit}+ at term",
             "became leader at term",
             "(finished applying incoming|applied) snapshot",
             "ready to serve client requests",
-            "received (terminated )?signal"));
+            "received (terminated )?signal");
 
     private static final int TAIL_LINES = 4;
     private static final int MAX_LIVE_CHARS = 2_600;
@@ -107,25 +107,25 @@ public final class HostOutputLayout {
                 .toList();
     }
 
-    /// Decides by the levels of etcd's two log formats, and systemd's words for a failure.
+    /// Decides by the levels of etcd's log, and systemd's words for a failure.
     public static boolean isError(String line) {
-        return matches(ERROR_PATTERN, line) && !isExpected(line);
+        return ERROR_PATTERN.matches(parse(line)) && !isExpected(line);
     }
 
     /// Whether the line tells how far a start or a stop of etcd has come.
     public static boolean isMilestone(String line) {
-        return matches(MILESTONE_PATTERN, line);
+        return MILESTONE_PATTERN.matches(parse(line));
     }
 
     /// Whether the line only sounds like a fault.
     static boolean isExpected(String line) {
-        return matches(EXPECTED_PATTERN, line) && !matches(FATAL_PATTERN, line);
+        var parsed = parse(line);
+        return EXPECTED_PATTERN.matches(parsed) && !FatalLine.LOGGED_AS_FATAL.matches(parsed);
     }
 
-    private static boolean matches(Pattern pattern, String line) {
-        return pattern.matcher(line)
-                .region(0, Math.min(MAX_LINE_CHARS, line.length()))
-                .find();
+    /// Only what is shown of a line counts.
+    private static LogLine parse(String line) {
+        return new LogLine(Instant.EPOCH, line.substring(0, Math.min(MAX_LINE_CHARS, line.length())));
     }
 
     /// Returns a key that is equal for lines that differ only in their numbers.

@@ -1,5 +1,6 @@
 package dev.quorate.core.network;
 
+import dev.quorate.core.cluster.NoProxyList;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -54,7 +55,7 @@ final class WebProxySelector extends ProxySelector {
 
     /// A proxy on another machine would take `localhost` for itself, and see tokens that no TLS protects.
     Optional<WebProxy> proxyFor(Destination target) {
-        return noProxyList.exempts(target)
+        return noProxyList.exempts(target.host(), target.port())
                 ? Optional.empty()
                 : (target.isTls() ? httpsProxy : httpProxy)
                         .or(() -> fromJavaSettings(target))
@@ -62,7 +63,7 @@ final class WebProxySelector extends ProxySelector {
     }
 
     private static boolean isLoopback(String host) {
-        return LOOPBACK.exempts(new Destination(host.toLowerCase(Locale.ROOT), 0, false));
+        return LOOPBACK.exempts(host, 0);
     }
 
     private static Optional<WebProxy> fromJavaSettings(Destination target) {

@@ -3,22 +3,19 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.FatalLine;
+import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.OutputGapMarker;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Picks the one line of a host's log that explains a halt. The lines come from the hosts without their secrets.
 public final class LogQuote {
     private static final int MAX_QUOTE_CHARS = 300;
-
-    private static final Pattern JSON_MESSAGE_FIELD =
-            Pattern.compile("\"(?:msg|error)\":\"((?:[^\"\\\\]|\\\\.){0,400}+)");
 
     private LogQuote() {}
 
@@ -52,17 +49,8 @@ public final class LogQuote {
         return FatalLine.orError(lines.stream()
                         .filter(line -> !OutputGapMarker.isMarker(line))
                         .toList())
-                .map(line -> " The log on " + host + " says: \"" + sanitize(extractMessage(line)) + "\".");
-    }
-
-    /// Of a line in JSON only the message and the error are for people.
-    private static String extractMessage(String line) {
-        var fields = JSON_MESSAGE_FIELD
-                .matcher(line)
-                .results()
-                .map(field -> field.group(1).replace("\\\"", "\""))
-                .collect(Collectors.joining(": "));
-        return fields.isEmpty() ? line : fields;
+                .map(line -> " The log on " + host + " says: \"" + sanitize(new LogLine(Instant.EPOCH, line).message())
+                        + "\".");
     }
 
     /// A host's words must neither end the quotation nor look like a command of ours.

@@ -24,9 +24,9 @@ digest() { # WORDS LINES
     /^[ \t]/ || text ~ /^([ \t]|$|goroutine [0-9]|created by |runtime stack:|[a-z0-9]+ +0x[0-9a-f]+$|[^ ]+\(.*\)$)/ { next }
     length > 1200 { $0 = substr($0, 1, 1200); sub(/[^ ,]*$/, "") }
     { kept[++n] = $0 }
-    text ~ /"level":"(fatal|panic)"| C \| |^(panic|fatal error): |has been permanently removed/ { fatal = n; start = 0 }
-    fatal && text ~ /^Start(ing|ed) |"Running: "|etcd Version: / && !start { start = n }
-    text ~ /ready to serve client requests/ { fatal = start = 0 }
+    text ~ /"level":"(fatal|panic)"|^[^ ]*\t(fatal|panic)\t| C \| |^(panic|fatal error): |has been permanently removed/ { fatal = n; start = 0 }
+    fatal && text ~ /^Start(ing|ed) |["\t]Running: |etcd Version: |configuring peer listeners/ && !start { start = n }
+    text ~ /ready to serve client requests|serving client traffic/ { fatal = start = 0 }
     END { for (i = 1; i <= n; i++) if (i > n - lines || i == fatal || i == start) print kept[i] }' | tail -c 150000
 }
 
@@ -65,9 +65,9 @@ logs() {
       own=$(journal --lines=1500 --unit="$unit" | digest 3 300)
       say journal "$own"
       case $pid:$own in
-        *'ready to serve client requests'*) ;;
+        *'ready to serve client requests'* | *'serving client traffic'*) ;;
         0:*) say ready "$(briefly 0.5 journalctl --quiet --no-pager --output=short-unix --unit="$unit" --reverse --lines=1 \
-          --grep='ready to serve client requests' | cut -d . -f 1)" ;;
+          --grep='ready to serve client requests|serving client traffic' | cut -d . -f 1)" ;;
       esac
       # With the journal as its log driver, a container's lines are there already.
       case $own in *'"caller":"'*) ;; *) [ -z "$container" ] || container_log ;; esac
@@ -128,7 +128,7 @@ disk() { # DIRECTORY
 
 # The log's directory in the data directory from which etcd last served, if that was another one and the log is still there.
 left_behind() { # DIRECTORY; reads etcd's log, the newest line first
-  former=$(sed -n '/ready to serve client requests/,$ { s/.*\("data-dir":"\|data dir = \)\(\/[^" ]*\).*/\2/p; T; q; }')
+  former=$(sed -n '/ready to serve client requests\|serving client traffic/,$ { s/.*\("data-dir": \?"\|data dir = \)\(\/[^" ]*\).*/\2/p; T; q; }')
   former=${former%/}
   [ -z "$former" ] || [ "$(briefly 0.5 readlink -m -- "$former")" = "$(briefly 0.5 readlink -m -- "$1")" ] ||
     ! briefly 0.5 ls -- "$former/member/wal" | grep -q '\.wal$' ||
@@ -208,4 +208,4 @@ say files "$(briefly 1 stat -L -c '%s %n' -- "$directory/member/snap/db" "$wal"/
 # A container's paths are not the host's, and a member that listens has found its data.
 [ -z "$unit" ] || [ "$unit" = kubelet.service ] || [ -n "$container$listeners" ] ||
   briefly 0.5 journalctl --quiet --no-pager --all --output=cat --unit="$unit" --reverse \
-    --grep='ready to serve client requests|starting an etcd server|data dir = ' | left_behind "$directory"
+    --grep='ready to serve client requests|serving client traffic|starting an etcd server|data dir = ' | left_behind "$directory"

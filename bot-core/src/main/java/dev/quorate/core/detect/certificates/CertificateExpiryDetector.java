@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.Utc;
@@ -25,12 +26,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Certificates that have expired, will soon, or are not valid yet.
 public final class CertificateExpiryDetector implements Detector {
-    private static final Pattern EXPIRED_LINE = Pattern.compile("certificate has expired");
+    private static final LogPattern EXPIRED_LINE = LogPattern.of("certificate has expired");
     private static final String RENEWAL_ADVICE = "`renew certificates`. etcd does not need a restart.";
 
     public static final Code EXPIRED = new Code(

@@ -8,9 +8,11 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -22,7 +24,6 @@ import dev.quorate.core.settings.SettingNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Certificates that are in date, and still do not fit: their names, their authority or their usage.
@@ -62,10 +63,12 @@ public final class CertificateMismatchDetector implements Detector {
     /// Of a larger bundle, such as the system's, only the beginning is read.
     private static final int BUNDLE_READ_LIMIT = 6;
 
-    private static final Pattern KEY_USAGE_LINE = Pattern.compile("incompatible key usage");
-    private static final Pattern REFUSAL_LINE =
-            Pattern.compile("^(?!.*(?:rejected connection|grpc: )).*remote error: tls: [a-z ]{0,40}certificate");
-    private static final Pattern TLS_ERROR_LINE = Pattern.compile("x509: |tls: .*certificate");
+    private static final LogPattern KEY_USAGE_LINE = LogPattern.of("incompatible key usage");
+    private static final LogPattern REFUSAL_LINE =
+            LogPattern.of("^(?!.*(?:rejected connection|grpc: )).*remote error: tls: [a-z ]{0,40}certificate");
+    private static final LogPattern TLS_ERROR_LINE = LogPattern.of("x509: ", "tls: .*certificate");
+    private static final LogPattern STRANGER_LINE =
+            LogPattern.of("rejected connection.*tls: \\W{0,2}([\\w.:]{1,45})\\W{0,2} does not match any of");
 
     @Override
     public List<Code> codes() {
@@ -189,10 +192,8 @@ public final class CertificateMismatchDetector implements Detector {
         var seen = member.seen();
         var started = member.process().map(HostExam.EtcdProcess::started).orElse(Instant.MIN);
         // A member that is turned away for its address only sees its connections closed.
-        var stranger = Pattern.compile("rejected connection.*tls: \\W{0,2}"
-                + Pattern.quote(member.host().value()) + "\\W{0,2} does not match any of");
         var isStranger = member.others().stream()
-                .flatMap(other -> other.searchLog(stranger).stream())
+                .flatMap(other -> other.searchLog(STRANGER_LINE, member.host().value()).stream())
                 .anyMatch(line -> line.at().isAfter(started));
         if (member.isServing()
                 || member.isSilent(EndpointView.Silence.DENIED)
@@ -204,8 +205,6 @@ public final class CertificateMismatchDetector implements Detector {
                         .anyMatch(Finding::matters)) {
             return Optional.empty();
         }
-        var rejection = Pattern.compile(
-                "rejected connection.*" + Pattern.quote(member.host().value()) + "\\]?:");
         var peer = MemberCertificate.find(member, Role.PEER);
         var summary = "The other members refuse the certificate of " + member.host()
                 + peer.map(file -> ", " + file.name()).orElse("") + ".";
@@ -217,7 +216,11 @@ public final class CertificateMismatchDetector implements Detector {
                         + " connects from.";
         return Optional.of(REFUSED.on(member.host(), summary)
                 .shownBy(member.others().stream()
-                        .flatMap(other -> other.logEvidence(rejection).stream())
+                        .flatMap(
+                                other -> ObservedMember.lastAsEvidence(other.searchLog(
+                                                PeerLines.REJECTED_CALLER,
+                                                member.host().value()))
+                                        .stream())
                         .limit(1)
                         .toList())
                 .curedBy(new Cure.ByHand(

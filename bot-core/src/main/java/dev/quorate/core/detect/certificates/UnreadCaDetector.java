@@ -7,9 +7,11 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -19,11 +21,13 @@ import dev.quorate.core.finding.Severity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// A member has a certificate of a new CA. The others have that CA in their files, and still run without it.
 public final class UnreadCaDetector implements Detector {
+    private static final LogPattern UNKNOWN_CA_LINE =
+            LogPattern.of("^rejected connection(?! on client).*signed by unknown authority");
+
     private static final Code CA_NOT_READ = new Code(
             "certificate-ca-not-read",
             Layer.HOST,
@@ -84,8 +88,9 @@ public final class UnreadCaDetector implements Detector {
     }
 
     private static List<LogLine> findRejections(ObservedMember verifier, ObservedMember member) {
-        return verifier.searchLog(Pattern.compile("rejected connection(?! on client).*[\"\\[]"
-                + Pattern.quote(member.host().value()) + "\\]?:\\d.*signed by unknown authority"));
+        return verifier.searchLog(PeerLines.REJECTED_CALLER, member.host().value()).stream()
+                .filter(UNKNOWN_CA_LINE::matches)
+                .toList();
     }
 
     private static boolean hasCaFileChanged(ObservedMember verifier, MemberCertificate file) {

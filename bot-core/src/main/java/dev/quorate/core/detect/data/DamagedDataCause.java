@@ -2,6 +2,7 @@ package dev.quorate.core.detect.data;
 
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
@@ -12,35 +13,57 @@ import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 /// etcd cannot read its database or its write-ahead log, usually after a power failure or a full disk.
 
 public final class DamagedDataCause implements HostCause {
-    private static final Pattern DAMAGED_DB_LINE =
-            Pattern.compile("freepages: failed to get all reachable pages|invalid freelist page|page \\d+ already"
-                + " freed|assertion failed: (Page expected|page \\d|unexpected type)|invalid page"
-                + " (type|allocation)|unexpected type/flags|(open (database|backend)|open backend at).{0,400}(invalid"
-                + " database|checksum error|version mismatch|file size too small)|failed to unmarshal"
-                + " (mvccpb|lease)|cannot unmarshal event|store\\.keyindex: .{0,60}unexpected|unexpected smaller"
-                + " revision");
-    private static final Pattern BBOLT_STACK_FRAME =
-            Pattern.compile("^(go\\.etcd\\.io|github\\.com/\\w+)/\\S*b?bolt[./]\\S*\\(.*\\)$");
-    private static final Pattern MISSING_DB_LINE = Pattern.compile(
-            "failed to find database snapshot file|database snapshot file path error|database file .{0,300} (is"
-                + " missing|does not match)|recovering backend from snapshot error|failed to recover v3 backend from"
-                + " snapshot");
-    private static final Pattern LOG = Pattern.compile(
-            "wal(pb)?: (crc mismatch|max entry size limit exceeded|file not found|snapshot (not found|mismatch)|slice"
-                + " bounds out of range|conflicting metadata)|read wal error|failed to (read|repair|open) WAL|open wal"
-                + " error|WAL error .{0,80} cannot be repaired|(discovery failed|etcdmain: ).{0,20}(unexpected"
-                + " EOF|proto: )|state\\.commit \\d+ is out of range");
+    private static final LogPattern DAMAGED_DB_LINE = LogPattern.of(
+                    "(?:open (?:database|backend)|open backend at).{0,400}(?:invalid database|checksum error|version"
+                            + " mismatch|file size too small)",
+                    "assertion failed: (?:Page expected|page \\d|unexpected type)",
+                    "freepages: failed to get all reachable pages")
+            .orFrom(
+                    "bbolt v1.3.12 freelist.go",
+                    "invalid freelist page",
+                    "page \\d+ already freed",
+                    "invalid page allocation")
+            .orFrom("bbolt v1.3.12 cursor.go", "invalid page type")
+            .orFrom("bbolt v1.3.12 page.go", "unexpected type/flags")
+            .orFrom("etcd v3.4.23 mvcc/kvstore.go", "failed to unmarshal (?:mvccpb|lease)", "cannot unmarshal event")
+            .orFrom(
+                    "etcd v3.4.23 mvcc/key_index.go",
+                    "store\\.keyindex: .{0,60}unexpected",
+                    "unexpected smaller revision");
+    private static final LogPattern BBOLT_STACK_FRAME =
+            LogPattern.of("^(go\\.etcd\\.io|github\\.com/\\w+)/\\S*b?bolt[./]\\S*\\(.*\\)$");
+    private static final LogPattern MISSING_DB_LINE = LogPattern.of(
+                    "failed to find database snapshot file",
+                    "recovering backend from snapshot error",
+                    "failed to recover v3 backend from snapshot")
+            .orFrom("etcd v3.3.27 etcdserver/backend.go", "database snapshot file path error")
+            .orFrom("etcd v3.4.23 etcdserver/server.go", "database file .{0,300} (?:is missing|does not match)");
+    private static final LogPattern DAMAGED_WAL_LINE = LogPattern.of(
+                    "wal(?:pb)?: (?:crc mismatch|max entry size limit exceeded|file not found|snapshot (?:not"
+                            + " found|mismatch)|slice bounds out of range|conflicting metadata)",
+                    "(?:read|open) wal error",
+                    "failed to (?:read|repair|open) WAL",
+                    "cannot use none as id")
+            .orFrom("etcd v3.4.23 wal/decoder.go", "^(?:discovery failed: .{0,20})?(?:unexpected EOF|proto: )")
+            .orFrom("etcd v3.4.23 etcdserver/storage.go", "WAL error .{0,80} cannot be repaired")
+            .orFrom("etcd v3.4.23 raft/raft.go", "state\\.commit \\d+ is out of range");
 
-    private static final Pattern INCONSISTENCY_LINE = Pattern.compile("found data inconsistency with peers");
-    private static final Pattern HOST_FAULT_LINE = Pattern.compile(
-            ": permission denied|read-only file system|no space left on device|out of memory|cannot allocate memory"
-                    + "|too many open files|file already locked");
-    private static final Pattern CRASH_LINE = Pattern.compile("^(panic: |unexpected fault address)");
+    private static final LogPattern INCONSISTENCY_LINE =
+            LogPattern.from("etcd v3.4.23 etcdserver/corrupt.go", "found data inconsistency with peers");
+    private static final LogPattern HOST_FAULT_LINE = LogPattern.of(
+                    ": permission denied",
+                    "read-only file system",
+                    "no space left on device",
+                    "cannot allocate memory",
+                    "too many open files")
+            .orFrom("Go v1.26.8 runtime/mem_linux.go", "out of memory")
+            .orFrom("etcd v3.4.23 pkg/fileutil/lock.go", "file already locked");
+    private static final LogPattern CRASH_LINE =
+            LogPattern.of("^panic: ").orFrom("Go v1.26.8 runtime/signal_unix.go", "^unexpected fault address");
 
     /// A failed start may itself touch the files.
     private static final Duration SAME_START_MARGIN = Duration.ofSeconds(10);
@@ -113,7 +136,7 @@ public final class DamagedDataCause implements HostCause {
                         MISSING_DB_LINE,
                         MISSING_DATABASE,
                         "its database is missing, or older than its write-ahead log")
-                .or(() -> detectInStartLog(host, LOG, DAMAGED_WAL, "its write-ahead log is damaged"))
+                .or(() -> detectInStartLog(host, DAMAGED_WAL_LINE, DAMAGED_WAL, "its write-ahead log is damaged"))
                 .or(() -> detectInStartLog(
                         host, INCONSISTENCY_LINE, INCONSISTENT, "its data differs from that of the others"))
                 .or(() -> detectInStartLog(host, DAMAGED_DB_LINE, DAMAGED_DATABASE, "its database is damaged"))
@@ -127,7 +150,7 @@ public final class DamagedDataCause implements HostCause {
                                         + ". etcd cannot start from it."))));
     }
 
-    private static Optional<Finding> detectInStartLog(ObservedHost host, Pattern pattern, Code code, String why) {
+    private static Optional<Finding> detectInStartLog(ObservedHost host, LogPattern pattern, Code code, String why) {
         return host.lastStart()
                 .find(pattern)
                 .filter(line -> isAboutPresentFiles(line, host) && !isHostsFault(host))

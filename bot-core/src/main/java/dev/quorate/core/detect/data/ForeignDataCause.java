@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.detect.facts.HostCause;
@@ -17,16 +18,16 @@ import dev.quorate.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// The data on a host is not that of a present member: it is of a removed one, of another cluster, or of
 /// another history of this one.
 
 public final class ForeignDataCause implements HostCause {
-    static final Pattern REMOVED_LINE =
-            Pattern.compile("has been permanently removed|data-dir used by this member must be removed");
-    private static final Pattern ID_MISMATCH_LINE = Pattern.compile("cluster ID mismatch");
-    private static final Pattern RAFT_CONFLICT_LINE = Pattern.compile("entry \\d+ conflict with committed entry");
+    static final LogPattern REMOVED_LINE =
+            LogPattern.of("has been permanently removed", "data-dir used by this member must be removed");
+    private static final LogPattern ID_MISMATCH_LINE = LogPattern.of("cluster ID mismatch");
+    private static final LogPattern RAFT_CONFLICT_LINE =
+            LogPattern.from("etcd v3.4.23 raft/log.go", "entry \\d+ conflict with committed entry");
 
     public static final Code DATA_FORKED = new Code(
             "data-forked",

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
@@ -19,11 +20,13 @@ import java.util.regex.Pattern;
 /// because it has forgotten what it acknowledged.
 
 public final class WipedDataCause implements HostCause {
-    private static final Pattern BOOTSTRAPPED_LINE = Pattern.compile(
-            "has already been bootstrapped|previously registered with discovery|discovery: (cluster is full|found"
-                    + " duplicate)");
-    private static final Pattern TOCOMMIT_LINE =
-            Pattern.compile("tocommit\\(\\d+\\) is out of range \\[lastIndex\\((\\d{1,18})\\)\\]");
+    private static final LogPattern BOOTSTRAPPED_LINE = LogPattern.of("has already been bootstrapped")
+            .orFrom("etcd v3.4.23 etcdmain/etcd.go", "previously registered with discovery")
+            .orFrom(
+                    "etcd v3.4.23 etcdserver/api/v2discovery/discovery.go",
+                    "discovery: (?:cluster is full|found duplicate)");
+    private static final LogPattern TOCOMMIT_LINE =
+            LogPattern.of("tocommit\\(\\d+\\) is out of range \\[lastIndex\\((\\d{1,18})\\)\\]");
 
     private static final Pattern DATA_PATH_FLAG = Pattern.compile("(data|wal)-dir|(DATA|WAL)_DIR|config-file|^/");
 

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
@@ -24,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /// One endpoint, with all that an observation knows of the member behind it.
 public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointView view) {
@@ -177,21 +177,27 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     }
 
     /// Returns the recent lines of its log in which the pattern is found, the oldest first.
-    public List<LogLine> searchLog(Pattern pattern) {
+    public List<LogLine> searchLog(LogPattern pattern) {
         return searchLog(pattern, RECENT_LOG_WINDOW);
     }
 
-    public List<LogLine> searchLog(Pattern pattern, Duration within) {
+    /// Returns those in which the pattern's first group is this value.
+    public List<LogLine> searchLog(LogPattern pattern, String value) {
+        return searchLog(pattern).stream()
+                .filter(line -> pattern.captures(line, value))
+                .toList();
+    }
+
+    public List<LogLine> searchLog(LogPattern pattern, Duration within) {
         var since = hostTime().minus(within);
         return seen.exam().log(host()).stream()
-                .filter(line -> line.at().isAfter(since)
-                        && line.source() == LogLine.Source.ETCD
-                        && pattern.matcher(line.text()).find())
+                .filter(line ->
+                        line.at().isAfter(since) && line.source() == LogLine.Source.ETCD && pattern.matches(line))
                 .toList();
     }
 
     /// Returns the newest recent line of its log with this pattern as evidence, if there is one.
-    public List<Clue> logEvidence(Pattern pattern) {
+    public List<Clue> logEvidence(LogPattern pattern) {
         return lastAsEvidence(searchLog(pattern));
     }
 

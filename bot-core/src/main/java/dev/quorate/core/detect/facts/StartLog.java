@@ -5,13 +5,13 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.finding.Clue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 /// The lines of a log that still say something about the present: those of etcd's last start, and none from before it
 /// last became ready. A start that has only just begun has said nothing yet, so the one before it counts too.
 
@@ -20,15 +20,23 @@ public record StartLog(List<LogLine> lines) {
     public static final String PATH_REGEX = "(/[\\w./@:+-]{0,200}[\\w/])";
 
     private static final Duration STARTUP_GRACE = Duration.ofSeconds(15);
-    public static final Pattern READY_LINE = Pattern.compile("ready to serve client requests");
-    public static final Pattern LAUNCH_LINE = Pattern.compile("\"Running: \"|etcd Version: ");
-    private static final Pattern EXIT_LINE = Pattern.compile("[Mm]ain process exited|Failed with result");
-    private static final Pattern DATA_DIR_LINE = Pattern.compile("(?:\"data-dir\":\"|data dir = )" + PATH_REGEX);
+
+    /// With `--logger=zap`, etcd 3.4 logs only the second wording.
+    public static final LogPattern READY_LINE =
+            LogPattern.of("ready to serve client requests", "^serving client traffic");
+
+    public static final LogPattern UNIT_STARTING_LINE = LogPattern.of("^Starting ");
+    public static final LogPattern UNIT_STARTED_LINE = LogPattern.of("^Started ");
+    private static final LogPattern LISTENING_LINE = LogPattern.of("^configuring peer listeners");
+    public static final LogPattern LAUNCH_LINE = LogPattern.of("^Running:", "etcd Version: ");
+    public static final LogPattern EXIT_LINE = LogPattern.of("[Mm]ain process exited", "Failed with result");
+    private static final LogPattern DATA_DIR_LINE =
+            LogPattern.of("data dir = " + PATH_REGEX, " data-dir=" + PATH_REGEX).reading("data-dir");
 
     /// What marks a start, the most reliable first. A simple unit has no `Starting`, and a pod has no unit.
-    private static final List<Pattern> START_MARKERS = Stream.of("^Starting ", "^Started ", LAUNCH_LINE.pattern())
-            .map(Pattern::compile)
-            .toList();
+    /// etcd 3.4 with `--logger=zap` logs no launch.
+    private static final List<LogPattern> START_MARKERS =
+            List.of(UNIT_STARTING_LINE, UNIT_STARTED_LINE, LAUNCH_LINE, LISTENING_LINE);
 
     /// A line, and what a pattern found in it.
     public record Match(LogLine line, MatchResult found) {
@@ -78,11 +86,7 @@ public record StartLog(List<LogLine> lines) {
                         .flatMap(inspection -> inspection.timeline().files().values().stream())
                         .anyMatch(file -> file.changed().isAfter(used.line().at())))
                 .isPresent();
-        return isOver
-                ? new StartLog(lines.stream()
-                        .filter(line -> line.source() != Source.ETCD)
-                        .toList())
-                : this;
+        return isOver ? filter(line -> line.source() != Source.ETCD) : this;
     }
 
     /// Returns all starts since etcd last became ready.
@@ -114,27 +118,27 @@ public record StartLog(List<LogLine> lines) {
                 && latest.getFirst().at().plus(STARTUP_GRACE).isAfter(now);
     }
 
-    private static int lastIndexOf(Pattern pattern, List<LogLine> lines) {
+    private static int lastIndexOf(LogPattern pattern, List<LogLine> lines) {
         var at = lines.size() - 1;
-        while (at >= 0 && !pattern.matcher(lines.get(at).text()).find()) {
+        while (at >= 0 && !pattern.matches(lines.get(at))) {
             at--;
         }
         return at;
     }
 
+    public StartLog filter(Predicate<LogLine> test) {
+        return new StartLog(lines.stream().filter(test).toList());
+    }
+
     /// Returns the newest line with this pattern.
-    public Optional<Match> find(Pattern pattern) {
-        for (var line : lines.reversed()) {
-            var matcher = pattern.matcher(line.text());
-            if (matcher.find()) {
-                return Optional.of(new Match(line, matcher.toMatchResult()));
-            }
-        }
-        return Optional.empty();
+    public Optional<Match> find(LogPattern pattern) {
+        return lines.reversed().stream()
+                .flatMap(line -> pattern.find(line).map(found -> new Match(line, found)).stream())
+                .findFirst();
     }
 
     /// Returns that line as evidence, or none.
-    public List<Clue> findEvidence(Pattern pattern) {
+    public List<Clue> findEvidence(LogPattern pattern) {
         return find(pattern).map(Match::toEvidence).stream().toList();
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -19,20 +20,26 @@ import java.util.regex.Pattern;
 
 /// etcd refuses its flags, variables or configuration file.
 public final class BadSettingsCause implements HostCause {
-    static final Pattern CONFLICT_LINE =
-            Pattern.compile("conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})");
-    static final Pattern UNKNOWN_FLAG_LINE = Pattern.compile("flag provided but not defined: -{1,2}([\\w-]{1,80})");
-    private static final Pattern BAD_VALUE_LINE = Pattern.compile(
-            "(error verifying|failed to verify) flags|invalid (boolean )?value .{1,200} for (flag |-|ETCD_)"
-                    + "|is not a valid flag|flag needs an argument|unexpected error (setting up|creating)"
-                    + "|cannot listen on TLS for");
+    static final LogPattern CONFLICT_LINE = LogPattern.of(
+                    "conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})")
+            .reading("environment-variable");
+    static final LogPattern UNKNOWN_FLAG_LINE = LogPattern.of("flag provided but not defined: -{1,2}([\\w-]{1,80})");
+    private static final LogPattern BAD_VALUE_LINE = LogPattern.of(
+                    "(?:error verifying|failed to verify) flags",
+                    "invalid (?:boolean )?value .{1,200} for (?:flag |-|ETCD_)",
+                    "is not a valid flag",
+                    "flag needs an argument",
+                    "cannot listen on TLS for")
+            .orFrom("etcd v3.4.23 embed/config.go", "unexpected error (?:setting up|creating)");
     /// etcd 3.3 only says that its listener was closed.
-    private static final Pattern BAD_CIPHERS_LINE =
-            Pattern.compile("missing an HTTP/2-required|accept tcp \\S+ use of closed network connection");
-    private static final Pattern IP_EXPECTED_LINE = Pattern.compile("expected IP in URL for binding");
-    private static final Pattern JOIN_ERROR_LINE = Pattern.compile(
-            "error validating peerURLs|couldn't find local name|--initial-cluster has .{1,300} but missing from"
-                    + "|--initial-advertise-peer-urls has .{1,300} but missing from|--initial-cluster must include");
+    private static final LogPattern BAD_CIPHERS_LINE = LogPattern.of("missing an HTTP/2-required")
+            .orFrom("Go v1.26.8 net/tcpsock.go", "accept tcp \\S+ use of closed network connection");
+    private static final LogPattern IP_EXPECTED_LINE = LogPattern.of("expected IP in URL for binding");
+    private static final LogPattern JOIN_ERROR_LINE = LogPattern.of(
+                    "error validating peerURLs",
+                    "couldn't find local name",
+                    "--initial-(?:cluster|advertise-peer-urls) has .{1,300} but missing from")
+            .orFrom("etcd v3.2.0 etcdserver/config.go", "--initial-cluster must include");
     private static final Code GIVEN_TWICE = newCode(
             "setting-given-twice",
             "etcd exits with \"conflicting environment variable\".",

@@ -2,8 +2,10 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.BlockedPort;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -13,10 +15,11 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 /// etcd runs, and a firewall or a route keeps it from the other members, perhaps in one direction only.
 
 public final class BlockedPeerPortCause implements HostCause {
+    private static final LogPattern DIAL_ERROR_LINE = LogPattern.of("dial tcp " + PeerLines.HOST_AND_PORT_REGEX);
+
     private static final Code CODE = new Code(
             "peer-port-blocked",
             Layer.HOST,
@@ -50,10 +53,14 @@ public final class BlockedPeerPortCause implements HostCause {
 
     /// What a member that cannot connect says about it.
     private static List<Clue> findDialErrors(BlockedPort port, ClusterState seen) {
-        var failure = Pattern.compile("dial tcp "
-                + Pattern.quote(port.port().host() + ":" + port.port().port()));
+        var dialed = port.port().host() + ":" + port.port().port();
         return port.from().stream()
-                .flatMap(peer -> new StartLog(seen.exam().log(peer)).findEvidence(failure).stream())
+                .flatMap(peer -> new StartLog(seen.exam().log(peer))
+                                .filter(line -> DIAL_ERROR_LINE
+                                        .findAll(line)
+                                        .anyMatch(found -> dialed.equals(found.group(1) + ":" + found.group(2))))
+                                .findEvidence(DIAL_ERROR_LINE)
+                                .stream())
                 .limit(1)
                 .toList();
     }

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -15,15 +16,14 @@ import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// A member cannot resolve a name in the peer URLs.
 public final class DnsFailureCause implements HostCause {
-    private static final Pattern LOOKUP_ERROR_LINE = Pattern.compile(
+    private static final LogPattern LOOKUP_ERROR_LINE = LogPattern.of(
             "lookup ([\\w.-]{1,253})(?: on \\S+)?: (?:no such host|server misbehaving|(?:dial|read) udp |i/o"
                     + " timeout|Temporary failure)");
     /// What etcd says while a name holds up its start.
-    private static final Pattern STARTUP_DNS_LINE = Pattern.compile("failed resolving host|failed to resolve");
+    private static final LogPattern STARTUP_DNS_LINE = LogPattern.of("failed resolving host", "failed to resolve");
     /// etcd tries again every few seconds.
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
     private static final Code UNRESOLVED = new Code(
@@ -48,8 +48,7 @@ public final class DnsFailureCause implements HostCause {
         var lines = log.stream()
                 .filter(line -> line.source() == LogLine.Source.ETCD
                         && (!isRunning || line.at().isAfter(since)))
-                .filter(line -> STARTUP_DNS_LINE.matcher(line.text()).find()
-                        || (isRunning && mentionsRunningHost(line, host.seen())))
+                .filter(line -> STARTUP_DNS_LINE.matches(line) || (isRunning && mentionsRunningHost(line, host.seen())))
                 .toList();
         var at = host.address();
         var start = new HostCures(host).startMember("Then start etcd, if it does not come back by itself.");
@@ -73,7 +72,6 @@ public final class DnsFailureCause implements HostCause {
                 .filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent())
                 .map(host -> host.address().value())
                 .toList();
-        var lookups = LOOKUP_ERROR_LINE.matcher(line.text()).results();
-        return lookups.anyMatch(found -> living.stream().anyMatch(found.group(1)::equalsIgnoreCase));
+        return living.stream().anyMatch(name -> LOOKUP_ERROR_LINE.captures(line, name));
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
@@ -16,12 +17,11 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The disk under the data has no space or no inodes left.
 public final class FullDiskCause implements HostCause {
-    static final Pattern NO_SPACE_LINE = Pattern.compile("(?i)no space left on device");
+    static final LogPattern NO_SPACE_LINE = LogPattern.of("(?i)no space left on device");
 
     /// etcd allocates each file of its log in advance.
     static final long WAL_FILE_BYTES = 64L << 20;

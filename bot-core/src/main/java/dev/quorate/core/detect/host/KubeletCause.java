@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -18,19 +19,20 @@ import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// kubelet does not start etcd's static pod: kubelet is down, or the manifest is missing or broken.
 
 public final class KubeletCause implements HostCause {
     /// Only what kubelet says when it lists the folder, and of the manifest itself. It also reads each file at the
     /// moment of its creation, and then complains about a copy that is still empty.
-    private static final Pattern BAD_MANIFEST_LINE =
-            Pattern.compile("process manifest file.*manifests/etcd\\.yaml(?![\\w.~-])");
-    private static final Pattern IMAGE_ERROR_LINE = Pattern.compile("ErrImage|ImagePullBackOff|InvalidImageName");
-    private static final Pattern CONTAINER_ERROR_LINE =
-            Pattern.compile("CreateContainer\\w*Error|RunContainerError|CreatePodSandbox");
-    private static final Pattern KUBELET_EXIT_LINE = Pattern.compile("command failed|[Ff]ailed to run [Kk]ubelet");
+    private static final LogPattern BAD_MANIFEST_LINE =
+            LogPattern.from("kubelet", "process manifest file.*manifests/etcd\\.yaml(?![\\w.~-])");
+    private static final LogPattern IMAGE_ERROR_LINE =
+            LogPattern.from("kubelet", "ErrImage", "ImagePullBackOff", "InvalidImageName");
+    private static final LogPattern CONTAINER_ERROR_LINE =
+            LogPattern.from("kubelet", "CreateContainer\\w*Error", "RunContainerError", "CreatePodSandbox");
+    private static final LogPattern KUBELET_EXIT_LINE =
+            LogPattern.from("kubelet", "command failed", "[Ff]ailed to run [Kk]ubelet");
 
     /// kubelet repeats its complaints about a pod several times a minute.
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
@@ -87,7 +89,7 @@ public final class KubeletCause implements HostCause {
 
     /// A kubelet that has said something else since is running again.
     private static boolean endsWithFailure(StartLog recent) {
-        return KUBELET_EXIT_LINE.matcher(recent.lines().getLast().text()).find();
+        return KUBELET_EXIT_LINE.matches(recent.lines().getLast());
     }
 
     /// A plan parks the manifest too, while it holds a member down, and so does a person who retires one.
@@ -135,7 +137,7 @@ public final class KubeletCause implements HostCause {
     }
 
     private static Optional<Finding> detectLoggedError(
-            ObservedHost host, StartLog recent, Pattern pattern, String why) {
+            ObservedHost host, StartLog recent, LogPattern pattern, String why) {
         return recent.find(pattern)
                 .filter(line -> !host.isStopped() && !hasStartedSince(line.line(), host))
                 .map(line ->

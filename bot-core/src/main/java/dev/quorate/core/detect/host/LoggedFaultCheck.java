@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.Formats;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The one answer to "does this line of a failed start still hold?". A log says what was wrong then, and only the host
@@ -29,7 +29,7 @@ public record LoggedFaultCheck(ObservedHost host) {
     /// A crash loop that has logged a line so lately has just tested the fault itself.
     private static final Duration FRESH_LINE_AGE = Duration.ofSeconds(15);
 
-    private static final Pattern READ_ONLY_LINE = Pattern.compile("(?i)read-only file system");
+    private static final LogPattern READ_ONLY_LINE = LogPattern.of("(?i)read-only file system");
 
     public enum State {
         HOLDS,
@@ -37,7 +37,7 @@ public record LoggedFaultCheck(ObservedHost host) {
         UNKNOWN
     }
 
-    private record Rule(Pattern logged, Function<MatchResult, State> now) {}
+    private record Rule(LogPattern logged, Function<MatchResult, State> now) {}
 
     public State checkLine(LogLine line) {
         var isRetried = !host.hasUnit(HostView.UnitFacts::stopped) && !hasChangedSince(line);
@@ -46,7 +46,7 @@ public record LoggedFaultCheck(ObservedHost host) {
             return State.HOLDS;
         }
         return rulesFor(line)
-                .flatMap(rule -> rule.logged().matcher(line.text()).results().map(rule.now()))
+                .flatMap(rule -> rule.logged().findAll(line).map(rule.now()))
                 .filter(state -> state != State.UNKNOWN)
                 .findFirst()
                 .orElse(isRetried && host.unit().isPresent() ? State.HOLDS : State.UNKNOWN);

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -15,31 +16,40 @@ import dev.quorate.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A start fails over something that the host lacks: a file, a user, the program or its image.
 public final class MissingFileCause implements HostCause {
-    static final Pattern OPEN_DENIED_LINE = Pattern.compile("open " + StartLog.PATH_REGEX + ": permission denied");
-    static final Pattern NO_FILE_LINE = Pattern.compile("open " + StartLog.PATH_REGEX + ": no such file or directory");
-    static final Pattern NO_ENV_FILE_LINE = Pattern.compile("Failed to load environment files");
-    private static final Pattern BAD_KEY_PAIR_LINE = Pattern.compile(
-            "tls: (failed to find .{0,60}PEM .{0,120}|failed to parse private key|found a certificate rather than a key"
-                    + "|private key( type)? does not match)");
-    private static final Pattern HALF_PAIR_LINE = Pattern.compile("KeyFile and CertFile must both be present");
-    static final Pattern NO_USER_LINE = Pattern.compile("status=217/USER");
-    static final Pattern SPAWN_ERROR_LINE =
-            Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartLog.PATH_REGEX + ":");
-    static final Pattern CHDIR_ERROR_LINE = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
-    private static final Pattern NAMESPACE_ERROR_LINE =
-            Pattern.compile("status=226/NAMESPACE|Failed at step NAMESPACE");
-    private static final Pattern EXEC_FORMAT_LINE = Pattern.compile("[Ee]xec format error");
-    private static final Pattern BAD_ARCH_LINE =
-            Pattern.compile("without ETCD_UNSUPPORTED_ARCH=\\w+ set|ETCD_UNSUPPORTED_ARCH is not set");
-    private static final Pattern NO_IMAGE_LINE = Pattern.compile(
-            "pull access denied|manifest unknown|image not known|No such image|initializing source docker:");
-    static final Pattern DATA_DENIED_LINE =
-            Pattern.compile("(cannot access data directory|failed to open database|mkdir /).{0,400}permission denied");
+    static final LogPattern OPEN_DENIED_LINE = LogPattern.of("open " + StartLog.PATH_REGEX + ": permission denied");
+    static final LogPattern NO_FILE_LINE = LogPattern.of("open " + StartLog.PATH_REGEX + ": no such file or directory");
+    static final LogPattern NO_ENV_FILE_LINE = LogPattern.of("Failed to load environment files");
+    private static final LogPattern BAD_KEY_PAIR_LINE = LogPattern.of(
+                    "tls: failed to find .{0,60}PEM .{0,120}",
+                    "tls: found a certificate rather than a key",
+                    "tls: private key(?: type)? does not match")
+            .orFrom("Go v1.26.8 crypto/tls/tls.go", "tls: failed to parse private key");
+    private static final LogPattern HALF_PAIR_LINE =
+            LogPattern.of("KeyFile and CertFile must both be present", "TLS key/cert .{0,40} must be provided");
+    static final LogPattern NO_USER_LINE = LogPattern.of("status=217/USER");
+    static final LogPattern SPAWN_ERROR_LINE =
+            LogPattern.of("Failed at step ([A-Z_]{2,30}) spawning " + StartLog.PATH_REGEX + ":");
+    static final LogPattern CHDIR_ERROR_LINE = LogPattern.of("status=200/CHDIR", "Failed at step CHDIR");
+    private static final LogPattern NAMESPACE_ERROR_LINE =
+            LogPattern.of("status=226/NAMESPACE", "Failed at step NAMESPACE");
+    private static final LogPattern EXEC_FORMAT_LINE = LogPattern.of("[Ee]xec format error");
+    private static final LogPattern BAD_ARCH_LINE = LogPattern.from(
+                    "etcd v3.4.23 etcdmain/etcd.go", "without ETCD_UNSUPPORTED_ARCH=\\w+ set")
+            .orFrom("etcd v3.6.14 server/etcdmain/etcd.go", "ETCD_UNSUPPORTED_ARCH is not set");
+    private static final LogPattern NO_IMAGE_LINE = LogPattern.from(
+                    "Docker", "pull access denied", "manifest unknown", "No such image")
+            .orFrom("Podman", "image not known", "initializing source docker:");
+    static final LogPattern DATA_DENIED_LINE = LogPattern.of(
+            "cannot access data directory.{0,400}permission denied",
+            "(?:failed to|cannot) open database.{0,400}permission denied",
+            "failed to list data directory.{0,400}permission denied",
+            "^error listing data dir",
+            "mkdir /.{0,400}permission denied");
+    private static final LogPattern OPENED_PATH = LogPattern.of("open " + StartLog.PATH_REGEX);
     private static final Code FILE_UNREADABLE = newCode(
             "file-not-readable",
             "etcd exits with \"permission denied\", often after certificates were renewed.",
@@ -88,11 +98,13 @@ public final class MissingFileCause implements HostCause {
                 .flatMap(Optional::stream)
                 .filter(path -> !path.isEmpty())
                 .toList();
-        var lines = host.lastStart().lines().stream()
-                .filter(line -> !line.text().contains("/member/")
-                        && own.stream().noneMatch(path -> line.text().contains("open " + path + "/")))
-                .toList();
-        return new ObservedHost(host.seen(), host.health(), host.view(), new StartLog(lines));
+        var log = host.lastStart()
+                .filter(line -> OPENED_PATH
+                        .findAll(line)
+                        .map(found -> found.group(1))
+                        .noneMatch(file -> file.contains("/member/")
+                                || own.stream().anyMatch(path -> (file + "/").startsWith(path + "/"))));
+        return new ObservedHost(host.seen(), host.health(), host.view(), log);
     }
 
     private static Optional<Finding> detectBadFile(ObservedHost host) {

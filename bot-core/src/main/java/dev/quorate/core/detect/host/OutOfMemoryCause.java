@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -14,14 +15,15 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// The kernel killed etcd for its memory, or Go could not allocate any more.
 public final class OutOfMemoryCause implements HostCause {
-    private static final Pattern OOM_KILL_LINE =
-            Pattern.compile("Killed process \\d+ \\(etcd|OOM killer|'oom-kill'|systemd-oomd killed");
-    private static final Pattern ALLOC_FAILURE_LINE = Pattern.compile(
-            "(runtime|fatal error): out of memory|cannot allocate memory|failed to reserve \\w+ summary memory");
+    private static final LogPattern OOM_KILL_LINE = LogPattern.from(
+                    "systemd", "OOM killer", "'oom-kill'", "systemd-oomd killed")
+            .orFrom("the kernel", "Killed process \\d+ \\(etcd");
+    private static final LogPattern ALLOC_FAILURE_LINE = LogPattern.of("cannot allocate memory")
+            .orFrom("Go v1.26.8 runtime/mem_linux.go", "(?:runtime|fatal error): out of memory")
+            .orFrom("Go v1.26.8 runtime/mpagealloc_64bit.go", "failed to reserve \\w+ summary memory");
     private static final Code CODE = new Code(
             "out-of-memory",
             Layer.HOST,

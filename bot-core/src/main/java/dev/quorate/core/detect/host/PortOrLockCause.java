@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -12,18 +13,18 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// etcd cannot open its ports, or another etcd holds its data.
 public final class PortOrLockCause implements HostCause {
     /// An address as etcd prints it, also IPv6, and its port.
     static final String BIND_ERROR_PREFIX = "listen tcp[46]? \\[?([\\w.:-]{0,80}?)\\]?:(\\d{1,5}): bind: ";
 
-    static final Pattern PORT_TAKEN_LINE = Pattern.compile(BIND_ERROR_PREFIX + "address already in use");
+    static final LogPattern PORT_TAKEN_LINE = LogPattern.of(BIND_ERROR_PREFIX + "address already in use");
 
-    static final Pattern BAD_ADDRESS_LINE = Pattern.compile(BIND_ERROR_PREFIX + "cannot assign requested address");
-    private static final Pattern FILE_LOCKED_LINE = Pattern.compile(
-            "file already locked|is flocked by another process|another etcd process is (using|running)");
+    static final LogPattern BAD_ADDRESS_LINE = LogPattern.of(BIND_ERROR_PREFIX + "cannot assign requested address");
+    private static final LogPattern FILE_LOCKED_LINE = LogPattern.of(
+                    "is flocked by another process", "another etcd process is (?:using|running)")
+            .orFrom("etcd v3.4.23 pkg/fileutil/lock.go", "file already locked");
     private static final Code PORT_TAKEN = new Code(
             "port-taken",
             Layer.HOST,

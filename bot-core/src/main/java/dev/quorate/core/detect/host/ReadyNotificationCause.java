@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -27,8 +28,11 @@ public final class ReadyNotificationCause implements HostCause {
     /// systemd hears the message at once. Within this time a start may have been only just too slow.
     private static final Duration NOTIFY_GRACE = Duration.ofSeconds(3);
 
-    private static final Pattern UNIT_EVENT_LINE =
-            Pattern.compile("start operation timed out|^Start(ing|ed) |[Mm]ain process exited|Failed with result");
+    private static final LogPattern TIMEOUT_LINE = LogPattern.of("start operation timed out");
+    private static final LogPattern UNIT_EVENT_LINE = TIMEOUT_LINE
+            .or(StartLog.UNIT_STARTING_LINE)
+            .or(StartLog.UNIT_STARTED_LINE)
+            .or(StartLog.EXIT_LINE);
     private static final Pattern WRAPPER_COMMAND = Pattern.compile("\\b(sudo|su|runuser|env)\\b");
     private static final String CAUSE =
             "The unit has Type=notify, but etcd is started through a shell or a container, so its"
@@ -59,12 +63,9 @@ public final class ReadyNotificationCause implements HostCause {
         var fates = findSystemdLines(host);
         // A later start that has ended without coming up has a cause of its own.
         var endedAgain = fates.stream()
-                .dropWhile(line -> !line.text().startsWith("Starting "))
-                .anyMatch(line -> !line.text().startsWith("Starting "));
-        if (host.isStopped()
-                || endedAgain
-                || fates.isEmpty()
-                || !fates.getFirst().text().contains("timed out")) {
+                .dropWhile(line -> !StartLog.UNIT_STARTING_LINE.matches(line))
+                .anyMatch(line -> !StartLog.UNIT_STARTING_LINE.matches(line));
+        if (host.isStopped() || endedAgain || fates.isEmpty() || !TIMEOUT_LINE.matches(fates.getFirst())) {
             return Optional.empty();
         }
         var timeout = fates.getFirst();
@@ -123,7 +124,7 @@ public final class ReadyNotificationCause implements HostCause {
     /// What systemd has said about the unit since etcd last became ready.
     private static List<LogLine> findSystemdLines(ObservedHost host) {
         return StartLog.sinceReady(host.view(), host.seen()).lines().stream()
-                .filter(line -> UNIT_EVENT_LINE.matcher(line.text()).find())
+                .filter(UNIT_EVENT_LINE::matches)
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -10,13 +11,13 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// etcd refuses its data directory, although the data in it may be whole.
 public final class RefusedDataDirCause implements HostCause {
-    static final Pattern BAD_MODE_LINE =
-            Pattern.compile("cannot access data directory.{0,400}without desired file permission");
-    static final Pattern PROXY_DIR_LINE = Pattern.compile("[Bb]oth member and proxy directories exist");
+    static final LogPattern BAD_MODE_LINE = LogPattern.from(
+            "etcd v3.4.10 pkg/fileutil/fileutil.go",
+            "cannot access data directory.{0,400}without desired file permission");
+    static final LogPattern PROXY_DIR_LINE = LogPattern.of("[Bb]oth member and proxy directories exist");
     private static final Code BAD_DIRECTORY_MODE = new Code(
             "data-directory-mode",
             Layer.HOST,

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -13,14 +14,13 @@ import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// systemd ends etcd before it has loaded its data. Without a quorum a start never completes, however long systemd
 /// waits, and neither does one whose peers refuse it.
 public final class StartTimeoutCause implements HostCause {
-    static final Pattern TIMEOUT_LINE = Pattern.compile("start(-pre)? operation timed out");
-    private static final Pattern UNIT_RESULT_LINE = Pattern.compile("Failed with result '([\\w-]+)'");
-    private static final Pattern PEER_REFUSAL_LINE = Pattern.compile("tls: |x509: |cluster ID mismatch");
+    static final LogPattern TIMEOUT_LINE = LogPattern.of("start(-pre)? operation timed out");
+    private static final LogPattern UNIT_RESULT_LINE = LogPattern.of("Failed with result '([\\w-]+)'");
+    private static final LogPattern PEER_REFUSAL_LINE = LogPattern.of("tls: ", "x509: ", "cluster ID mismatch");
     private static final Code CODE = new Code(
             "start-timeout",
             Layer.HOST,

@@ -1,6 +1,9 @@
 package dev.quorate.core.detect.host;
 
+import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.ParsedLine;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.data.DataLossCures;
@@ -18,16 +21,15 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Mask;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// Nothing starts etcd, and nothing else is known to be wrong: it was stopped, masked or killed, or systemd gave up.
 public final class StoppedUnitCause implements HostCause {
-    private static final Pattern STOP_LINE = Pattern.compile("^Stopp(ed|ing) ");
-    private static final Pattern START_LIMIT_LINE = Pattern.compile("[Ss]tart request repeated too quickly");
-    private static final Pattern KILL_LINE = Pattern.compile("code=killed, status=(9/KILL|15/TERM)");
-    private static final Pattern DEPENDENCY_LINE = Pattern.compile("^Dependency failed for ");
-    private static final Pattern PANIC_LINE = Pattern.compile("panic");
-    private static final Pattern FATAL_LINE = Pattern.compile("\"level\":\"fatal\"| C \\| ");
+    private static final LogPattern STOP_LINE = LogPattern.of("^Stopp(ed|ing) ");
+    private static final LogPattern START_LIMIT_LINE = LogPattern.of("[Ss]tart request repeated too quickly");
+    private static final LogPattern KILL_LINE = LogPattern.of("code=killed, status=(9/KILL|15/TERM)");
+    private static final LogPattern DEPENDENCY_LINE = LogPattern.of("^Dependency failed for ");
+    private static final LogPattern PANIC_LINE =
+            LogPattern.of("^").atLeast(ParsedLine.Level.PANIC).or(LogPattern.of("panic"));
 
     private static final Code STOPPED_BY_HAND = newCode(
             "stopped",
@@ -96,7 +98,8 @@ public final class StoppedUnitCause implements HostCause {
             return Optional.empty();
         }
         return explainStop(host, unit, isFixed)
-                .map(finding -> addCure(isFixed ? finding : finding.shownBy(log.findEvidence(FATAL_LINE)), host));
+                .map(finding -> addCure(
+                        isFixed ? finding : finding.shownBy(log.findEvidence(FatalLine.LOGGED_AS_FATAL)), host));
     }
 
     private static Finding addCure(Finding finding, ObservedHost host) {

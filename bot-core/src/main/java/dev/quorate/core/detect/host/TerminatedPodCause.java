@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
@@ -10,13 +11,12 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// kubelet itself ends an etcd that has no complaint. Without a quorum that is only a consequence: a member that waits
 /// for the others passes no probe.
 public final class TerminatedPodCause implements HostCause {
-    private static final Pattern SHUTDOWN_LINE =
-            Pattern.compile("received signal; shutting down|received terminated signal");
+    private static final LogPattern SHUTDOWN_LINE =
+            LogPattern.of("received signal; shutting down", "received terminated signal");
     private static final Code CODE = new Code(
             "pod-terminated",
             Layer.HOST,

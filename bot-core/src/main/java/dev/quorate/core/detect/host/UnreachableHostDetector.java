@@ -5,8 +5,10 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -17,11 +19,13 @@ import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// A member's host answers neither over SSH nor at etcd's port, while others do.
 
 public final class UnreachableHostDetector implements Detector {
+    private static final LogPattern NO_ANSWER_LINE = LogPattern.of(
+            "(?:dial tcp |->)" + PeerLines.HOST_AND_PORT_REGEX + ".{0,40}(?:timeout|no route|unreachable)");
+
     private static final Duration MAX_EVIDENCE_AGE = Duration.ofMinutes(1);
     public static final Code CODE = new Code(
             "host-unreachable",
@@ -92,10 +96,11 @@ public final class UnreachableHostDetector implements Detector {
     }
 
     private static List<Clue> findPeerDialErrors(Address host, ClusterState seen) {
-        var failure = Pattern.compile(
-                "(dial tcp |->)" + Pattern.quote(host.value() + ":") + ".{0,40}(timeout|no route|unreachable)");
         return seen.hosts().stream()
-                .flatMap(peer -> new StartLog(seen.exam().log(peer.address())).findEvidence(failure).stream())
+                .flatMap(peer -> new StartLog(seen.exam().log(peer.address()))
+                                .filter(line -> NO_ANSWER_LINE.captures(line, host.value()))
+                                .findEvidence(NO_ANSWER_LINE)
+                                .stream())
                 .filter(evidence -> evidence.at().isAfter(seen.at().minus(MAX_EVIDENCE_AGE)))
                 .limit(1)
                 .toList();

@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -15,13 +16,14 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// The disk under the data is read-only or fails, or the unit's sandbox forbids writing to it.
 public final class UnwritableDiskCause implements HostCause {
-    private static final Pattern READ_ONLY_LINE = Pattern.compile("(?i)(/[\\w./@:+-]{1,200}): read-only file system");
-    private static final Pattern IO_ERROR_LINE = Pattern.compile("input/output error|structure needs cleaning");
-    private static final Pattern KERNEL_ERROR_LINE = Pattern.compile("I/O error|-fs error|filesystem read-only|^XFS");
+    private static final LogPattern READ_ONLY_LINE = LogPattern.of("(?i)(/[\\w./@:+-]{1,200}): read-only file system");
+    private static final LogPattern IO_ERROR_LINE = LogPattern.of("input/output error")
+            .orFrom("Go v1.26.8 syscall/zerrors_linux_amd64.go", "structure needs cleaning");
+    private static final LogPattern KERNEL_ERROR_LINE =
+            LogPattern.from("the kernel", "I/O error", "-fs error", "filesystem read-only", "^XFS");
     private static final String FSCK_ADVICE =
             "copy etcd's data to another disk if you can. Then check the disk, and run fsck on it while it is"
                     + " unmounted";

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -13,12 +14,11 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /// The unit's user may not write to the data. A unit without a user runs as root, who may write everywhere.
 
 public final class WrongOwnerCause implements HostCause {
-    private static final Pattern DENIED_LINE = Pattern.compile("permission denied");
+    private static final LogPattern DENIED_LINE = LogPattern.of("permission denied", "^error listing data dir");
 
     /// The write bits for group and others.
     private static final int SHARED_WRITE_BITS = 022;

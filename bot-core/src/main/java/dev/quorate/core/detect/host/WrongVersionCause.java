@@ -1,7 +1,10 @@
 package dev.quorate.core.detect.host;
 
+import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.ParsedLine;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -9,17 +12,23 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// The installed etcd refuses the data: it is older than the cluster, or an upgrade came too early.
 public final class WrongVersionCause implements HostCause {
-    static final Pattern DOWNGRADE_LINE = Pattern.compile(
-            "cluster cannot be downgraded|lower than determined cluster version|cannot downgrade storage"
-                    + "|version \\W{0,2}3\\.\\d+\\.\\d+\\W{0,2} is not supported");
-    private static final Pattern UPGRADE_BLOCKER_LINE =
-            Pattern.compile("detected disallowed (v2 WAL|custom content)|too many learner members");
-    private static final Pattern FATAL_BLOCKER_LINE =
-            Pattern.compile("\"level\":\"(fatal|panic)\".*(" + UPGRADE_BLOCKER_LINE.pattern() + ")");
+    static final LogPattern DOWNGRADE_LINE = LogPattern.of(
+                    "cluster cannot be downgraded",
+                    "lower than determined cluster version",
+                    "version \\W{0,2}3\\.\\d+\\.\\d+\\W{0,2} is not supported")
+            .orFrom("etcd v3.6.14 server/storage/schema/schema.go", "cannot downgrade storage");
+    private static final LogPattern FATAL_BLOCKER_LINE = LogPattern.of("detected disallowed (?:v2 WAL|custom content)")
+            .orFrom("etcd v3.6.14 server/etcdserver/api/membership/errors.go", "too many learner members")
+            .atLeast(ParsedLine.Level.FATAL);
+    private static final LogPattern DATA_VERSION_LINE = LogPattern.of(
+                    "determined.cluster.version[:=] ?(3\\.\\d{1,3})",
+                    "version \\W{0,2}(3\\.\\d{1,3})\\.\\d+\\W{0,2} is not supported")
+            .reading("determined-cluster-version");
+    private static final String DATA_IS_INTACT = "The data is not damaged, so the member does not need to be replaced.";
+
     private static final Code DOWNGRADED = new Code(
             "data-from-newer-etcd",
             Layer.HOST,
@@ -44,17 +53,31 @@ public final class WrongVersionCause implements HostCause {
     public Optional<Finding> detect(ObservedHost host) {
         var errors = new StartErrorMatcher(host);
         var installed = host.etcdVersion().map(version -> "etcd " + version).orElse("the installed etcd");
+        var written = host.lastStart().find(DATA_VERSION_LINE).map(line -> "etcd " + line.group(1));
         var needed = host.seen().answered().stream()
                 .map(view -> view.status().version())
                 .max(Version::compareTo)
+                .filter(version -> host.etcdVersion()
+                        .filter(own -> own.compareTo(version) >= 0)
+                        .isEmpty())
                 .map(version -> "etcd " + version + ", which the other members run")
+                .or(() -> written.map(version -> version + " again"))
                 .orElse("the version of etcd that ran there before");
-        var why = "its data is from a newer version than " + installed;
-        return errors.findHostFault(DOWNGRADE_LINE, DOWNGRADED, why, "install " + needed)
-                .or(() -> errors.findHostFault(
+        var why = "its data is from " + written.map(version -> version + ", ").orElse("") + "a newer version than "
+                + installed;
+        var cures = new HostCures(host);
+        return errors.find(
+                        DOWNGRADE_LINE,
+                        DOWNGRADED,
+                        _ -> why,
+                        DATA_IS_INTACT,
+                        _ -> cures.repairByHand("install " + needed))
+                .or(() -> errors.find(
                         FATAL_BLOCKER_LINE,
                         UPGRADED_TOO_EARLY,
-                        installed + " refuses something that 3.5 left in the data",
-                        "go back to the latest etcd 3.5. Run quorate check-upgrade before you try again"));
+                        _ -> installed + " refuses something that 3.5 left in the data",
+                        DATA_IS_INTACT,
+                        _ -> cures.repairByHand(
+                                "go back to the latest etcd 3.5. Run quorate check-upgrade before you try again")));
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.load;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.detect.facts.Formats;
@@ -17,7 +18,6 @@ import dev.quorate.core.finding.Subject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// A member that is behind: it defragments, applies too slowly, or does not get the log fast enough.
 public final class BacklogDetector implements Detector {
@@ -43,10 +43,10 @@ public final class BacklogDetector implements Detector {
             "It is far behind the leader, after a pause or because of a slow disk or network.",
             "Wait while it catches up, and do not restart any other member.");
 
-    private static final Pattern DEFRAG_START_LINE =
-            Pattern.compile("starting (?:to )?defragment|\"msg\":\"defragmenting\"");
-    private static final Pattern DEFRAG_END_LINE = Pattern.compile(
-            "finished defragment|failed to defragment|\"msg\":\"defragmented\"|starting an etcd server|etcd Version: ");
+    private static final LogPattern DEFRAG_START_LINE = LogPattern.of("starting (?:to )?defragment", "^defragmenting$");
+    private static final LogPattern DEFRAG_END_LINE = LogPattern.of(
+                    "finished defragment", "^defragmented$", "starting an etcd server", "etcd Version: ")
+            .orFrom("etcd v3.4.23 etcdserver/api/v3rpc/maintenance.go", "failed to defragment");
     private static final Duration LONGEST_DEFRAG = Duration.ofHours(1);
 
     /// Enough for the largest database on a slow disk.
@@ -72,9 +72,8 @@ public final class BacklogDetector implements Detector {
     }
 
     private static Optional<Finding> detectDefrag(ObservedMember member) {
-        var log = member.searchLog(Pattern.compile(DEFRAG_START_LINE + "|" + DEFRAG_END_LINE), LONGEST_DEFRAG);
-        var open = !log.isEmpty()
-                && DEFRAG_START_LINE.matcher(log.getLast().text()).find();
+        var log = member.searchLog(DEFRAG_START_LINE.or(DEFRAG_END_LINE), LONGEST_DEFRAG);
+        var open = !log.isEmpty() && DEFRAG_START_LINE.matches(log.getLast());
         var underWay = member.latestValue(Metric.DEFRAGMENTING)
                 .map(flag -> flag > 0)
                 .orElse(open && member.isRunning() && !member.isServing());

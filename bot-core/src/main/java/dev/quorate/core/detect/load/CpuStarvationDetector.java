@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// etcd does not get the CPU when it needs it.
 public final class CpuStarvationDetector implements Detector {
@@ -30,7 +30,7 @@ public final class CpuStarvationDetector implements Detector {
             "etcd is throttled by its CPU limit, or other work takes the host's CPU.",
             "`move leader` away from it. Then remove the limit, or move the other work.");
 
-    private static final Pattern LATE_HEARTBEAT_LINE = Pattern.compile("failed to send out heartbeat on time");
+    private static final LogPattern LATE_HEARTBEAT_LINE = LogPattern.of("failed to send out heartbeat on time");
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
 
     /// Each late beat counts once for each follower. A busy host misses a few, and nothing comes of it.

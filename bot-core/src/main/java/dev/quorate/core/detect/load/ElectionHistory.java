@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,10 +22,10 @@ record ElectionHistory(ClusterState seen) {
     static final Duration LOOKBACK = Duration.ofMinutes(15);
 
     private static final Duration STARTUP_GRACE = Duration.ofSeconds(10);
-    private static final Pattern ELECTION_LINE =
-            Pattern.compile("(?:elected leader \\w+|changed leader from \\w+ to \\w+) at term (\\d{1,18})");
-    private static final Pattern TRANSFER_LINE =
-            Pattern.compile("\\[term (\\d{1,18})\\] (?:received MsgTimeoutNow|starts to transfer leadership)");
+    private static final LogPattern ELECTION_LINE = LogPattern.of("elected leader \\w+ at term (\\d{1,18})")
+            .orFrom("etcd v3.4.23 raft/node.go", "changed leader from \\w+ to \\w+ at term (\\d{1,18})");
+    private static final LogPattern TRANSFER_LINE = LogPattern.of(
+            "\\[term (\\d{1,18})\\] received MsgTimeoutNow", "\\[term (\\d{1,18})\\] starts to transfer leadership");
 
     /// Returns how many elections there were lately, at least. A restart or a plan hands the lead over, which the log
     /// tells apart and the metrics do not.
@@ -78,9 +78,9 @@ record ElectionHistory(ClusterState seen) {
                 .toList());
     }
 
-    private Set<Long> findTerms(Pattern pattern) {
+    private Set<Long> findTerms(LogPattern pattern) {
         return findLines(pattern)
-                .flatMap(line -> pattern.matcher(line.text()).results())
+                .flatMap(pattern::findAll)
                 .map(found -> Long.parseLong(found.group(1)))
                 .collect(Collectors.toSet());
     }
@@ -94,7 +94,7 @@ record ElectionHistory(ClusterState seen) {
                 .orElse(Instant.MIN);
     }
 
-    private Stream<LogLine> findLines(Pattern pattern) {
+    private Stream<LogLine> findLines(LogPattern pattern) {
         var settled = startupGraceEnd();
         return ObservedMember.all(seen).stream()
                 .flatMap(member -> member.searchLog(pattern, LOOKBACK).stream())

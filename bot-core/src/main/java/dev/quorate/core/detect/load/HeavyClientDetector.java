@@ -3,9 +3,11 @@ package dev.quorate.core.detect.load;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -18,7 +20,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// What clients do to a member: huge reads, watches that they do not drain, leases that they never give back.
 public final class HeavyClientDetector implements Detector {
@@ -44,11 +45,14 @@ public final class HeavyClientDetector implements Detector {
             "A client grants leases with a long TTL, and never revokes them.",
             "Have that client use one lease for many keys, or revoke them.");
 
-    private static final Pattern RESPONSE_SIZE_FIELDS = Pattern.compile(
-            "\"response count\":(\\d{1,12}),\"response size\":(\\d{1,15})|range_response_count:(\\d{1,12})"
-                    + " size:(\\d{1,15})");
-    private static final Pattern CLIENT_FIELD = Pattern.compile("\"remote\":\"\\[?([0-9a-f.:]{1,45}?)\\]?:\\d+\"");
-    private static final Pattern KEY_FIELD = Pattern.compile("key:\\\\*\"([^\"\\\\]*+)");
+    private static final LogPattern RESPONSE_SIZE_FIELDS = LogPattern.of(
+                    "response count ?= ?(\\d{1,12}),? response size ?= ?(\\d{1,15})",
+                    "range_response_count:(\\d{1,12}) size:(\\d{1,15})")
+            .reading("response count", "response size", "response");
+    private static final LogPattern CLIENT_FIELD =
+            LogPattern.of(" remote ?= ?" + PeerLines.HOST_AND_PORT_REGEX).reading("remote");
+    private static final LogPattern KEY_FIELD =
+            LogPattern.of("key:\\\\*\"([^\"\\\\]*+)").reading("request", "request content");
     private static final long HUGE_BYTES = 16L << 20;
     private static final long HUGE_KEY_COUNT = 50_000;
     private static final int MIN_REPEATS = 3;
@@ -76,22 +80,17 @@ public final class HeavyClientDetector implements Detector {
 
     private record RangeRead(LogLine line, String prefix, Optional<String> client, long keys, long bytes) {
         static RangeRead of(LogLine line) {
-            var sizes = RESPONSE_SIZE_FIELDS
-                    .matcher(line.text())
-                    .results()
-                    .findFirst()
-                    .orElseThrow();
-            var at = sizes.group(1) == null ? 3 : 1;
+            var sizes = RESPONSE_SIZE_FIELDS.find(line).orElseThrow();
             return new RangeRead(
                     line,
                     firstGroup(KEY_FIELD, line).orElse(""),
                     firstGroup(CLIENT_FIELD, line),
-                    Long.parseLong(sizes.group(at)),
-                    Long.parseLong(sizes.group(at + 1)));
+                    Long.parseLong(sizes.group(1)),
+                    Long.parseLong(sizes.group(2)));
         }
 
-        private static Optional<String> firstGroup(Pattern pattern, LogLine line) {
-            return pattern.matcher(line.text()).results().findFirst().map(found -> found.group(1));
+        private static Optional<String> firstGroup(LogPattern pattern, LogLine line) {
+            return pattern.find(line).map(found -> found.group(1));
         }
 
         /// A read with a limit reports the count of the whole range, and a small size.

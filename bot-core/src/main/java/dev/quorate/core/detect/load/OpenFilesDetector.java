@@ -2,6 +2,7 @@ package dev.quorate.core.detect.load;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -14,7 +15,6 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// etcd has nearly as many files and connections open as it may.
 public final class OpenFilesDetector implements Detector {
@@ -29,8 +29,8 @@ public final class OpenFilesDetector implements Detector {
     /// etcd keeps this many for itself, and accepts no client beyond the rest.
     private static final int RESERVED_DESCRIPTORS = 150;
 
-    private static final Pattern FILE_LIMIT_LINE =
-            Pattern.compile("too many open files|of (?:the )?file descriptors? (?:are|limit is) used");
+    private static final LogPattern FILE_LIMIT_LINE = LogPattern.of("too many open files")
+            .orFrom("etcd v3.4.23 etcdserver/metrics.go", "of (?:the )?file descriptors? (?:are|limit is) used");
 
     @Override
     public List<Code> codes() {

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// A disk that stalls or is slow throughout. The limits lie far above the 10 ms that etcd recommends: a busy disk that
 /// merely misses those is no incident.
@@ -32,7 +32,7 @@ public final class SlowDiskDetector implements Detector {
             "The disk takes too long to sync.",
             "`move leader` away from it. Then stop what else uses the disk, or give etcd a faster one.");
 
-    private static final Pattern SLOW_SYNC_LINE = Pattern.compile("slow fdatasync|sync duration of");
+    private static final LogPattern SLOW_SYNC_LINE = LogPattern.of("slow fdatasync", "sync duration of");
     private static final Duration STALL_LATENCY = Duration.ofSeconds(1);
     private static final Duration SLOW_LATENCY = Duration.ofMillis(128);
     private static final Duration NOTICEABLE_LATENCY = Duration.ofMillis(32);

@@ -4,9 +4,11 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The way between two members that both answer is slow, or loses messages.
@@ -33,12 +34,13 @@ public final class SlowNetworkDetector implements Detector {
             "The network between them is slow, or loses packets.",
             "Repair the link. The election timeout has to be at least ten round trips.");
 
-    private static final Pattern BUFFER_FULL_LINE =
-            Pattern.compile("since (?:streamMsg's |pipeline's )?sending buffer is full");
-    private static final Pattern STREAM_LOST_LINE = Pattern.compile("lost (?:the )?TCP streaming connection");
+    private static final LogPattern BUFFER_FULL_LINE = LogPattern.from(
+            "etcd v3.4.23 etcdserver/api/rafthttp/peer.go",
+            "since (?:streamMsg's |pipeline's )?sending buffer is full");
+    private static final LogPattern STREAM_LOST_LINE = LogPattern.of("lost (?:the )?TCP streaming connection");
 
-    private static final Pattern RECONNECT_LINE =
-            Pattern.compile("established (?:a )?TCP streaming connection|became active");
+    private static final LogPattern RECONNECT_LINE =
+            LogPattern.of("established (?:a )?TCP streaming connection", "became active");
 
     /// One break, as at a restart, ends four streams.
     private static final int MIN_STREAM_BREAKS = 10;
@@ -149,8 +151,7 @@ public final class SlowNetworkDetector implements Detector {
                 .map(member -> member.startedAt().map(at -> at.plusSeconds(15)).orElse(Instant.MAX))
                 .max(Instant::compareTo)
                 .orElseThrow();
-        Predicate<LogLine> counts =
-                line -> line.at().isAfter(settled) && line.text().contains(peer.hex());
+        Predicate<LogLine> counts = line -> line.at().isAfter(settled) && PeerLines.PEER_ID.captures(line, peer.hex());
         var reconnected = from.searchLog(RECONNECT_LINE).stream()
                 .filter(counts)
                 .map(line -> line.at().plus(QUEUE_DRAIN_TIME))

@@ -5,12 +5,14 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.PeerLines;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -20,7 +22,6 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// TLS was switched on or off in a member's settings, and the others still call it as the member list says. That list
@@ -34,7 +35,12 @@ public final class PeerSchemeDetector implements Detector {
             "TLS was switched on or off in the settings, and not in the member list.",
             "Use the scheme from the member list in listen-peer-urls. Then switch one member at a" + " time.");
 
-    private static final String NOT_TLS_ERROR = "first record does not look like a TLS handshake";
+    private static final LogPattern NOT_TLS_LINE = LogPattern.of("first record does not look like a TLS handshake")
+            .orFrom("Go v1.26.8 net/http/client.go", "HTTP response to HTTPS client");
+    private static final LogPattern HUNG_UP_LINE = LogPattern.of("EOF", "connection reset")
+            .orFrom("Go v1.26.8 net/http/response.go", "malformed HTTP response");
+    private static final LogPattern REJECTED_NO_CLIENT_LINE = LogPattern.of("^rejected connection(?! on client)");
+    private static final LogPattern REJECTED_PEER_LINE = LogPattern.of("^rejected connection on peer");
 
     /// A member that listens at `own`, and is called with the other scheme.
     private record Mismatch(ObservedMember member, List<Url> own, Clue evidence) {
@@ -96,25 +102,26 @@ public final class PeerSchemeDetector implements Detector {
         return member.others().stream()
                 .flatMap(caller -> scheme.equals("https")
                         ? findPlaintextCalls(caller, member).stream()
-                        : findFailedCalls(caller, member, NOT_TLS_ERROR + "|HTTP response to HTTPS client").stream())
+                        : findFailedCalls(caller, member, NOT_TLS_LINE).stream())
                 .findFirst();
     }
 
     /// Older versions do not log at which port they were called. There the caller must have failed too, or it may be
     /// a client on that host.
     private static List<Clue> findPlaintextCalls(ObservedMember caller, ObservedMember member) {
-        var failed = !findFailedCalls(caller, member, "EOF|malformed HTTP response|connection reset")
-                .isEmpty();
-        return member.logEvidence(Pattern.compile("rejected connection"
-                + (failed ? "(?! on client)" : " on peer") + ".*[\"\\[]"
-                + Pattern.quote(caller.host().value())
-                + "\\]?:\\d.*" + NOT_TLS_ERROR));
+        var failed = !findFailedCalls(caller, member, HUNG_UP_LINE).isEmpty();
+        var atPeerPort = failed ? REJECTED_NO_CLIENT_LINE : REJECTED_PEER_LINE;
+        return ObservedMember.lastAsEvidence(
+                member.searchLog(PeerLines.REJECTED_CALLER, caller.host().value()).stream()
+                        .filter(line -> atPeerPort.matches(line) && NOT_TLS_LINE.matches(line))
+                        .toList());
     }
 
-    private static List<Clue> findFailedCalls(ObservedMember caller, ObservedMember member, String errors) {
+    private static List<Clue> findFailedCalls(ObservedMember caller, ObservedMember member, LogPattern errors) {
         return findMemberId(member)
-                .map(id -> caller.logEvidence(Pattern.compile(
-                        "(?:remote-peer-id\":\"|for peer |failed to dial )" + id.hex() + ".*(?:" + errors + ")")))
+                .map(id -> ObservedMember.lastAsEvidence(caller.searchLog(PeerLines.PEER_ID, id.hex()).stream()
+                        .filter(errors::matches)
+                        .toList()))
                 .orElse(List.of());
     }
 

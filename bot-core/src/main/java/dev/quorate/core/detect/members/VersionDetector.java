@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.ParsedLine;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// What the table of versions says of the versions that run, and members that run different ones.
@@ -39,8 +40,10 @@ public final class VersionDetector implements Detector {
             "The members run different versions, as during an upgrade.",
             "Finish the upgrade.");
 
-    private static final Pattern MEMBERSHIP_PANIC_LINE =
-            Pattern.compile("panic.*(?:remove|ConfChange|promot)", Pattern.CASE_INSENSITIVE);
+    private static final LogPattern MEMBERSHIP_PANIC_LINE = LogPattern.from(
+                    "etcd v3.4.23 etcdserver/api/membership/cluster.go", "(?i)remove", "(?i)ConfChange", "(?i)promot")
+            .reading("stacktrace")
+            .atLeast(ParsedLine.Level.PANIC);
 
     @Override
     public List<Code> codes() {

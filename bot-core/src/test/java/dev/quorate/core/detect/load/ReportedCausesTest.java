@@ -130,7 +130,7 @@ final class ReportedCausesTest {
         private key does not match public key ~ /pki/peer.pem and /pki/peer.key do not belong together
         """)
     void a_key_or_certificate_that_does_not_load_is_named(String error, String summary) {
-        var finding = BrokenHost.failingWith(fatal("discovery failed", "tls: " + error))
+        var finding = BrokenHost.failingWith(fatal("discovery failed", "tls: " + error.replace("\"", "\\\"")))
                 .where(host -> host.environment.putAll(
                         Map.of("ETCD_PEER_CERT_FILE", "/pki/peer.pem", "ETCD_PEER_KEY_FILE", "/pki/peer.key")))
                 .finding("key-mismatch");

@@ -1,4 +1,4 @@
-package dev.quorate.core.network;
+package dev.quorate.core.cluster;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -9,32 +9,37 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The hosts that `NO_PROXY` exempts. Nothing is looked up in DNS: a range matches only a URL that has an address.
-record NoProxyList(List<String> entries) {
+public record NoProxyList(List<String> entries) {
     private static final Pattern CIDR_RANGE = Pattern.compile("(.+)/([0-9]{1,3})");
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+):([0-9]{1,5})");
 
-    static NoProxyList parse(String value) {
+    public NoProxyList {
+        entries = List.copyOf(entries);
+    }
+
+    public static NoProxyList parse(String value) {
         return new NoProxyList(Arrays.stream(value.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
                 .filter(entry -> !entry.isEmpty())
                 .toList());
     }
 
-    boolean exempts(Destination target) {
-        return entries.stream().anyMatch(entry -> matches(entry, target));
+    /// An IPv6 address has no brackets.
+    public boolean exempts(String host, int port) {
+        return entries.stream().anyMatch(entry -> matches(entry, host.toLowerCase(Locale.ROOT), port));
     }
 
-    private static boolean matches(String entry, Destination target) {
+    private static boolean matches(String entry, String name, int port) {
         var range = CIDR_RANGE.matcher(entry);
         if (range.matches()) {
             var network = parseAddress(range.group(1));
-            var host = parseAddress(target.host());
+            var host = parseAddress(name);
             var bits = Integer.parseInt(range.group(2));
             return network.isPresent() && host.isPresent() && isInSubnet(host.get(), network.get(), bits);
         }
         var withPort = HOST_AND_PORT.matcher(entry);
         return withPort.matches()
-                ? Integer.parseInt(withPort.group(2)) == target.port() && matchesHost(withPort.group(1), target.host())
-                : matchesHost(entry, target.host());
+                ? Integer.parseInt(withPort.group(2)) == port && matchesHost(withPort.group(1), name)
+                : matchesHost(entry, name);
     }
 
     /// A name covers itself and the names below it, with or without a dot or `*.` before it.
