@@ -37,6 +37,7 @@ final class DoorsTest {
             "advice",
             "question",
             "upgrade",
+            "clienterror",
             "command",
             "approval",
             "run",

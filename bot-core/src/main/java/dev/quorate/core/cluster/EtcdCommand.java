@@ -50,6 +50,24 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
         return Optional.of(new EtcdCommand(own.getFirst(), own.subList(1, own.size()), variables));
     }
 
+    /// Returns the host's unit if it tells the value of this flag, or that the flag is not set. A wrapper script or
+    /// an image may set a flag that the unit does not show.
+    public static Optional<HostView.UnitFacts> findUnitShowing(String flag, Address host, ClusterState seen) {
+        var isInScript = seen.facts(host).stream()
+                .flatMap(facts -> facts.symptoms().scriptFlags().stream())
+                .anyMatch(word -> word.equals(variable(flag)) || word.equals("--" + flag));
+        return seen.unit(host)
+                .filter(unit -> !unit.masked())
+                .filter(unit -> unit.configFile().isPresent()
+                        || (!isInScript && (unit.setting(variable(flag)).isPresent() || showsAllSettings(unit))));
+    }
+
+    private static boolean showsAllSettings(HostView.UnitFacts unit) {
+        return of(unit).isPresent()
+                && unit.container().stream()
+                        .allMatch(container -> container.unread().isEmpty());
+    }
+
     /// The names of the flags among these words, without dashes.
     public static List<String> flags(List<String> words) {
         return ExecStartArguments.listFlags(words);

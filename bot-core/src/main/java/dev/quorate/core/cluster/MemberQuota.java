@@ -55,22 +55,8 @@ public record MemberQuota(long bytes, Source source) {
         return fileBytes >= quota - Math.min(MAX_REQUEST_BYTES, quota / 10);
     }
 
-    /// A wrapper script or an image may set a quota that the unit does not show.
     private static Optional<Long> readFromSettings(Address host, ClusterState seen) {
-        var isInScript = seen.facts(host).stream()
-                .flatMap(facts -> facts.symptoms().scriptFlags().stream())
-                .anyMatch(word -> word.equals(QUOTA_VARIABLE) || word.equals("--quota-backend-bytes"));
-        return seen.unit(host)
-                .filter(unit -> !unit.masked())
-                .filter(unit -> unit.configFile().isPresent()
-                        || (!isInScript && (unit.setting(QUOTA_VARIABLE).isPresent() || showsAllSettings(unit))))
-                .flatMap(UnitFacts::parseQuota);
-    }
-
-    private static boolean showsAllSettings(UnitFacts unit) {
-        return EtcdCommand.of(unit).isPresent()
-                && unit.container().stream()
-                        .allMatch(container -> container.unread().isEmpty());
+        return EtcdCommand.findUnitShowing("quota-backend-bytes", host, seen).flatMap(UnitFacts::parseQuota);
     }
 
     private static Optional<Long> readFromMetrics(Address host, ClusterState seen) {

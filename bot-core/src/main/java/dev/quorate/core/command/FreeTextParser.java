@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Target;
@@ -87,11 +88,14 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
                     .orElse(parsed);
         }
         var questions = new QuestionMatcher(sentence, replies);
+        // A traceback has its error at the end, so the whole message is searched.
+        var paste = ErrorPaste.of(typed);
         return parseCorrected(text, parsed)
                 .or(() -> inquiries.isHypothetical() ? Optional.empty() : findObjection(text, sentence))
-                .or(() -> interpretPaste(text, sentence, replies))
+                .or(() -> interpretPaste(text, paste, sentence, replies))
                 .or(inquiries::matchInAnySituation)
                 .or(botRequests::matchMuteOrCall)
+                .or(() -> paste.isKnown() ? Optional.of(sentence.inquire(paste)) : Optional.empty())
                 .or(questions::matchPeopleOrLogs)
                 .or(inquiries::matchOpenPlan)
                 .or(botRequests::match)
@@ -275,13 +279,16 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     }
 
     /// An error wins over the command that it came from.
-    private Optional<ParsedCommand> interpretPaste(String text, Sentence sentence, FreeTextReplies replies) {
+    private Optional<ParsedCommand> interpretPaste(
+            String text, ErrorPaste paste, Sentence sentence, FreeTextReplies replies) {
         var advice = new EtcdctlTranslator(replies).translate(EtcdctlCall.findAll(text));
-        var failed =
-                PastedErrorMatcher.containsError(text) || (advice.isEmpty() && PastedErrorMatcher.isLongPaste(text));
-        return failed
-                ? Optional.of(sentence.inquire(Topic.STATE))
-                : advice.map(reply -> PasswordMasker.wasMasked(text) ? addPasswordWarning(reply) : reply);
+        var failed = PastedErrorMatcher.containsError(text)
+                || (advice.isEmpty() ? PastedErrorMatcher.isLongPaste(text) : paste.isKnown());
+        if (!failed) {
+            return advice.map(reply -> PasswordMasker.wasMasked(text) ? addPasswordWarning(reply) : reply);
+        }
+        var isError = !PastedErrorMatcher.isAlert(text) && (paste.isKnown() || PastedErrorMatcher.hasErrorSyntax(text));
+        return Optional.of(isError ? sentence.inquire(paste) : sentence.inquire(Topic.STATE));
     }
 
     /// Any other answer to `please do not go on with this` would look as if the run had stopped. A pasted log may

@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Ask;
@@ -42,13 +43,24 @@ public sealed interface ParsedCommand {
     ///
     /// - `members`: the words in it that may name one; `plan`: the beginning of a digest; `steps`: their numbers,
     ///   from 1
+    /// - `paste`: the errors in it, if a machine wrote any
     record Inquiry(
             Topic topic,
             Optional<ClusterName> cluster,
             List<Target> members,
             Optional<String> plan,
-            List<Integer> steps)
+            List<Integer> steps,
+            Optional<ErrorPaste> paste)
             implements ParsedCommand {
+        Inquiry(
+                Topic topic,
+                Optional<ClusterName> cluster,
+                List<Target> members,
+                Optional<String> plan,
+                List<Integer> steps) {
+            this(topic, cluster, members, plan, steps, Optional.empty());
+        }
+
         public Inquiry {
             members = List.copyOf(members);
             steps = List.copyOf(steps);

@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Target;
@@ -279,5 +280,11 @@ record Sentence(List<String> clauses, List<String> typed, List<HostMention> host
     /// Returns the question about this topic, with the cluster and the members that are named.
     ParsedCommand inquire(Topic topic) {
         return new ParsedCommand.Inquiry(topic, cluster, members(), Optional.empty(), List.of());
+    }
+
+    /// Returns the question about the state of the cluster that a pasted error stands for.
+    ParsedCommand inquire(ErrorPaste paste) {
+        return new ParsedCommand.Inquiry(
+                Topic.STATE, cluster, members(), Optional.empty(), List.of(), Optional.of(paste));
     }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.core.intake;
 
+import dev.quorate.core.clienterror.ErrorExplanation;
+import dev.quorate.core.clienterror.ErrorPaste;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.Topic;
 import dev.quorate.core.finding.Question;
@@ -37,6 +40,13 @@ public record InquiryHandler(
             explainNamedPlan(incoming, inquiry, inquiry.plan().get());
             return;
         }
+        var paste = inquiry.paste().filter(ErrorPaste::isKnown);
+        if (paste.isPresent()
+                && inquiry.cluster().isEmpty()
+                && rooms.clusters(incoming).size() > 1) {
+            explainWithoutCluster(incoming, paste.get());
+            return;
+        }
         // The run that holds a cluster comes first, and then the newest plan.
         var open = rooms.queuesFor(incoming, inquiry.cluster()).stream()
                 .flatMap(queue -> recorder.openRuns(queue.name()).stream())
@@ -69,6 +79,16 @@ public record InquiryHandler(
                 incoming,
                 new ParsedCommand.ClusterQuestion(question, inquiry.cluster(), Optional.empty()),
                 inquiry.members());
+    }
+
+    /// A button cannot carry the paste, so it offers only the diagnosis.
+    private void explainWithoutCluster(IncomingMessage incoming, ErrorPaste paste) {
+        var clusters = rooms.clusters(incoming);
+        var rows = new ArrayList<>(ErrorExplanation.meanings(paste));
+        rows.add(Report.Row.text("I have not checked any cluster, because this room has " + Amounts.list(clusters)
+                + ". Paste the error again with the name of its cluster."));
+        notifier.tellWithButtons(
+                incoming.place(), new Notice.Reported(Report.of(rows)), rooms.buttonsPerCluster(incoming, "diagnose"));
     }
 
     private boolean isWanted(RecentEpisode recap, Topic topic) {

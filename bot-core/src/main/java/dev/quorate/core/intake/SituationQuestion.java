@@ -1,6 +1,8 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.clienterror.ErrorExplanation;
+import dev.quorate.core.clienterror.ErrorPaste;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
@@ -31,7 +33,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The diagnosis, with what else the situation has for this inquiry below its first lines. During an incident that is
-/// its beginning, and what the advised repair would mean. Afterwards it is the recap of the incident.
+/// its beginning, and what the advised repair would mean. Afterwards it is the recap of the incident. Pasted errors
+/// are explained there too.
 ///
 /// - `past`: the newest incident or repair, if it is recent enough for this topic
 record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> past) implements Question {
@@ -57,7 +60,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
 
     @Override
     public boolean samplesTwice() {
-        return true;
+        return inquiry.paste().map(ErrorPaste::mayComeFromLoad).orElse(true);
     }
 
     @Override
@@ -67,7 +70,8 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 .distinct()
                 .toList();
         var only = named.stream().findFirst().filter(_ -> named.size() == 1).map(host -> new Target(host.value()));
-        var diagnosis = DIAGNOSIS.answer(only, seen, planner);
+        var diagnosis =
+                samplesTwice() ? DIAGNOSIS.answer(only, seen, planner) : DIAGNOSIS.answerOnce(only, seen, planner);
         if (isAboutThePast(seen)) {
             var rows = new ArrayList<>(List.of(diagnosis.rows().getFirst()));
             rows.addAll(describePast(seen));
@@ -85,6 +89,9 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         } else {
             more.addAll(describeIncident(diagnosis, seen, planner));
         }
+        inquiry.paste()
+                .ifPresent(
+                        paste -> more.addAll(new ErrorExplanation(paste, seen, diagnosis.findings(), planner).rows()));
         // The line that announces a second answer stays the last one.
         rows.addAll(diagnosis.moreFollows() && end == rows.size() ? end - 1 : end, more);
         return diagnosis.withRows(withPreface(rows));
@@ -106,6 +113,10 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
 
     private List<Report.Row> withPreface(List<Report.Row> rows) {
         var preface = switch (inquiry.topic()) {
+            case STATE ->
+                inquiry.paste().stream()
+                        .filter(paste -> !paste.isKnown())
+                        .map(_ -> "I do not know this error. Here is the state of the cluster.");
             case UNKNOWN -> Stream.of(Grammar.NOT_UNDERSTOOD + " Here is the state of the cluster.");
             case RESTORE -> Stream.of(RESTORE_CAUTION);
             case PLAN, STEPS, APPROVAL -> Stream.of("No plan is open.");
@@ -113,7 +124,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
                 past.flatMap(RecentEpisode::lastRun).isPresent()
                         ? Stream.<String>empty()
                         : Stream.of("I have run no plan here, and I do not see what people do on the hosts.");
-            case STATE, MEMBERS, RESOURCES, CAUSE, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
+            case MEMBERS, RESOURCES, CAUSE, OVERVIEW, CLIENTS, DATA, RISK, UNDO, OLD_DATA, DURATION ->
                 Stream.<String>empty();
         };
         return Stream.concat(preface.map(Report.Row::text), rows.stream()).toList();

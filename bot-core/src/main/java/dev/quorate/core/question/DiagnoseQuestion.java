@@ -68,6 +68,15 @@ public record DiagnoseQuestion() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
+        return diagnose(member, seen, planner, true);
+    }
+
+    /// The answer for somebody who takes no second sample.
+    public Report answerOnce(Optional<Target> member, ClusterState seen, Planner planner) {
+        return diagnose(member, seen, planner, false);
+    }
+
+    private static Report diagnose(Optional<Target> member, ClusterState seen, Planner planner, boolean samplesAgain) {
         var host = member.flatMap(target -> HostFinder.find(seen, target));
         var found = Findings.detectWithSnapshots(seen);
         var shown = new Advisor(planner, seen)
@@ -83,7 +92,7 @@ public record DiagnoseQuestion() implements Question {
                 .ifPresent(named -> rows.add(Report.Row.text("I found nothing wrong on " + named + " itself.")));
         host.ifPresent(named -> rows.addAll(HostResourcesText.of(named, seen)));
         rows.addAll(explainFindings(shown, seen));
-        var measures = needsSecondSample(seen, all);
+        var measures = samplesAgain && needsSecondSample(seen, all);
         if (measures) {
             rows.add(Report.Row.text(
                     "I am measuring disks, network and load, and will report the result in a few seconds."));

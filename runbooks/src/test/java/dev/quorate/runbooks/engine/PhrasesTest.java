@@ -2,6 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.clienterror.ClientError;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Scene;
@@ -71,7 +72,15 @@ final class PhrasesTest {
             case ParsedCommand.Inquiry inquiry ->
                 (inquiry.topic() == Topic.STATE ? "answers diagnose" : "answers by the situation: " + inquiry.topic())
                         + inquiry.members().stream().map(member -> " " + member).collect(Collectors.joining())
-                        + (inquiry.steps().isEmpty() ? "" : " " + inquiry.steps());
+                        + (inquiry.steps().isEmpty() ? "" : " " + inquiry.steps())
+                        + inquiry.paste()
+                                .map(paste -> !paste.isKnown()
+                                        ? ", and does not know the error"
+                                        : ", and explains "
+                                                + paste.errors().stream()
+                                                        .map(ClientError::name)
+                                                        .toList())
+                                .orElse("");
             case ParsedCommand.MemberNeeded needed -> "asks which member, for " + needed.verb();
             case ParsedCommand.Objection objection ->
                 "objects"

@@ -75,6 +75,20 @@ final class SeveralClustersTest {
     }
 
     @Test
+    void a_pasted_error_is_checked_only_against_the_cluster_that_is_named() throws InterruptedException {
+        says(BOB, "a", "etcdserver: no leader");
+        hears(
+                "a",
+                notice -> notice.text().contains("knew no leader")
+                        && notice.text().contains("not checked any cluster"));
+        says(BOB, "b", "prod-us says etcdserver: no leader");
+        hears(
+                "b",
+                notice -> notice.text().contains("prod-us is healthy")
+                        && notice.text().contains("has a leader now"));
+    }
+
+    @Test
     void a_stop_is_for_the_only_run_of_the_room() throws InterruptedException {
         standsStill(eu, "a");
         says(BOB, "c", "stop");

@@ -84,6 +84,36 @@ final class SituationsTest {
     }
 
     @Test
+    void the_answers_to_pasted_errors_are_as_a_person_has_read_them() throws InterruptedException {
+        matchGolden(
+                "to-errors",
+                "Error from server: etcdserver: request is too large",
+                "Error: etcdserver: duplicate key given in txn request",
+                "why do we get etcdserver: no leader?",
+                "etcdserver: mvcc: database space exceeded",
+                "<Unauthenticated error: 'etcdserver: invalid auth token', code: 16> required revision has been"
+                        + " compacted",
+                "dial tcp 127.0.0.1:2379: connect: connection refused",
+                "Error: etcdserver: too many learner members in cluster",
+                "x509: certificate has expired or is not yet valid",
+                "Error: the flux capacitor is empty");
+        bot.cluster.kill(2);
+        matchGolden(
+                "to-errors-in-an-incident",
+                "dial tcp 10.0.1.2:2379: connect: connection refused",
+                "Error: etcdserver: unhealthy cluster",
+                "Error from server: etcdserver: request is too large");
+        bot.cluster.kill(3);
+        matchGolden("to-errors-without-quorum", "etcdserver: request timed out", "etcdserver: lease already exists");
+    }
+
+    @Test
+    void an_error_at_the_end_of_a_long_traceback_is_found() throws InterruptedException {
+        assertThat(ask("Traceback:\n" + "  File \"a.py\", line 1\n".repeat(900) + "etcdserver: lease already exists"))
+                .contains("an id that is in use");
+    }
+
+    @Test
     void whoever_names_a_member_that_holds_the_quorum_learns_that_first() throws InterruptedException {
         bot.cluster.wipeMemberData(2);
         var phrases = List.of(

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
@@ -219,12 +220,16 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
             return "--" + flag;
         }
         if (unit.configFile().isPresent()) {
-            return flag + " in " + unit.configFile().get().path();
+            return SettingNames.toConfigKey(flag) + " in "
+                    + unit.configFile().get().path();
         }
         if (unit.isPod()) {
             return "--" + flag + " in " + Container.MANIFEST;
         }
-        return unit.environmentFiles().isEmpty() || unit.container().isPresent()
+        // etcd does not start with both the flag and its variable.
+        return unit.environmentFiles().isEmpty()
+                        || unit.container().isPresent()
+                        || EtcdCommand.flags(unit).contains(flag)
                 ? "--" + flag + " in " + unit.name()
                 : "--" + flag + " (" + variable + " in "
                         + unit.environmentFiles().getLast() + ")";

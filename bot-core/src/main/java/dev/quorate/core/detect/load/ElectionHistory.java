@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Counts the recent leader elections that nobody asked for, and advises moving the leader off a slow member.
-record ElectionHistory(ClusterState seen) {
+public record ElectionHistory(ClusterState seen) {
     static final Duration LOOKBACK = Duration.ofMinutes(15);
 
     private static final Duration STARTUP_GRACE = Duration.ofSeconds(10);
@@ -72,7 +72,7 @@ record ElectionHistory(ClusterState seen) {
         return countBetweenSamples() == 0 && calmAt.isBefore(seen.at());
     }
 
-    List<Clue> lastElectionEvidence() {
+    public List<Clue> lastElectionEvidence() {
         return ObservedMember.lastAsEvidence(findLines(ELECTION_LINE)
                 .sorted(Comparator.comparing(LogLine::at))
                 .toList());
