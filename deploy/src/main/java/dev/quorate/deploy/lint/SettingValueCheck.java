@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks the values: no quotes reach etcd, no placeholder is left, and schemes match where they must.
 record SettingValueCheck(SystemdUnit unit, UnitSettings settings, LintReport report) {
@@ -23,6 +24,7 @@ record SettingValueCheck(SystemdUnit unit, UnitSettings settings, LintReport rep
         checkSchemesMatch("listen-peer-urls", "initial-advertise-peer-urls");
         checkSchemesMatch("listen-client-urls", "advertise-client-urls");
         checkMixedSchemes();
+        checkSpacesInNames();
         checkTlsFiles("listen-peer-urls", "peer-");
         checkTlsFiles("listen-client-urls", "");
         checkEtcdWrapperName();
@@ -96,6 +98,30 @@ record SettingValueCheck(SystemdUnit unit, UnitSettings settings, LintReport rep
             report.fail(
                     "http and https are mixed among the peers",
                     "write the one that the running members have, in initial-cluster and for this host");
+        }
+    }
+
+    /// etcd strips the spaces around a URL, but not around a member's name. That member then misses itself in the
+    /// list.
+    private void checkSpacesInNames() {
+        var names = settings.value("initial-cluster").stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .filter(item -> item.contains("="))
+                .map(item -> item.split("=", 2)[0])
+                .filter(name -> !name.equals(name.strip()) && !UnitSettings.hasPlaceholder(name))
+                .map(String::strip)
+                .toList();
+        if (names.isEmpty()) {
+            return;
+        }
+        var own = settings.value("name").filter(names::contains);
+        var what = "etcd takes the space in " + settings.nameAsWritten("initial-cluster") + " for a part of the name "
+                + own.orElse(names.getFirst()) + ", so that member does not find itself in the list";
+        var instead = "write the list without spaces";
+        if (own.isPresent()) {
+            report.fail(what, instead);
+        } else {
+            report.warn(what, instead);
         }
     }
 

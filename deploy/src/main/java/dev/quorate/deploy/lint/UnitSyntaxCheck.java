@@ -66,7 +66,20 @@ final class UnitSyntaxCheck {
                     "an unclosed quote or an invalid escape: systemd drops the assignment and starts etcd without it",
                     "write Environment=\"NAME=VALUE\" with one pair of quotes around both");
         }
-        for (var word : split.words()) {
+        var words = split.words();
+        for (var at = 1; at < words.size(); at++) {
+            if (continuesValue(words.get(at - 1), words.get(at))) {
+                var name = words.get(at - 1).split("=", 2)[0];
+                line.fail(
+                        "a space outside quotes ends the value of " + name + ", so etcd does not get `" + words.get(at)
+                                + "`",
+                        words.get(at - 1).startsWith(name + "=-")
+                                ? "write Environment=\"NAME=VALUE\" with one pair of quotes around both"
+                                : "write the list with commas and without spaces");
+                return;
+            }
+        }
+        for (var word : words) {
             if (EffectiveUnit.isAssignment(word)) {
                 checkSpecifiers(word, line);
             } else {
@@ -75,6 +88,20 @@ final class UnitSyntaxCheck {
                         "write Environment=\"NAME=VALUE\", with no spaces around the =");
             }
         }
+    }
+
+    /// Whether `next` was meant as more of the value before it: of a list, or of flags. systemd takes a member's
+    /// `NAME=URL` for a variable of its own, and logs nothing.
+    private static boolean continuesValue(String assignment, String next) {
+        if (!EffectiveUnit.isAssignment(assignment) || next.matches("(?s)ETCD(CTL)?_.*")) {
+            return false;
+        }
+        if (!EffectiveUnit.isAssignment(next)) {
+            return assignment.endsWith(",") || next.startsWith(",") || assignment.matches("(?s)\\w+=-.*");
+        }
+        var isMember = next.matches("(?s)\\w+=https?://.*") && !next.matches("(?is)\\w*(proxy|url)=.*");
+        return assignment.startsWith("ETCD_")
+                && (assignment.endsWith(",") || (isMember && assignment.startsWith("ETCD_INITIAL_CLUSTER=")));
     }
 
     /// `%m` and similar specifiers are intentional. Anything else that looks like one is usually in a password or URL.

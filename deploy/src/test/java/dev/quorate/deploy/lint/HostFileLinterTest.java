@@ -241,4 +241,26 @@ final class HostFileLinterTest {
         assertThat(folder.said(folder.write("a.yaml", "etcd:\n  advertise_client_url: http://10.0.1.4:2379\n")))
                 .anyMatch(line -> line.startsWith("warn  a.yaml: etcd.advertise_client_url: the transpiler knows no"));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ETCD_INITIAL_CLUSTER=a=http://h1:2380, b=http://h2:2380 | ends the value of ETCD_INITIAL_CLUSTER",
+                "ETCD_INITIAL_CLUSTER=a=http://h1:2380 b=http://h2:2380 | etcd does not get `b=http://h2:2380`",
+                "ETCD_INITIAL_CLUSTER=a=http://h1:2380, etcd-2=http://h2:2380 | write the list with commas",
+                "ETCD_LISTEN_PEER_URLS=http://10.0.1.4:2380, http://127.0.0.1:2380 | write the list with commas",
+                "ETCD_OPTS=--name=a --quota-backend-bytes=1 | with one pair of quotes around both",
+                "ETCD_NAME=b \"ETCD_INITIAL_CLUSTER=a=http://h1:2380, b=http://h2:2380\" | for a part of the name b"
+            })
+    void a_space_in_a_value_fails(String assignments, String finding) {
+        assertThat(folder.saidOf("[Service]\nEnvironment=" + assignments + "\n"))
+                .anyMatch(line -> line.startsWith("fail") && line.contains(finding));
+    }
+
+    @Test
+    void several_variables_may_share_a_line() {
+        var line = "ETCD_NAME=a ETCD_INITIAL_CLUSTER=a=http://h1:2380 http_proxy=http://proxy:3128 GOMAXPROCS=2";
+        assertThat(folder.saidOf("[Service]\nEnvironment=" + line + "\n")).noneMatch(said -> said.contains("a space"));
+    }
 }
