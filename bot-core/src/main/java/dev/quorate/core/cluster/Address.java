@@ -1,9 +1,12 @@
 package dev.quorate.core.cluster;
 
+import java.util.regex.Pattern;
+
 /// The IP address or DNS name of a host. It contains only `[A-Za-z0-9._:-]` and never starts with `-`, so in an
 /// argument list it cannot become an option or a second argument.
 public record Address(String value) implements Comparable<Address> {
     private static final int MAX_LENGTH = 253;
+    private static final Pattern LOCAL = Pattern.compile("(?i)localhost\\.?|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
 
     public Address {
         if (!isValid(value)) {
@@ -35,7 +38,7 @@ public record Address(String value) implements Comparable<Address> {
 
     /// Whether it means "this machine", as `localhost` does, and so names no particular host.
     public boolean isLocal() {
-        return value.matches("(?i)localhost\\.?|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
+        return LOCAL.matcher(value).matches();
     }
 
     @Override

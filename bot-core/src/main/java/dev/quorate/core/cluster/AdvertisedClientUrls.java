@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What members advertise to clients. etcd checks none of it, and the bot never dials it.
 public record AdvertisedClientUrls(ClusterState seen) {
@@ -15,19 +16,36 @@ public record AdvertisedClientUrls(ClusterState seen) {
                 .clientUrls();
     }
 
-    /// Leaves out the client URLs that lead to another member's host, as after a copy of its settings. With them, two
-    /// members would seem to be on that host.
-    List<Member> dropForeignUrls(List<Member> members) {
-        return members.stream().map(member -> dropForeignUrls(member, members)).toList();
+    /// Returns the members with the client URLs that tell on which host each of them is.
+    List<Member> locate(List<Member> members) {
+        return members.stream()
+                .map(member -> {
+                    var own = findOwnUrls(member, members);
+                    return own.equals(member.clientUrls())
+                            ? member
+                            : new Member(member.id(), member.name(), member.peerUrls(), own, member.learner());
+                })
+                .toList();
     }
 
-    private Member dropForeignUrls(Member member, List<Member> members) {
-        var own = member.clientUrls().stream()
+    /// A member with etcd's default peer URL, which is on localhost, is where it answers. URLs that lead to another
+    /// member's host, as after a copy of its settings, are left out: two members would seem to be on that host.
+    private List<Url> findOwnUrls(Member member, List<Member> members) {
+        var isPeerLocal = member.peerUrls().stream()
+                .limit(1)
+                .anyMatch(url -> url.address().isLocal());
+        var endpoint = seen.answeringAs(member.id())
+                .map(EndpointView.Answered::endpoint)
+                .orElse(null);
+        if (isPeerLocal
+                && endpoint != null
+                && Stream.concat(Stream.of(endpoint), member.clientUrls().stream())
+                        .anyMatch(url -> !url.address().isLocal())) {
+            return List.of(endpoint);
+        }
+        return member.clientUrls().stream()
                 .filter(url -> !isHostOfAnother(url.address(), member, members))
                 .toList();
-        return own.equals(member.clientUrls())
-                ? member
-                : new Member(member.id(), member.name(), member.peerUrls(), own, member.learner());
     }
 
     private boolean isHostOfAnother(Address host, Member member, List<Member> members) {

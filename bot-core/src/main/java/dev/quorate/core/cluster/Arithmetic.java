@@ -10,6 +10,11 @@ import java.util.function.UnaryOperator;
 public record Arithmetic(List<Seat> seats) {
     /// A member, reduced to what the quorum depends on. `id` is NOBODY for a member that is only planned.
     public record Seat(MemberId id, Url peerUrl, String where, boolean voter, boolean healthy) {
+        /// Its host. A peer URL on loopback does not name that.
+        public Address address() {
+            return peerUrl.address().isLocal() ? new Address(where) : peerUrl.address();
+        }
+
         Seat withHealth(boolean now) {
             return new Seat(id, peerUrl, where, voter, now);
         }

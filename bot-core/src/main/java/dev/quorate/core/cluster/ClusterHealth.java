@@ -178,7 +178,7 @@ public sealed interface ClusterHealth permits Picture {
         var term = newest.status().term();
         var leader = newest.status().leader();
         var health = new TreeMap<MemberId, Health>();
-        var members = new AdvertisedClientUrls(state).dropForeignUrls(reading.members());
+        var members = new AdvertisedClientUrls(state).locate(reading.members());
         members.forEach(member -> health.put(member.id(), assessMember(state, member, leader, term)));
         var revision = current.stream()
                 .mapToLong(view -> ((EndpointView.Current) view.reading()).revision())

@@ -113,7 +113,10 @@ public final class Guard {
         var during = arithmetic.during(change);
 
         if (during.voters() == 0) {
-            return refuseChange(Reason.LOSES_QUORUM, "That would remove the last voting member.");
+            return Optional.of(new Objection(
+                    Reason.LOSES_QUORUM,
+                    "That would remove the last voting member.",
+                    Remedy.beforeAskingAgain("Add another member first, with `add member`.")));
         }
         if (!during.holds()) {
             var left = "only " + during.healthy() + " of " + Amounts.count(during.voters(), "member")
@@ -138,7 +141,8 @@ public final class Guard {
 
     private static Objection objectToMissingVotes(Reason reason, String why, ClusterHealth.Clear now) {
         if (now.downVoters().isEmpty()) {
-            return new Objection(reason, why);
+            // With all voters up, only a second voter costs the quorum.
+            return new Objection(reason, why, "Add the member as a learner, which needs etcd 3.4 or later.");
         }
         var down = now.downVoters().getFirst();
         var instead = "Bring " + down.where() + " back first, then ask again. To see why it is down, ask "
@@ -154,7 +158,11 @@ public final class Guard {
 
     private static Optional<Objection> checkLeader(Change.Guarded change, ClusterHealth.Clear now) {
         if (now.leader().isNobody()) {
-            return refuseChange(Reason.NO_QUORUM, "The cluster has no leader at this moment.");
+            return Optional.of(new Objection(
+                    Reason.NO_QUORUM,
+                    "The cluster has no leader at this moment.",
+                    Remedy.unlessDiagnosed(
+                            "An election takes a few seconds. Ask again. If the answer is the same, ask `diagnose`.")));
         }
         return switch (change) {
             case Change.Stop(var id) ->
@@ -177,7 +185,14 @@ public final class Guard {
     }
 
     private static Optional<Objection> requireLeaderMove(MemberId id, ClusterHealth.Clear now) {
-        return refuseChange(Reason.LEADER, describeMember(id, now) + " is the leader. Leadership has to move first.");
+        var why = describeMember(id, now) + " is the leader. Leadership has to move first.";
+        return now.healthyVoters().stream()
+                .filter(other -> !other.id().equals(id))
+                .findFirst()
+                .map(next ->
+                        Remedy.ofCommand(BotCommand.moveLeader(next.address())).thenAskAgain())
+                .map(remedy -> new Objection(Reason.LEADER, why, remedy))
+                .or(() -> refuseChange(Reason.LEADER, why));
     }
 
     private static String describeMember(MemberId id, ClusterHealth.Clear now) {

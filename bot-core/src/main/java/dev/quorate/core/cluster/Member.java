@@ -42,8 +42,20 @@ public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> cli
     }
 
     /// Returns the member's host, for messages. Ids and names alone mean nothing to someone paged at night.
+    /// A peer URL on loopback names no host, so a client URL stands in for it.
     public String where() {
-        return peerUrls.isEmpty() ? id.hex() : peerUrls.getFirst().host();
+        if (peerUrls.isEmpty()) {
+            return id.hex();
+        }
+        var peer = peerUrls.getFirst();
+        if (!peer.address().isLocal()) {
+            return peer.host();
+        }
+        return clientUrls.stream()
+                .filter(url -> !url.address().isLocal())
+                .findFirst()
+                .orElse(peer)
+                .host();
     }
 
     /// Its host, as a command names it.

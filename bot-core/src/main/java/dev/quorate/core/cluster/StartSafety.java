@@ -50,7 +50,8 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         REMOVED,
         /// etcd has begun anew in an emptied directory.
         EMPTY,
-        /// It was copied there, and may be older than what the member has acknowledged.
+        /// It was copied there, and may be older than what the member has acknowledged. The copy of a cluster's only
+        /// member has no defect if it has every write that the bot knows of.
         COPIED
     }
 
@@ -63,8 +64,13 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                     }
                     return isMemberRemoved(wal)
                             ? Optional.of(Defect.REMOVED)
-                            : checkNotCopied(data).map(_ -> Defect.COPIED);
+                            : checkNotCopied().map(_ -> Defect.COPIED);
                 }));
+    }
+
+    /// If the data on the host is a copy, says how far it goes beside what the bot has seen of the cluster.
+    public Optional<String> describeCopy() {
+        return CopiedData.find(seen, start).map(CopiedData::describe);
     }
 
     public StartVerdict verdict() {
@@ -98,7 +104,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             case REJOIN ->
                 checkWalReadable(data)
                         .or(() -> checkNotEmptied(data, wal))
-                        .or(() -> checkNotCopied(data))
+                        .or(this::checkNotCopied)
                         .or(() -> checkAgainstOthers(wal));
         });
     }
@@ -182,11 +188,11 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 : Optional.empty();
     }
 
-    private Optional<StartVerdict> checkNotCopied(DataDirectory data) {
-        return data.times().filter(DataTimes::isOfACopy).isPresent()
-                ? refuseForLostData(
-                        "The data on " + host() + " is a copy that somebody put there, and may lack recent writes.")
-                : Optional.empty();
+    private Optional<StartVerdict> checkNotCopied() {
+        return CopiedData.find(seen, start)
+                .filter(copy -> !copy.canStandInForOriginal())
+                .flatMap(copy -> refuseForLostData("The data on " + host()
+                        + " is a copy that somebody put there, and may lack recent writes. " + copy.describe()));
     }
 
     private Optional<StartVerdict> checkAgainstOthers(HostView.WalIdentity wal) {
@@ -241,9 +247,10 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     private Optional<StartVerdict> refuseForLostData(String why) {
         var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
         var remedy = hasQuorum ? Remedy.ofCommand(BotCommand.replace(host())) : Remedy.diagnose();
-        return refuseStart(
-                why + " If etcd starts there, it could help to elect a leader that lacks committed writes.",
-                remedy.withCaution("Keep etcd stopped there."));
+        var risk = start.voters() == 1 && !hasQuorum
+                ? " If etcd starts there, committed writes could be lost."
+                : " If etcd starts there, it could help to elect a leader that lacks committed writes.";
+        return refuseStart(why + risk, remedy.withCaution("Keep etcd stopped there."));
     }
 
     private Optional<StartVerdict> unreadDataVerdict() {

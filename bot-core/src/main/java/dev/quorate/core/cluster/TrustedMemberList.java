@@ -62,7 +62,7 @@ record TrustedMemberList(List<Member> members, Optional<Copy> source) {
                         ? listed
                         : List.<Member>of())
                 .filter(listed -> !listed.isEmpty())
-                .map(new AdvertisedClientUrls(seen)::dropForeignUrls)
+                .map(new AdvertisedClientUrls(seen)::locate)
                 .findFirst();
     }
 

@@ -16,6 +16,7 @@ import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.RebootstrappedCluster;
 import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.detect.data.SetAsideData;
+import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
@@ -26,6 +27,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -61,7 +63,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             Layer.CLUSTER,
             Severity.CRITICAL,
             "There is no quorum, and most members cannot start.",
-            "The data of a majority is gone or damaged.",
+            "The data of a majority is gone, damaged, or a copy that may lack writes.",
             "`recover cluster from X`, or `restore cluster from latest` if no member has data.");
     static final Code ALL_PEER_URLS_WRONG = new Code(
             "all-peer-urls-wrong",
@@ -217,9 +219,24 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     }
 
     private Finding majorityLostFinding(List<Address> withoutData, List<Address> away) {
-        var summary =
-                "The quorum cannot return by itself: the data on " + Amounts.list(withoutData) + " is gone or damaged.";
+        var states = withoutData.stream()
+                .collect(Collectors.groupingBy(this::describeData, LinkedHashMap::new, Collectors.toList()));
+        var summary = states.entrySet().stream()
+                .map(state -> "the data on " + Amounts.list(state.getValue()) + " " + state.getKey())
+                .collect(Collectors.joining(", and ", "The quorum cannot return by itself: ", "."));
         return addRebuildCures(MAJORITY_LOST.inCluster(summary).shownBy(describeCopies()), away);
+    }
+
+    private String describeData(Address host) {
+        var codes =
+                found.stream().filter(one -> one.isOn(host)).map(Finding::code).toList();
+        if (codes.contains(WipedDataCause.DATA_WIPED)) {
+            return "is gone";
+        }
+        if (codes.contains(WipedDataCause.DATA_ROLLED_BACK)) {
+            return "is a copy that may lack writes";
+        }
+        return hasDamagedData(host) ? "is damaged" : "does not fit this cluster";
     }
 
     /// Adds the recovery or the restore. A host that is away may have more than either, so it is asked for first.

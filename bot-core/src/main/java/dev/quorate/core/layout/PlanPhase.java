@@ -181,7 +181,7 @@ public record PlanPhase(String name, Optional<String> host, int first, int last)
 
     private static String nameOf(Plan plan, StepGoal goal) {
         var wasMember = plan.start().seats().stream()
-                .anyMatch(seat -> goal.host().equals(Optional.of(seat.peerUrl().host())));
+                .anyMatch(seat -> goal.host().equals(Optional.of(seat.address().value())));
         return goal.purpose() == Purpose.JOIN && wasMember ? "Rejoin" : goal.purpose().title;
     }
 }

@@ -33,11 +33,13 @@ record PlanRiskText(Plan plan) {
 
     /// Returns everything else that an approver risks, the worst first.
     String describeRisk() {
+        var isDown = plan.steps().stream().anyMatch(plan::causesOutage) && plan.risk() != Risk.DISASTER;
         return Stream.of(
+                        isDown ? describeOutage("The cluster is down") : Optional.<String>empty(),
                         describeKeptData(),
                         describeStopOfServing(),
                         Optional.of(describeIrreversible()),
-                        describeOutage(),
+                        isDown ? Optional.<String>empty() : describeOutage(),
                         describePauses(),
                         describeFragileSteps(),
                         describeDependents())
@@ -124,11 +126,15 @@ record PlanRiskText(Plan plan) {
 
     /// Names the steps in which the plan itself takes away a quorum.
     Optional<String> describeOutage() {
+        return describeOutage("Clients cannot write");
+    }
+
+    private Optional<String> describeOutage(String effect) {
         var rows = plan.forecast().rows();
         return rows.stream()
                 .filter(row -> row.before().holds() && !row.during().holds())
                 .findFirst()
-                .map(lost -> "Clients cannot write from step " + lost.step()
+                .map(lost -> effect + " from step " + lost.step()
                         + rows.stream()
                                 .skip(lost.step() - 1L)
                                 .filter(row -> row.after().holds())

@@ -156,7 +156,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
     private static String hostOfMember(Plan plan, MemberId member) {
         return plan.start().seats().stream()
                 .filter(seat -> seat.id().equals(member))
-                .map(seat -> seat.peerUrl().host())
+                .map(seat -> seat.address().value())
                 .findFirst()
                 .orElse(member.hex());
     }

@@ -150,7 +150,7 @@ public final class CompletedRunText {
 
     private static Set<String> hostsOf(Arithmetic members) {
         return members.seats().stream()
-                .map(seat -> seat.peerUrl().host())
+                .map(seat -> seat.address().value())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -79,7 +79,7 @@ public record DataLossText(Plan plan) {
     /// No step shows that a member which leaves has more data than the others. Only the plan's warning does.
     private Optional<String> describeSingleCopyLoss(String verb) {
         return plan.start().seats().stream()
-                .map(seat -> seat.peerUrl().host())
+                .map(seat -> seat.address().value())
                 .filter(host -> plan.typedRemarks().has(Remark.Kind.LOSES_WRITES, host))
                 .findFirst()
                 .map(host -> "Writes that only " + host + " has " + verb + " missing from the cluster.");

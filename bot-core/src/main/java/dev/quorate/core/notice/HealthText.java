@@ -70,8 +70,7 @@ public final class HealthText {
         var stopsEveryVoter = effects.etcd() instanceof Effects.Lifecycle.Stopped
                 && members.seats().stream()
                         .filter(Arithmetic.Seat::voter)
-                        .allMatch(seat ->
-                                effects.host().equals(Optional.of(seat.peerUrl().address())));
+                        .allMatch(seat -> effects.host().equals(Optional.of(seat.address())));
         return !members.quorum().holds() || stopsEveryVoter;
     }
 

@@ -44,7 +44,7 @@ public record RunSummary(RunProgress run) {
         var start = run.plan().start();
         var down = start.seats().stream()
                 .filter(seat -> !seat.healthy())
-                .map(seat -> seat.peerUrl().host())
+                .map(seat -> seat.address().value())
                 .collect(Collectors.joining(", "));
         return (down.isEmpty() ? "" : down + " down; ") + HealthText.describeCount(run.plan(), start.quorum());
     }

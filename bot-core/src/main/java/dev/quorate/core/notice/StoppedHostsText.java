@@ -204,6 +204,6 @@ final class StoppedHostsText {
     }
 
     private boolean isMemberOnHost(Arithmetic.Seat seat, Address host) {
-        return seat.peerUrl().address().equals(host) || startedPeerUrls(host).anyMatch(seat.peerUrl()::equals);
+        return seat.address().equals(host) || startedPeerUrls(host).anyMatch(seat.peerUrl()::equals);
     }
 }

@@ -245,7 +245,10 @@ public sealed interface ClusterCheck extends Check {
     record AllHealthy(int voters, long revision) implements ClusterCheck {
         @Override
         public String words() {
-            return "all " + voters + " members are healthy voters, and the revision is at least " + revision;
+            return (voters == 1
+                            ? "the only member is a healthy voter"
+                            : "all " + voters + " members are healthy voters")
+                    + ", and the revision is at least " + revision;
         }
 
         @Override
@@ -306,7 +309,8 @@ public sealed interface ClusterCheck extends Check {
     record HealthyVoters(int atLeast) implements ClusterCheck {
         @Override
         public String words() {
-            return "at least " + atLeast + " voters are healthy and have a quorum";
+            return "at least " + Amounts.count(atLeast, "voter is healthy and has", "voters are healthy and have")
+                    + " a quorum";
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -168,7 +169,8 @@ public sealed interface DataCheck extends Check {
     record SameData(int atLeast) implements DataCheck {
         @Override
         public String words() {
-            return "at least " + atLeast + " voters are healthy and hold the same data";
+            return "at least "
+                    + Amounts.count(atLeast, "voter is healthy", "voters are healthy and hold the same data");
         }
 
         @Override

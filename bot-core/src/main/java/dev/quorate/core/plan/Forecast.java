@@ -59,7 +59,7 @@ public record Forecast(List<Row> rows) {
                     .map(Action.RestoreData::peerUrl)
                     .toList();
             for (var seat : now.seats()) {
-                if (seat.peerUrl().address().equals(host) || restoredThere.contains(seat.peerUrl())) {
+                if (seat.address().equals(host) || restoredThere.contains(seat.peerUrl())) {
                     return now.after(new Change.Stop(seat.id()));
                 }
             }

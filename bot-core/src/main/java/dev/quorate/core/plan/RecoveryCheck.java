@@ -234,7 +234,10 @@ public sealed interface RecoveryCheck extends Check {
     record AllBack(int voters) implements RecoveryCheck {
         @Override
         public String words() {
-            return "all " + voters + " members are healthy voters, with no alarm except NOSPACE";
+            return (voters == 1
+                            ? "the only member is a healthy voter"
+                            : "all " + voters + " members are healthy voters")
+                    + ", with no alarm except NOSPACE";
         }
 
         @Override

@@ -19,8 +19,9 @@ public sealed interface SpaceCheck extends Check {
     record MayBlock(MemberId member, int healthyVoters) implements SpaceCheck {
         @Override
         public String words() {
-            return "no member is being defragmented, at least " + healthyVoters
-                    + " members are healthy, and this member's disk has room for a copy of its database";
+            return "no member is being defragmented, at least "
+                    + Amounts.count(healthyVoters, "member is", "members are")
+                    + " healthy, and this member's disk has room for a copy of its database";
         }
 
         @Override
@@ -235,7 +236,7 @@ public sealed interface SpaceCheck extends Check {
                             health -> health.quorum().healthy() >= voters
                                     ? Verdict.holds("a test write succeeded")
                                     : Verdict.not("a test write succeeded on only "
-                                            + health.quorum().healthy() + " of " + voters + " voters"));
+                                            + health.quorum().healthy() + " of " + Amounts.count(voters, "voter")));
         }
     }
 

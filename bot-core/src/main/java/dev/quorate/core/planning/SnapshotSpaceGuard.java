@@ -31,14 +31,17 @@ record SnapshotSpaceGuard(Disk disk) {
             if (space.freeBytes() - bytes >= space.neededBytes() / 2) {
                 return plan;
             }
-            return plan.makesItAnew() ? withoutSnapshot(plan) : refuseForSpace(plan, space, bytes);
+            return plan.makesItAnew() || plan.typedRemarks().has(Remark.Kind.SAVES_FIRST)
+                    ? withoutSnapshot(plan)
+                    : refuseForSpace(plan, space, bytes);
         } catch (AuditRecord.StoreException _) {
             // The check before the run itself reports this failure.
             return plan;
         }
     }
 
-    /// A restore moves the present data aside on every host, so its snapshot is not the only way back.
+    /// A restore moves the present data aside on every host, so its snapshot is not the only way back. A restart
+    /// leaves the data in place.
     private static Plan withoutSnapshot(Plan plan) {
         var none = Remark.of(
                 Remark.Kind.WARNING,

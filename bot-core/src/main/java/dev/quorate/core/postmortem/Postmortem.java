@@ -125,7 +125,8 @@ public record Postmortem(
                 .map(IncidentEvent.Assessed::quorum)
                 .filter(quorum -> quorum.holds() && quorum.healthy() < quorum.voters())
                 .min(Comparator.comparingInt(quorum -> quorum.healthy() - quorum.voters()))
-                .map(worst -> cluster + " ran with " + worst.healthy() + " of " + worst.voters() + " members");
+                .map(worst ->
+                        cluster + " ran with " + worst.healthy() + " of " + Amounts.count(worst.voters(), "member"));
         return switch (outage.orElse(Service.SERVING)) {
             case NO_QUORUM -> cluster + " lost its quorum";
             case SPLIT -> "The members of " + cluster + " disagreed";

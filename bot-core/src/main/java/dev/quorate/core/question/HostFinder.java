@@ -1,6 +1,7 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
@@ -71,6 +72,9 @@ public final class HostFinder {
     }
 
     private static Stream<Member> listedMembers(ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            return clear.members().stream();
+        }
         return seen.answered().stream().flatMap(view -> switch (view.reading()) {
             case EndpointView.Current current -> current.members().stream();
             case EndpointView.NotCurrent stale -> stale.members().stream();

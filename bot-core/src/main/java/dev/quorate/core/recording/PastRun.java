@@ -133,8 +133,7 @@ record PastRun(
             return List.of();
         }
         var focused = plan.focus().stream().map(HostFocus::address);
-        return Stream.concat(
-                        focused, removed.stream().map(seat -> seat.peerUrl().address()))
+        return Stream.concat(focused, removed.stream().map(Arithmetic.Seat::address))
                 .distinct()
                 .toList();
     }

@@ -324,7 +324,7 @@ public final class StateDrift {
                 .collect(Collectors.toSet());
         return plan.start().seats().stream()
                 .filter(seat -> gone.contains(seat.id()))
-                .map(seat -> seat.peerUrl().address().value())
+                .map(seat -> seat.address().value())
                 .collect(Collectors.toSet());
     }
 

@@ -28,8 +28,8 @@ record ResolvedCall(EtcdCall call, Url via) {
             case Action.Fence(var host, _) ->
                 health.voters().stream()
                         .filter(health::healthy)
-                        .filter(voter -> voter.peerUrls().stream()
-                                .anyMatch(url -> url.address().equals(host)))
+                        .filter(voter ->
+                                voter.hasPeerUrlAt(host) || voter.address().equals(host))
                         .findFirst()
                         .<Change>map(voter -> new Change.Stop(voter.id()))
                         .orElse(new Change.None());

@@ -11,6 +11,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,7 @@ final class RunObserver implements AutoCloseable {
     private final AbsentHostPoller absent;
     private final Observer observer;
     private final Purpose.WriteTest writeTest;
+    private final UnaryOperator<ClusterState> withPast;
     private final Clock clock;
     /// The host of the step under way, or of the last one that had one.
     private Optional<HostFocus> focus;
@@ -68,11 +71,17 @@ final class RunObserver implements AutoCloseable {
     /// The step that the observations are for.
     private Optional<Step> step = Optional.empty();
 
-    RunObserver(Plan plan, ClusterReader cluster, Purpose.WriteTest writeTest, Clock clock) {
+    RunObserver(
+            Plan plan,
+            ClusterReader cluster,
+            Purpose.WriteTest writeTest,
+            UnaryOperator<ClusterState> withPast,
+            Clock clock) {
         this.plan = plan;
         this.absent = new AbsentHostPoller(cluster, clock);
         this.observer = new Observer(clock);
         this.writeTest = writeTest;
+        this.withPast = withPast;
         this.clock = clock;
         this.focus = plan.focus().stream().findFirst();
     }
@@ -122,9 +131,14 @@ final class RunObserver implements AutoCloseable {
     }
 
     private ClusterState withStepDetails(ClusterState seen) throws InterruptedException {
-        return step.isPresent()
-                ? observer.observe(absent, new Purpose.StepChecks(seen, step.get(), focus, writeTest))
-                : seen;
+        if (step.isEmpty()) {
+            return seen;
+        }
+        var read = observer.observe(absent, new Purpose.StepChecks(seen, step.get(), focus, writeTest));
+        // Without a quorum, only what the bot remembers can tell whether a copy lacks writes.
+        var judgesStart =
+                Stream.of(step.get().before(), step.get().after()).anyMatch(CureCheck.SafeToStart.class::isInstance);
+        return judgesStart && read.health() instanceof ClusterHealth.NoQuorum ? withPast.apply(read) : read;
     }
 
     /// Adds the data of all members that do not serve.

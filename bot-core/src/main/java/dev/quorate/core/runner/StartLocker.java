@@ -61,8 +61,8 @@ record StartLocker(
         if (before.isLockedOn(host)) {
             return true;
         }
-        var wasMember = plan().start().seats().stream()
-                .anyMatch(seat -> seat.peerUrl().address().equals(host));
+        var wasMember =
+                plan().start().seats().stream().anyMatch(seat -> seat.address().equals(host));
         var wasSpare = !wasMember && before.isDownOn(host) && !before.hasLogOn(host);
         if (wasSpare && !unit.startsAtBoot() && seen.wal(host).isEmpty()) {
             return false;

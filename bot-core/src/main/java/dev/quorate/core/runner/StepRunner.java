@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /// Runs the steps of one plan, and their undos. [PlanRunner] calls it once for each turn of the run loop.
 ///
@@ -76,8 +77,10 @@ public final class StepRunner implements AutoCloseable {
         var recorder = context.recorder();
         this.plan = permit.plan();
         this.clock = context.clock();
+        var past = context.revisionTracker();
+        UnaryOperator<ClusterState> withPast = seen -> past.addClusterHistory(seen, cluster.inventory());
         this.observer = new RunObserver(
-                plan, cluster, (endpoint, deadline) -> ports.tryWrite(permit, endpoint, deadline), clock);
+                plan, cluster, (endpoint, deadline) -> ports.tryWrite(permit, endpoint, deadline), withPast, clock);
         var absenceWait = new AbsenceWait(
                 clock,
                 how -> recorder.append(
@@ -86,9 +89,7 @@ public final class StepRunner implements AutoCloseable {
         this.notNowPauses = new NotNowPauses(clock);
         var preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
         this.decider = new StepDecider(run, preflight, notNowPauses);
-        var past = context.revisionTracker();
-        this.startGuard = new StartGuard(
-                plan, observer, seen -> past.addClusterHistory(seen, cluster.inventory()), clock, run::isStopRequested);
+        this.startGuard = new StartGuard(plan, observer, withPast, clock, run::isStopRequested);
         this.executor = new ActionExecutor(permit, ports, startGuard);
         this.journal = new JournalRecorder(
                 id, cluster.hosts(), recorder, context.store().spool());

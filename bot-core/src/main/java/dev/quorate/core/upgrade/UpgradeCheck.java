@@ -230,7 +230,8 @@ public record UpgradeCheck(ClusterState seen, TargetRelease to, Map<MemberId, St
 
     private UpgradeVerdict readyVerdict(ClusterHealth.Clear now, RemovedFlagCheck flags) {
         return new UpgradeVerdict.Ready(
-                now.members().size() + " members run " + listVersions(now) + ", all healthy, no alarm, no learner"
+                Amounts.count(now.members().size(), "member runs ", "members run ") + listVersions(now)
+                        + ", all healthy, no alarm, no learner"
                         + (stored.isEmpty() ? "" : ", and their databases list the same members"),
                 listNextSteps(now),
                 flags.describeUnchecked());

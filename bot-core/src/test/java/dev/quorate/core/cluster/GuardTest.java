@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -277,5 +278,19 @@ class GuardTest {
         var lost = health(3, 1, "3.4.23");
         assertThat(verdict(new Change.None(), lost)).isEqualTo("ok");
         assertThat(verdict(new Change.Start(Scene.peer(3)), lost)).isEqualTo("ok");
+    }
+
+    @Test
+    void a_refusal_in_a_healthy_cluster_names_a_way_other_than_the_diagnosis() {
+        var lone = Scene.of(1).clear();
+        assertThat(Stream.of(
+                        Guard.objection(new Change.RemoveMember(Scene.id(1)), lone, NEW),
+                        Guard.objection(new Change.AddVoter(NEW), lone, NEW),
+                        Guard.objection(
+                                new Change.Stop(Scene.id(1)),
+                                Scene.of(3).leads(1).clear(),
+                                NEW)))
+                .allSatisfy(objection ->
+                        assertThat(objection.orElseThrow().instead()).doesNotContain("diagnose"));
     }
 }

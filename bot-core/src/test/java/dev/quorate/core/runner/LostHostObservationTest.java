@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// When the looks of a run wait for a lost host, and that its return is noticed.
@@ -132,7 +133,11 @@ final class LostHostObservationTest {
                         step(risk, new Action.Look()).sealing("clients have written")));
         cluster.kill(2);
         var runObserver = new RunObserver(
-                plan, clusterPorts, (_, _) -> new CallOutcome.Done(List.of()), new PretendedRealTime(time));
+                plan,
+                clusterPorts,
+                (_, _) -> new CallOutcome.Done(List.of()),
+                UnaryOperator.identity(),
+                new PretendedRealTime(time));
         runObserver.observeBefore(STOP);
         ports.waitedFor.set(0);
         return runObserver;

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// Which hosts are visited before a step.
@@ -171,7 +172,8 @@ final class RunObserverTest {
 
     private RunObserver looks(Plan plan, Clock watch) {
         var clusterPorts = new ReadOnlyCluster(cluster.inventory(List.of("console:ops")), cluster, visitors);
-        return new RunObserver(plan, clusterPorts, (_, _) -> new CallOutcome.Done(List.of()), watch);
+        return new RunObserver(
+                plan, clusterPorts, (_, _) -> new CallOutcome.Done(List.of()), UnaryOperator.identity(), watch);
     }
 
     private String visitsBefore(RunObserver runObserver, Mark mark) throws InterruptedException {

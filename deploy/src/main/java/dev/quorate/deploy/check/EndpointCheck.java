@@ -1,5 +1,6 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
@@ -41,8 +42,8 @@ record EndpointCheck(ClusterName cluster, Optional<ClusterId> pinned, Lineage li
                 var what = name + "member " + status.memberId() + ", etcd " + status.version();
                 yield switch (reading) {
                     case Current(var revision, var members, _) ->
-                        CheckLine.ok(what + ", revision " + revision + ", " + members.size() + " members, "
-                                + evidence.took().toMillis() + " ms");
+                        CheckLine.ok(what + ", revision " + revision + ", " + Amounts.count(members.size(), "member")
+                                + ", " + evidence.took().toMillis() + " ms");
                     // A learner serves no reads, and has a finding of its own.
                     case NotCurrent(var why, _) ->
                         status.learner()

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -31,6 +32,7 @@ import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it. A
@@ -54,7 +56,7 @@ public final class RestartMember extends BuiltInRunbook {
         var refusals = new RefusalFactory("I did not plan to restart " + member.where() + ".");
         var url = member.peerUrls().getFirst();
         var refusal = new DataLossGuards(refusals, now)
-                .refuseIfUniqueData(url.address())
+                .refuseIfUniqueData(member.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .filter(objection -> now.health().healthy(member)
                                 && objection.reason() != Guard.Reason.LEADER
@@ -65,7 +67,7 @@ public final class RestartMember extends BuiltInRunbook {
         return refusal.isPresent()
                 ? refusal.get()
                 : LeftoverCleanupPlanner.planOnCleanHost(
-                        now, url.address(), refusals, place -> planOnHost(now, member, place, refusals));
+                        now, member.address(), refusals, place -> planOnHost(now, member, place, refusals));
     }
 
     private static Planned planOnHost(PlanContext now, Member member, EtcdHost place, RefusalFactory refusals) {
@@ -84,13 +86,12 @@ public final class RestartMember extends BuiltInRunbook {
         var refusal = new RootCauseGuards(refusals, now.seen())
                 .checkHost(place)
                 .or(() -> new HostGuards(refusals, now.seen(), place).checkMemberHost(member, now.health()))
-                .or(() -> refusals.refuseIf(
-                        !hasIntactData(place),
-                        RefusalCode.DATA_UNUSABLE,
-                        "The data on " + member.where()
-                                + " is gone, damaged or an older copy. Starting etcd in that state can lose"
-                                + " acknowledged writes.",
-                        Remedy.ofCommand(BotCommand.replace(member.address()))));
+                .or(() -> findDataFault(place)
+                        .map(fault -> refusals.refuse(
+                                RefusalCode.DATA_UNUSABLE,
+                                "The data on " + member.where() + " " + fault
+                                        + ". Starting etcd in that state can lose acknowledged writes.",
+                                Remedy.ofCommand(BotCommand.replace(member.address())))));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -107,7 +108,8 @@ public final class RestartMember extends BuiltInRunbook {
         var upgrade = new RollingUpgrade(now, List.of(restart));
         var ends = upgrade.isFinalRestart(restart);
         var steps = new ArrayList<Step>();
-        if (ends) {
+        var savesOnlyCopy = !ends && now.health().members().size() == 1 && now.generation() == Generation.V3;
+        if (ends || savesOnlyCopy) {
             steps.add(now.snapshotStep());
         }
         if (now.isOrMayBecomeLeader(member)
@@ -118,6 +120,9 @@ public final class RestartMember extends BuiltInRunbook {
         steps.addAll(restart.steps(ends));
         var remarks = new Remarks.Builder();
         restart.warnOfOutage().ifPresent(remarks::add);
+        if (savesOnlyCopy) {
+            remarks.add(Remark.Kind.SAVES_FIRST, "I save a snapshot first, because no other member has the data.");
+        }
         remarks.addAll(upgrade.remarks());
         remarks.addAll(restart.describePreflightGaps());
         remarks.addAll(remarks(now, member));
@@ -136,14 +141,22 @@ public final class RestartMember extends BuiltInRunbook {
         return remarks.build();
     }
 
-    /// Checks that the member's data is intact. A wiped member that started from a static list has a log, but no keys.
-    private static boolean hasIntactData(EtcdHost place) {
-        return place.dataFacts()
-                .filter(data -> data.wal().isPresent()
-                        && !data.damaged()
-                        && !DataLossGuards.isOlderCopy(data)
-                        && data.end().filter(end -> end.term() <= 1).isEmpty())
-                .isPresent();
+    /// Says what is wrong with the data. A wiped member that started from a static list has a log, but no keys.
+    private static Optional<String> findDataFault(EtcdHost place) {
+        var data = place.dataFacts().orElse(null);
+        if (data == null) {
+            return Optional.of("cannot be read");
+        }
+        if (data.damaged()) {
+            return Optional.of("is damaged");
+        }
+        if (data.wal().isEmpty()) {
+            return Optional.of(data.entries().contains("member") ? "has no readable write-ahead log" : "is missing");
+        }
+        if (data.end().filter(end -> end.term() <= 1).isPresent()) {
+            return Optional.of("has never taken part in an election");
+        }
+        return DataLossGuards.isOlderCopy(data) ? Optional.of("is a copy that may lack writes") : Optional.empty();
     }
 
     private static List<Step> stepsWhileDown(PlanContext now, Member member, EtcdHost place) {

@@ -151,8 +151,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
         var isMember = StrayHosts.in(seen)
                         .filter(stray -> stray.hosts().contains(host))
                         .isEmpty()
-                && members().seats().stream()
-                        .anyMatch(seat -> seat.peerUrl().address().equals(host));
+                && members().seats().stream().anyMatch(seat -> seat.address().equals(host));
         return isMember ? StartLock.Reason.REQUESTED : StartLock.Reason.RETIRED;
     }
 

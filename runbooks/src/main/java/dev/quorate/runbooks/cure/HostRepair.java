@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.Url;
@@ -30,6 +31,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -100,7 +102,7 @@ record HostRepair(
             case Target.One(var member) -> {
                 var host = Whereabouts.of(now.seen(), now.health().id(), member)
                         .map(Whereabouts::host)
-                        .orElse(member.peerUrls().getFirst().address());
+                        .orElseGet(member::address);
                 yield planForMember(now, now.seen(), refusals, host, member, plan);
             }
         };
@@ -165,13 +167,13 @@ record HostRepair(
                         seat.peerUrl(),
                         seat.where(),
                         seat.voter(),
-                        !seat.peerUrl().address().equals(place.address()) && isRunning(seat, seen, cluster)))
+                        !seat.address().equals(place.address()) && isRunning(seat, seen, cluster)))
                 .toList());
     }
 
     /// An etcd that has begun anew under another cluster id gives no vote.
     private static boolean isRunning(Arithmetic.Seat seat, ClusterState seen, ClusterId cluster) {
-        var host = seat.peerUrl().address();
+        var host = seat.address();
         return seen.answeringAs(seat.id()).isPresent()
                 || (seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
                         && seen.host(host).flatMap(Lineage::logOn).equals(Optional.of(cluster)));
@@ -303,6 +305,7 @@ record HostRepair(
     Plan plan(String title, List<String> words, List<Step> steps) {
         var remarks = new Remarks.Builder();
         remarks.addAll(words);
+        warnOfCopy().ifPresent(warning -> remarks.add(Remark.Kind.WARNING, warning));
         var after = Forecast.of(members, steps).last();
         if (!after.holds()) {
             remarks.add("This plan alone does not bring the quorum back. Afterwards, only " + after.tally()
@@ -324,5 +327,14 @@ record HostRepair(
                 List.of(place.focus()),
                 remarks.build(),
                 steps);
+    }
+
+    /// Nobody can see whether the original took more writes after the copy was made.
+    private Optional<String> warnOfCopy() {
+        var safety = new StartSafety(seen, address(), cluster, members.quorum().voters());
+        return safety.describeCopy()
+                .filter(_ -> safety.verdict() instanceof StartVerdict.Safe)
+                .map(extent -> "The data on " + address() + " is a copy, and has every write that I know of. " + extent
+                        + " If etcd ran after the copy was made, its later writes are missing.");
     }
 }

@@ -67,7 +67,7 @@ final class StartLockSteps {
     }
 
     private static Stream<Address> hostsOf(Arithmetic members) {
-        return members.seats().stream().map(seat -> seat.peerUrl().address()).distinct();
+        return members.seats().stream().map(Arithmetic.Seat::address).distinct();
     }
 
     private static Remark warnOfUnlocked(Address host) {

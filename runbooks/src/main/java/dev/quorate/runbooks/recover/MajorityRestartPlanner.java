@@ -159,7 +159,7 @@ record MajorityRestartPlanner(Ask ask, ClusterWithoutQuorum cluster) {
     /// An acknowledged write is on a majority of the disks. Unless a majority is intact, it may be on none of those.
     private Remark describeOutcome(List<SurvivingMember> survivors) {
         var intact = survivors.stream().filter(this::hasOriginalData).toList();
-        var ofAll = " of " + cluster.voterCount() + " members";
+        var ofAll = " of " + Amounts.count(cluster.voterCount(), "member");
         return cluster.isMajority(intact)
                 ? Remark.of(
                         Remark.Kind.NOTE,

@@ -97,7 +97,7 @@ public final class RenewCertificates extends BuiltInRunbook {
     private static Optional<Refusal> refuseSharedHost(Arithmetic members, RefusalFactory refusals) {
         var seen = new HashSet<Address>();
         return members.seats().stream()
-                .map(seat -> seat.peerUrl().address())
+                .map(Arithmetic.Seat::address)
                 .filter(host -> !seen.add(host))
                 .findFirst()
                 .map(host -> refusals.refuse(

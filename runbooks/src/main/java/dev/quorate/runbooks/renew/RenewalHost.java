@@ -51,7 +51,7 @@ record RenewalHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, Host
     static Optional<RenewalHost> of(HostView view, Arithmetic members, ClusterState seen) {
         var logged = view.wal().map(HostView.WalIdentity::member);
         var seat = members.seats().stream()
-                .filter(one -> one.peerUrl().address().equals(view.address()))
+                .filter(one -> one.address().equals(view.address()))
                 .findFirst()
                 .or(() -> members.seats().stream()
                         .filter(one -> logged.equals(Optional.of(one.id())))

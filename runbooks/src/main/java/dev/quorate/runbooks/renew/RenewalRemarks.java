@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.renew;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.CertificateChain;
@@ -12,7 +13,6 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.Use;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.certificates.BotCertificateRenewal;
 import dev.quorate.core.finding.Cure;
@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -104,18 +105,17 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     private List<String> describeSkippedHosts() {
         var absent = absentHosts()
                 .map(host -> RenewalHost.explainSkippedHost(host, seen()) + " Its certificates stay as they are.");
-        var due = groupByHosts(host -> Optional.of("I have no new certificates for " + HOSTS_MARK + ". The old ones "
-                        + describeOldExpiry(host) + ".")
+        var due = groupByHosts(host -> Optional.of("I have no new certificates for " + HOSTS_MARK + ". "
+                        + describeOldExpiry("The old ones", host) + ".")
                 .filter(_ -> host.staysUnrenewed()));
         return Stream.concat(absent, due.stream()).toList();
     }
 
     private Stream<Address> absentHosts() {
         return renewal.members().seats().stream()
-                .map(Arithmetic.Seat::peerUrl)
-                .filter(url -> renewal.hosts().stream()
-                        .noneMatch(host -> host.seat().peerUrl().equals(url)))
-                .map(Url::address);
+                .filter(seat -> renewal.hosts().stream()
+                        .noneMatch(host -> host.seat().peerUrl().equals(seat.peerUrl())))
+                .map(Arithmetic.Seat::address);
     }
 
     private List<String> describeUnrenewed() {
@@ -133,11 +133,14 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     }
 
     private Optional<String> describeExpiryDates(RenewalHost host) {
-        var old = "On " + HOSTS_MARK + ", the old certificates " + describeOldExpiry(host) + ". ";
+        var old = "On " + HOSTS_MARK + ", " + describeOldExpiry("the old certificates", host) + ". ";
         return switch (host.certificateSource()) {
             case STAGED ->
-                Optional.of(old + "The new ones, which you have put beside them, expire on "
-                        + expiryDate(host, KeyPair::stagedOrCurrent) + ".");
+                Optional.of(old
+                        + describeExpiry(
+                                "The new ones, which you have put beside them,",
+                                host.found().pairs().stream().flatMap(pair -> pair.staged().stream()))
+                        + ".");
             case COMMAND ->
                 Optional.of(old + "The renewal command decides when the new ones expire."
                         + " I accept them only if they expire later than the old ones.");
@@ -147,8 +150,8 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
                         + ", unless kubeadm's configuration sets another validity. I renew " + listKubeadmFiles(host)
                         + ".");
             case NONE ->
-                Optional.of("On " + HOSTS_MARK + ", I check the certificates that are in place. They "
-                                + describeOldExpiry(host) + ".")
+                Optional.of("On " + HOSTS_MARK + ", I check the certificates that are in place. "
+                                + describeOldExpiry("They", host) + ".")
                         .filter(_ -> !host.staysUnrenewed());
         };
     }
@@ -156,26 +159,49 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
     private static String listKubeadmFiles(RenewalHost host) {
         return host.filesForKubeadm().stream()
                 .filter(path -> path.endsWith(".crt"))
-                .map(path -> path.replaceFirst(".*/", ""))
+                .map(RenewalRemarks::fileName)
                 .collect(Collectors.joining(", "));
     }
 
-    private String describeOldExpiry(RenewalHost host) {
-        var isOver = host.found()
-                .earliestExpiry(KeyPair::current)
-                .filter(seen().at()::isAfter)
-                .isPresent();
-        return (isOver ? "expired on " : "expire on ") + expiryDate(host, KeyPair::current);
+    private String describeOldExpiry(String subject, RenewalHost host) {
+        return describeExpiry(subject, host.found().pairs().stream().map(KeyPair::current));
     }
 
-    private static String expiryDate(RenewalHost host, Function<KeyPair, HostCertificates.CertificateFile> which) {
-        return host.found().earliestExpiry(which).map(Utc::date).orElse("an unknown day");
+    /// `subject` stands for the files if they end on the same day. Otherwise each is named, the earliest first.
+    private String describeExpiry(String subject, Stream<HostCertificates.CertificateFile> files) {
+        var ends = new TreeMap<String, Instant>();
+        files.forEach(file -> file.chain().ifPresent(chain -> ends.put(file.path(), chain.until())));
+        var days = ends.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .collect(Collectors.groupingBy(
+                        end -> describeEnd(end.getValue(), 2), LinkedHashMap::new, Collectors.toList()));
+        if (days.size() < 2) {
+            return subject + " " + days.keySet().stream().findFirst().orElse("expire on an unknown day");
+        }
+        return days.values().stream()
+                .map(day -> Amounts.list(
+                                day.stream().map(end -> fileName(end.getKey())).toList()) + " "
+                        + describeEnd(day.getFirst().getValue(), day.size()))
+                .collect(Collectors.joining(", and "));
+    }
+
+    private String describeEnd(Instant end, int files) {
+        return (seen().at().isAfter(end) ? "expired" : Amounts.plural(files, "expires", "expire")) + " on "
+                + Utc.date(end);
+    }
+
+    private static String fileName(String path) {
+        return path.replaceFirst(".*/", "");
     }
 
     private Optional<String> describeOldFiles(RenewalHost host) {
+        var haveAllExpired = host.found().pairs().stream()
+                .flatMap(pair -> pair.current().chain().stream())
+                .allMatch(chain -> seen().at().isAfter(chain.until()));
         return Optional.of("I keep the old files on " + HOSTS_MARK + " with the suffix ." + FileTimestamp.suffix(seen())
                         + (host.hasExpired()
-                                ? ". `abort` does not put them back, because they have expired."
+                                ? ". `abort` does not put them back, because "
+                                        + (haveAllExpired ? "they have expired." : "not all of them are still valid.")
                                 : ". `abort` puts them back."))
                 .filter(_ -> host.getsNewFiles());
     }

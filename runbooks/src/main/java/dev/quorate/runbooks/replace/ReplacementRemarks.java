@@ -75,7 +75,7 @@ final class ReplacementRemarks {
         var isConfirmed =
                 data.database().filter(DataLossGuards::hasUnconfirmedWrites).isEmpty();
         return log.map(_ -> DataLossGuards.isOlderCopy(data)
-                ? "The data on " + place.address() + " is an older copy that somebody has put back."
+                ? "The data on " + place.address() + " is a copy that somebody put there, and may lack writes."
                         + " Do not start etcd from that copy by hand, because that can lose acknowledged writes."
                 : "The write-ahead log on " + place.address() + " is intact"
                         + (isConfirmed ? ", and the cluster has all of its writes" : "")

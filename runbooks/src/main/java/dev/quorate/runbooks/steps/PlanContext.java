@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -307,7 +308,8 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                 ? verifyHealth(left.members().size())
                 : VerifySteps.waitUntil(
                         ask,
-                        "Verify that " + left.healthyVoters().size() + " members are still healthy",
+                        "Verify that " + Amounts.count(left.healthyVoters().size(), "member is", "members are")
+                                + " still healthy",
                         new ClusterCheck.HealthyVoters(left.healthyVoters().size()),
                         60);
     }

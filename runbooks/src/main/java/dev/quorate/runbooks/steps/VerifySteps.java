@@ -32,7 +32,11 @@ public final class VerifySteps {
     /// Verifies that at least this many voters are healthy.
     public static Step votersHealthy(Ask ask, int voters, int waitSeconds) {
         var check = new ClusterCheck.HealthyVoters(voters);
-        return waitUntil(ask, "Verify that " + voters + " members are healthy", check, waitSeconds);
+        return waitUntil(
+                ask,
+                "Verify that " + Amounts.count(voters, "member is", "members are") + " healthy",
+                check,
+                waitSeconds);
     }
 
     private static String allHealthyTitle(int voters) {

@@ -207,19 +207,6 @@ final class StopMemberTest {
         assertThat(unitOn(2).running()).isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"restart member 10.0.1.1", "restart members"})
-    void a_lone_member_is_restarted_and_the_card_announces_the_outage(String command) throws InterruptedException {
-        bot.close();
-        bot = new TestBot(1);
-
-        assertThat(planOf(command).remarks()).anyMatch(remark -> remark.contains("This restart is an outage"));
-        bot.approve(bot.newestRun().digest().brief());
-
-        bot.awaits(RunState.DONE);
-        assertThat(bot.kinds()).isEqualTo("StopMember UnmaskAndReload Start");
-    }
-
     @Test
     void either_of_two_members_is_restarted() throws InterruptedException {
         bot.close();

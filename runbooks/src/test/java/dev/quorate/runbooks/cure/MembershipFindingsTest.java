@@ -3,6 +3,7 @@ package dev.quorate.runbooks.cure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -13,6 +14,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each finding about the members, and that the plan which it names can be made from the same look.
 class MembershipFindingsTest {
@@ -204,6 +207,31 @@ class MembershipFindingsTest {
 
         assertThat(((Refusal) planned("replace member 10.0.1.2", scene)).text())
                 .contains("2379", "`remove member " + Scene.id(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_member_that_never_started_has_lost_no_data(boolean learner) {
+        var added = new Member(Scene.id(3), "", List.of(Scene.peer(3)), List.of(), learner);
+        var listed = List.of(entry(1, "node1", Scene.peer(1)), entry(2, "node2", Scene.peer(2)), added);
+        var scene = SceneFactory.OLD
+                .dead(3, 3)
+                .silent(2)
+                .host(3, SceneHost::wiped)
+                .reading(1, new EndpointView.NotCurrent("no quorum", listed));
+
+        assertThat(Findings.detect(scene.state())).extracting(Finding::layer).doesNotContain(Layer.DATA);
+    }
+
+    @Test
+    void data_that_could_not_be_read_is_not_called_gone() {
+        var scene = three().silent(2).host(2, host -> {
+            host.crashLoops();
+            host.wal = Optional.empty();
+            host.times = Optional.of(new DataTimes(Scene.AT, Optional.empty()));
+        });
+
+        assertThat(Findings.detect(scene.state())).extracting(Finding::layer).doesNotContain(Layer.DATA);
     }
 
     @Test

@@ -28,6 +28,9 @@ public final class CertificateFiles {
 
     String name = "/etc/etcd/tls/etcd";
     CertificateChain current;
+    /// The certificate of a health check, in a file of its own.
+    Optional<CertificateChain> client = Optional.empty();
+
     Optional<CertificateChain> staged = Optional.empty();
     Optional<String> stagedKeyFault = Optional.empty();
     CertificateChain authority = CA;
@@ -74,13 +77,21 @@ public final class CertificateFiles {
         var shown = stale.orElse(current);
         return new HostCertificates(
                 clock,
-                Stream.of(Use.SERVER, Use.PEER)
-                        .map(use -> new HostCertificates.KeyPair(
-                                new TlsFiles.KeyPairPaths(use, name + ".crt", name + ".key"),
-                                new CertificateFile(
-                                        name + ".crt", name + ".key", Optional.of(current), Optional.empty()),
-                                staged.map(next -> new CertificateFile(
-                                        name + ".crt.new", name + ".key", Optional.of(next), stagedKeyFault))))
+                Stream.concat(
+                                Stream.of(Use.SERVER, Use.PEER)
+                                        .map(use -> new HostCertificates.KeyPair(
+                                                new TlsFiles.KeyPairPaths(use, name + ".crt", name + ".key"),
+                                                new CertificateFile(
+                                                        name + ".crt",
+                                                        name + ".key",
+                                                        Optional.of(current),
+                                                        Optional.empty()),
+                                                staged.map(next -> new CertificateFile(
+                                                        name + ".crt.new",
+                                                        name + ".key",
+                                                        Optional.of(next),
+                                                        stagedKeyFault)))),
+                                client.map(this::toClientPair).stream())
                         .toList(),
                 Map.of(Use.CLIENT, ca, Use.PEER, ca),
                 authorityKey,
@@ -90,5 +101,14 @@ public final class CertificateFiles {
                 new Connections(Map.of(Use.SERVER, shown, Use.PEER, shown), Optional.empty(), refusedBy, healthy),
                 foreignLinks,
                 kept);
+    }
+
+    private HostCertificates.KeyPair toClientPair(CertificateChain chain) {
+        var paths = new TlsFiles.KeyPairPaths(
+                Use.CLIENT,
+                name.replaceFirst("\\w+$", "healthcheck-client.crt"),
+                name.replaceFirst("\\w+$", "healthcheck-client.key"));
+        var file = new CertificateFile(paths.certificate(), paths.key(), Optional.of(chain), Optional.empty());
+        return new HostCertificates.KeyPair(paths, file, Optional.empty());
     }
 }

@@ -165,6 +165,17 @@ final class RenewCertificatesTest {
     }
 
     @Test
+    void one_expired_certificate_is_named_and_the_others_keep_their_date() {
+        withKubeadm();
+        on(1).client = Optional.of(TestCertificate.ofMember(1, -1).signed());
+
+        assertThat(PlanText.of(plan()))
+                .contains("On 10.0.1.1, healthcheck-client.crt expired on 2026-11-21, and server.crt expires on"
+                        + " 2026-12-01.")
+                .doesNotContain("certificates expired", "they have expired");
+    }
+
+    @Test
     void a_link_that_root_will_not_follow_is_refused_before_the_approval() {
         on(2).foreignLinks = Map.of("/etc/etcd/tls/etcd.key", "/etc/etcd/tls");
         assertThat(refusal()).contains("The link /etc/etcd/tls on 10.0.1.2", "chown -h root /etc/etcd/tls");

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Url;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Stands between the engine and its cluster, and lets a test do something at a certain moment: right before an
@@ -82,6 +84,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     /// Which of the members that answer turn the bot away.
     public volatile Predicate<EndpointView.Answered> denies = _ -> false;
 
+    /// How the member list of a cluster with a quorum shows each member.
+    public volatile UnaryOperator<Member> listsAs = UnaryOperator.identity();
+
     public PortInterceptor(SimulatedCluster cluster) {
         this.cluster = cluster;
     }
@@ -117,7 +122,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
         if (late != null && late.looks().decrementAndGet() == 0) {
             meddle(late.effect());
         }
-        var view = lagging(cluster.observe(endpoint, deadline));
+        var view = relisted(lagging(cluster.observe(endpoint, deadline)));
         if (view instanceof EndpointView.Answered answered && denies.test(answered)) {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "permission denied");
         }
@@ -125,6 +130,15 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
         }
         return database.map(large -> large.seen(view)).orElse(view);
+    }
+
+    private EndpointView relisted(EndpointView view) {
+        if (view instanceof EndpointView.Answered(var endpoint, var evidence, var status, EndpointView.Current now)) {
+            var members = now.members().stream().map(listsAs).toList();
+            return new EndpointView.Answered(
+                    endpoint, evidence, status, new EndpointView.Current(now.revision(), members, now.alarms()));
+        }
+        return view;
     }
 
     private EndpointView lagging(EndpointView view) {

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
@@ -33,14 +35,14 @@ public final class WipedDataCause implements HostCause {
     /// A log that was just bootstrapped has one entry for each member.
     private static final int MAX_BOOTSTRAP_ENTRIES = 9;
 
-    static final Code DATA_WIPED = new Code(
+    public static final Code DATA_WIPED = new Code(
             "data-wiped",
             Layer.DATA,
             Severity.WARNING,
             "etcd exits with \"member has already been bootstrapped\" or \"tocommit is out of range\".",
             "The member's data directory was emptied.",
             "`replace member X`.");
-    private static final Code DATA_ROLLED_BACK = new Code(
+    public static final Code DATA_ROLLED_BACK = new Code(
             "data-rolled-back",
             Layer.DATA,
             Severity.WARNING,
@@ -56,9 +58,8 @@ public final class WipedDataCause implements HostCause {
     @Override
     public Optional<Finding> detect(ObservedHost host) {
         if (!host.isMember()
-                || host.member()
-                        .filter(member ->
-                                !member.started() && !RebootstrappedCluster.isUnstartedFounder(member, host.seen()))
+                || host.findUnstartedMember()
+                        .filter(member -> !RebootstrappedCluster.isUnstartedFounder(member, host.seen()))
                         .isPresent()) {
             return Optional.empty();
         }
@@ -76,16 +77,26 @@ public final class WipedDataCause implements HostCause {
         return data.path() + (data.exists() ? " holds no write-ahead log." : " does not exist.") + setAside.orElse("");
     }
 
-    /// A log whose first bytes are damaged tells no identity either, but its files are there.
+    /// A log whose first bytes are damaged or cannot be read tells no identity either, but its files are there.
     private static Optional<Finding> detectEmptyDirectory(ObservedHost host) {
         var hasLogFiles = host.files().stream().anyMatch(file -> file.path().endsWith(".wal"));
         return host.data()
-                .filter(data ->
-                        !data.tellsWhoItIs() && !hasLogFiles && !host.isMaskedByRun() && !mayUseOtherFiles(host))
+                .filter(data -> !data.tellsWhoItIs()
+                        && !hasLogFiles
+                        && !hasUnlistedFiles(data, host)
+                        && !host.isMaskedByRun()
+                        && !mayUseOtherFiles(host))
                 .map(data -> DATA_WIPED
                         .on(host.address(), "etcd is down on " + host.address() + " because its data is gone.")
                         .shownBy(host.evidence(describeEmpty(data)))
                         .shownBy(host.lastStart().findEvidence(BOOTSTRAPPED_LINE)));
+    }
+
+    /// `member` has files, and I could not list them, as on a disk that hangs.
+    private static boolean hasUnlistedFiles(DataDirectory data, ObservedHost host) {
+        return data.entries().contains("member")
+                && data.times().isPresent()
+                && host.files().isEmpty();
     }
 
     /// A script may name another directory than the settings do. And an etcd that has come up has its data open, even
@@ -114,11 +125,14 @@ public final class WipedDataCause implements HostCause {
     /// such case, however it got there.
     private static Optional<Finding> detectDataDefect(ObservedHost host) {
         var at = host.address();
-        var data = Copy.on(at, host.seen())
-                .map(copy -> host.evidence("The highest revision that I found in its data is "
-                        + copy.extent().revision() + "."))
-                .stream()
-                .toList();
+        var data = new StartSafety(host.seen(), StartRequest.toRejoin(at, host.seen()))
+                        .describeCopy()
+                        .or(() -> Copy.on(at, host.seen())
+                                .map(copy -> "The highest revision that I found in its data is "
+                                        + copy.extent().revision() + "."))
+                        .map(host::evidence)
+                        .stream()
+                        .toList();
         var empty = "The data of " + at + " is gone: etcd was started there with an empty data directory.";
         var copied = "The data of " + at
                 + " was copied or restored from elsewhere, so it may lack writes that this member had"

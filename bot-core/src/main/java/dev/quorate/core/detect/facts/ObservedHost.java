@@ -118,6 +118,16 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
                 .findFirst();
     }
 
+    /// The voter or learner that was added at this address and has never started, also without a quorum. A list in
+    /// which nobody has started is that of a new cluster, and says nothing about the past.
+    public Optional<Member> findUnstartedMember() {
+        var listed = seen.lastMemberList();
+        return listed.stream()
+                .filter(member -> member.isAt(address()))
+                .findFirst()
+                .filter(member -> !member.started() && listed.stream().anyMatch(Member::started));
+    }
+
     /// Whether etcd should run here. If no member list is known, the configuration counts.
     public boolean isMember() {
         var members = seen.lastMemberList();

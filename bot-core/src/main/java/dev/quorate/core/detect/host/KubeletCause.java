@@ -159,6 +159,9 @@ public final class KubeletCause implements HostCause {
     }
 
     private static String describeData(ObservedHost host) {
+        if (host.findUnstartedMember().isPresent()) {
+            return "The member has never started, so it has no data to lose.";
+        }
         return host.data()
                 .map(data -> data.tellsWhoItIs()
                         ? "The member's data is not affected."

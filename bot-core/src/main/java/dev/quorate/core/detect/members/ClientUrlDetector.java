@@ -68,8 +68,10 @@ public final class ClientUrlDetector implements Detector {
         if (wrong.isEmpty()) {
             return detectForeignUrls(all).stream().toList();
         }
-        var finding = URL_WRONG
-                .inCluster("Clients cannot reach " + listHosts(wrong) + " through the member list.")
+        var summary = "Clients cannot reach " + listHosts(wrong) + " through the member list.";
+        var finding = (wrong.size() == 1
+                        ? URL_WRONG.on(wrong.getFirst().member().address(), summary)
+                        : URL_WRONG.inCluster(summary))
                 .shownBy(wrong.stream()
                         .map(one -> one.member().where() + " advertises "
                                 + one.findFault(all).orElseThrow() + ".")
@@ -187,7 +189,7 @@ public final class ClientUrlDetector implements Detector {
         /// An etcd that listens only on loopback is meant for local clients and tunnels. The endpoints alone do not
         /// show that, so without a login the other members decide.
         private boolean servesRemoteClients() {
-            if (otherMembers().allMatch(other -> other.address().isLocal() || other.hasPeerUrlAt(member.address()))) {
+            if (isAllOnBotsMachine()) {
                 return false;
             }
             if (!listenUrls().isEmpty()) {
@@ -200,6 +202,15 @@ public final class ClientUrlDetector implements Detector {
                             || otherMembers()
                                     .flatMap(other -> other.clientUrls().stream())
                                     .anyMatch(url -> !url.address().isLocal()));
+        }
+
+        /// As a cluster for development is.
+        private boolean isAllOnBotsMachine() {
+            return dialedUrl().address().isLocal()
+                    && otherMembers()
+                            .allMatch(other -> other.hasPeerUrlAt(member.address())
+                                    || other.peerUrls().stream()
+                                            .allMatch(url -> url.address().isLocal()));
         }
 
         private boolean hasNoLogin() {

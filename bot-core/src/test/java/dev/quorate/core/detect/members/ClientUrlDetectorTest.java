@@ -2,6 +2,8 @@ package dev.quorate.core.detect.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.Member;
@@ -11,6 +13,7 @@ import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;
 import dev.quorate.core.plan.Target;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,13 +80,49 @@ final class ClientUrlDetectorTest {
         assertThat(isHealthy()).isEqualTo(healthy);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.1.1, 0.0.0.0, http://localhost:2379 http://localhost:4001, true",
+        "10.0.1.1, 0.0.0.0, http://0.0.0.0:2379, true",
+        "10.0.1.1, 0.0.0.0, http://10.0.1.1:2379, false",
+        "10.0.1.1, 0.0.0.0, http://etcd.test:2379, false",
+        "10.0.1.1, 127.0.0.1, http://localhost:2379, false",
+        "127.0.0.1, 0.0.0.0, http://localhost:2379, false"
+    })
+    void a_lone_member_is_judged_if_it_is_reached_from_outside(
+            String dialed, String listening, String urls, boolean isWrong) {
+        var peer = new Url("http", "localhost", 2380);
+        var seen = Scene.of(1)
+                .member(
+                        1,
+                        new Member(
+                                Scene.id(1),
+                                "node1",
+                                List.of(peer),
+                                member(1, urls).clientUrls(),
+                                false))
+                .endpoint(1, view -> {
+                    var answer = (EndpointView.Answered) view;
+                    var source = new Evidence(Scene.AT, "http://" + dialed + ":2379", Duration.ZERO);
+                    return new EndpointView.Answered(view.endpoint(), source, answer.status(), answer.reading());
+                })
+                .host(1, host -> {
+                    host.environment.put("ETCD_LISTEN_CLIENT_URLS", "http://" + listening + ":2379");
+                    host.environmentFiles.add("/etc/default/etcd");
+                })
+                .state();
+
+        assertThat(new ClientUrlDetector().in(seen))
+                .hasSize(isWrong ? 1 : 0)
+                .allSatisfy(finding -> assertThat(finding.cures().getFirst().introduction())
+                        .contains(
+                                "On 10.0.1.1",
+                                "ETCD_ADVERTISE_CLIENT_URLS in /etc/default/etcd",
+                                "http://10.0.1.1:2379"));
+    }
+
     @Test
-    void a_lone_member_and_one_that_has_not_started_are_not_judged() {
-        assertThat(new ClientUrlDetector()
-                        .in(Scene.of(1)
-                                .member(1, member(1, "http://localhost:2379"))
-                                .state()))
-                .isEmpty();
+    void a_member_that_has_not_started_is_not_judged() {
         assertThat(new ClientUrlDetector().in(Scene.of(3).unstarted(4).state())).isEmpty();
     }
 

@@ -3,6 +3,8 @@ package dev.quorate.core.detect.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
@@ -12,6 +14,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StoredMembers;
@@ -320,6 +323,59 @@ class StartGateTest {
                                 Optional.of(new DataTimes(Scene.AT, Optional.of(Scene.AT.minusSeconds(60)))));
 
         assertThat(refusal(scene)).contains("10.0.1.1 may have started empty and accepted other writes");
+    }
+
+    /// The data of 10.0.1.1 is a copy at revision 41 and index 51, and lists so many members.
+    private static Scene withCopy(Scene scene, int listed) {
+        var members = IntStream.rangeClosed(1, listed)
+                .mapToObj(number -> new StoredMembers.One(
+                        Scene.id(number), false, Scene.peer(number).toString()))
+                .toList();
+        return scene.silent(1).host(1, stoppedAt(41)).host(1, host -> {
+            host.database = host.database.map(stored -> stored.withMembers(members));
+            host.times = Optional.of(new DataTimes(Scene.AT.minusSeconds(60), Optional.of(Scene.AT)));
+        });
+    }
+
+    private static ClusterState seenAt(long revision, long index, Scene scene) {
+        return scene.state().with(Optional.of(new Sighting(Scene.CLUSTER, revision, index, Scene.AT)));
+    }
+
+    @Test
+    void the_copy_of_the_only_member_starts_only_with_every_write_that_is_known() {
+        var lone = withCopy(Scene.of(1), 1);
+        var newerSnapshot = new Snapshot(Scene.AT, "/snapshots/a.db", 1, "0a".repeat(32), 42);
+        var newerBeside = new AsideCopy(Scene.address(1), "/var/lib/etcd2/member.old", 42);
+
+        assertThat(verdict(seenAt(41, 51, lone))).isEqualTo(new StartVerdict.Safe());
+        assertThat(List.of(
+                        lone.state(),
+                        lone.state().with(Optional.of(new Sighting(new ClusterId(7), 2, 2, Scene.AT))),
+                        seenAt(42, 51, lone),
+                        seenAt(41, 52, lone),
+                        seenAt(41, 51, lone).beside(List.of(newerBeside)),
+                        seenAt(41, 51, withCopy(Scene.of(1), 1).snapshot(newerSnapshot))))
+                .allSatisfy(StartGateTest::assertIsRefusedAsCopy);
+    }
+
+    @Test
+    void the_copy_of_one_member_among_several_never_starts() {
+        assertThat(List.of(
+                        withCopy(Scene.of(3).leads(2), 3),
+                        withCopy(withoutQuorum(stoppedAt(41), stoppedAt(41)), 3),
+                        withCopy(Scene.of(1), 2),
+                        // These copies are from before the cluster grew.
+                        withCopy(Scene.of(2).silent(2).host(2, StartGateTest::isOff), 1),
+                        withCopy(Scene.of(2).unconfigured(2).host(2, StartGateTest::isOff), 1),
+                        withCopy(Scene.of(2).unconfigured(2).host(2, stoppedAt(41)), 1)))
+                .allSatisfy(scene -> assertIsRefusedAsCopy(seenAt(41, 51, scene)));
+    }
+
+    private static void assertIsRefusedAsCopy(ClusterState seen) {
+        assertThat(verdict(seen))
+                .isInstanceOfSatisfying(
+                        StartVerdict.Unsafe.class,
+                        unsafe -> assertThat(unsafe.why()).contains("is a copy"));
     }
 
     private static Consumer<SceneHost> quota(String value) {
