@@ -8,6 +8,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -107,6 +109,32 @@ final class HouseStyleTest {
                         .filter(file -> file.toString().contains("/src/main/")
                                 && !file.toString().contains("/rehearsal/"))
                         .filter(file -> Tree.text(file).contains("instanceof Action.")))
+                .isEmpty();
+    }
+
+    /// The raw text differs by release and format.
+    @Test
+    void detectors_read_a_log_line_only_through_a_pattern() {
+        assertThat(CompiledClasses.core().stream()
+                        .filter(type -> type.getPackageName().startsWith("dev.quorate.core.detect"))
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> access.getTargetOwner().isEquivalentTo(LogLine.class)
+                                && Set.of("text", "says", "message", "parsed").contains(access.getName()))
+                        .map(JavaAccess::getDescription))
+                .isEmpty();
+    }
+
+    /// `LogCorpusTest` finds only the constants of the core.
+    @Test
+    void a_log_pattern_is_a_constant_of_the_core() {
+        assertThat(CompiledClasses.everyone().stream()
+                        .filter(type -> !type.getName().startsWith(LogPattern.class.getName()))
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> access.getTargetOwner().isEquivalentTo(LogPattern.class)
+                                && Set.of("of", "from", "orFrom", "<init>").contains(access.getName()))
+                        .filter(access -> !access.getOrigin().getName().equals("<clinit>")
+                                || !access.getOriginOwner().getPackageName().startsWith("dev.quorate.core."))
+                        .map(JavaAccess::getDescription))
                 .isEmpty();
     }
 

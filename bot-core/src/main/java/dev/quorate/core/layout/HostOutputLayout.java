@@ -40,13 +40,13 @@ public final class HostOutputLayout {
 
     /// What systemd says when it starts or stops a unit, and what etcd says as it joins, serves and ends.
     private static final LogPattern MILESTONE_PATTERN = LogPattern.of(
-            "^(Starting|Started|Stopping|Stopped) ",
-            "Main process exited",
-            "elected leader \\p{XDigit}+ at term",
-            "became leader at term",
-            "(finished applying incoming|applied) snapshot",
-            "ready to serve client requests",
-            "received (terminated )?signal");
+                    "^(Starting|Started|Stopping|Stopped) ",
+                    "Main process exited",
+                    "elected leader \\p{XDigit}+ at term",
+                    "became leader at term",
+                    "ready to serve client requests",
+                    "received (terminated )?signal")
+            .orFrom("etcd v3.4.23 etcdserver/server.go", "finished applying incoming snapshot", "applied snapshot");
 
     private static final int TAIL_LINES = 4;
     private static final int MAX_LIVE_CHARS = 2_600;

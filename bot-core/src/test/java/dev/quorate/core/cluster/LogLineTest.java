@@ -3,6 +3,7 @@ package dev.quorate.core.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class LogLineTest {
@@ -53,6 +54,44 @@ final class LogLineTest {
                 .hasSize(200)
                 .startsWith("cannot open ")
                 .endsWith("no space left on device");
+    }
+
+    @Test
+    void the_console_format_is_read_with_tabs_or_blanks() {
+        var text = "2026-01-02T03:04:05.6Z\twarn\traft\tv3@v3.6.0/raft.go:68\tno luck\t{\"id\": 7, \"error\": \"EOF\"}";
+
+        for (var line : List.of(line(text), line(text.replace('\t', ' ')))) {
+            assertThat(line.parsed().level()).isEqualTo(ParsedLine.Level.WARNING);
+            assertThat(line.parsed().words()).isEqualTo("no luck: EOF");
+            assertThat(line.parsed().field("id")).contains("7");
+        }
+    }
+
+    @Test
+    void a_line_may_be_cut_anywhere() {
+        var text = "{\"level\":\"warn\",\"msg\":\"a\\u003cb\",\"ips\":[\"x\"],\"error\":\"c:\\\\d\"}";
+        assertThat(line(text).parsed().words()).isEqualTo("a<b: c:\\d");
+
+        for (var end = text.indexOf("\"ips"); end < text.length(); end++) {
+            assertThat(line(text.substring(0, end)).parsed().words()).startsWith("a<b");
+        }
+        assertThat(line(text.substring(0, text.indexOf("3c"))).message()).isEqualTo("a\\u00");
+    }
+
+    @Test
+    void an_escape_brings_no_control_character_back() {
+        assertThat(line("{\"level\":\"warn\",\"msg\":\"a\\nb\\u001b[2J\\u202e\"}")
+                        .message())
+                .isEqualTo("a b\\u001b[2J\\u202e");
+    }
+
+    @Test
+    void a_value_cannot_pose_as_a_field() {
+        var parsed = line("{\"level\":\"info\",\"msg\":\"key \\\"level\\\":\\\"fatal\\\",\\\"error\\\":\\\"x\\\"\"}")
+                .parsed();
+
+        assertThat(parsed.level()).isEqualTo(ParsedLine.Level.INFO);
+        assertThat(parsed.error()).isEmpty();
     }
 
     private static LogLine line(String text) {

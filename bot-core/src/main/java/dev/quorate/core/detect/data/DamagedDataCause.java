@@ -3,6 +3,7 @@ package dev.quorate.core.detect.data;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.ParsedLine;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
@@ -29,7 +30,8 @@ public final class DamagedDataCause implements HostCause {
                     "invalid page allocation")
             .orFrom("bbolt v1.3.12 cursor.go", "invalid page type")
             .orFrom("bbolt v1.3.12 page.go", "unexpected type/flags")
-            .orFrom("etcd v3.4.23 mvcc/kvstore.go", "failed to unmarshal (?:mvccpb|lease)", "cannot unmarshal event")
+            .orFrom("etcd v3.4.23 mvcc/kvstore.go", "failed to unmarshal mvccpb", "cannot unmarshal event")
+            .orFrom("etcd v3.5.0 server/lease/lessor.go", "failed to unmarshal lease")
             .orFrom(
                     "etcd v3.4.23 mvcc/key_index.go",
                     "store\\.keyindex: .{0,60}unexpected",
@@ -48,7 +50,9 @@ public final class DamagedDataCause implements HostCause {
                     "(?:read|open) wal error",
                     "failed to (?:read|repair|open) WAL",
                     "cannot use none as id")
-            .orFrom("etcd v3.4.23 wal/decoder.go", "^(?:discovery failed: .{0,20})?(?:unexpected EOF|proto: )")
+            .or(LogPattern.from(
+                            "etcd v3.4.23 wal/decoder.go", "^(?:discovery failed: .{0,20})?(?:unexpected EOF|proto: )")
+                    .atLeast(ParsedLine.Level.FATAL))
             .orFrom("etcd v3.4.23 etcdserver/storage.go", "WAL error .{0,80} cannot be repaired")
             .orFrom("etcd v3.4.23 raft/raft.go", "state\\.commit \\d+ is out of range");
 

@@ -8,9 +8,9 @@ public final class PeerLines {
     public static final String HOST_AND_PORT_REGEX = "\\[?([\\w.:-]{0,253}?)\\]?:(\\d{1,5})(?![\\w.]|:[\\w:])";
 
     /// The member's id.
-    public static final LogPattern PEER_ID = LogPattern.of("\\bpeer ([0-9a-f]{1,16})\\b", "peer-id=([0-9a-f]{1,16})\\b")
+    public static final LogPattern PEER_ID = LogPattern.of(
+                    "\\bpeer ([0-9a-f]{1,16})\\b", "peer-id=([0-9a-f]{1,16})\\b", "failed to dial ([0-9a-f]{1,16})\\b")
             .orFrom("etcd v3.4.23 etcdserver/api/rafthttp/peer.go", "message to ([0-9a-f]{1,16})\\b")
-            .orFrom("etcd v3.4.23 etcdserver/api/rafthttp/peer_status.go", "failed to dial ([0-9a-f]{1,16})\\b")
             .reading("remote-peer-id", "peer-id");
 
     /// The address of a caller that was turned away. etcd 3.4 does not say at which port.

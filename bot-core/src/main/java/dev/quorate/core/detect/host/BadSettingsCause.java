@@ -31,9 +31,10 @@ public final class BadSettingsCause implements HostCause {
                     "flag needs an argument",
                     "cannot listen on TLS for")
             .orFrom("etcd v3.4.23 embed/config.go", "unexpected error (?:setting up|creating)");
-    /// etcd 3.3 only says that its listener was closed.
-    private static final LogPattern BAD_CIPHERS_LINE = LogPattern.of("missing an HTTP/2-required")
-            .orFrom("Go v1.26.8 net/tcpsock.go", "accept tcp \\S+ use of closed network connection");
+    /// etcd 3.3 only says that its listener was closed, and 3.4 with its default logger crashes.
+    private static final LogPattern BAD_CIPHERS_LINE = LogPattern.of(
+                    "missing an HTTP/2-required", "^panic: runtime error: invalid memory address")
+            .orFrom("Go v1.26.8 net/tcpsock.go", "^accept tcp \\S+ use of closed network connection");
     private static final LogPattern IP_EXPECTED_LINE = LogPattern.of("expected IP in URL for binding");
     private static final LogPattern JOIN_ERROR_LINE = LogPattern.of(
                     "error validating peerURLs",

@@ -23,7 +23,8 @@ public final class DnsFailureCause implements HostCause {
             "lookup ([\\w.-]{1,253})(?: on \\S+)?: (?:no such host|server misbehaving|(?:dial|read) udp |i/o"
                     + " timeout|Temporary failure)");
     /// What etcd says while a name holds up its start.
-    private static final LogPattern STARTUP_DNS_LINE = LogPattern.of("failed resolving host", "failed to resolve");
+    private static final LogPattern STARTUP_DNS_LINE =
+            LogPattern.of("failed to resolve").orFrom("etcd v3.3.27 pkg/netutil/netutil.go", "failed resolving host");
     /// etcd tries again every few seconds.
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);
     private static final Code UNRESOLVED = new Code(

@@ -26,13 +26,13 @@ public final class KubeletCause implements HostCause {
     /// Only what kubelet says when it lists the folder, and of the manifest itself. It also reads each file at the
     /// moment of its creation, and then complains about a copy that is still empty.
     private static final LogPattern BAD_MANIFEST_LINE =
-            LogPattern.from("kubelet", "process manifest file.*manifests/etcd\\.yaml(?![\\w.~-])");
+            LogPattern.of("process manifest file.*manifests/etcd\\.yaml(?![\\w.~-])");
     private static final LogPattern IMAGE_ERROR_LINE =
-            LogPattern.from("kubelet", "ErrImage", "ImagePullBackOff", "InvalidImageName");
+            LogPattern.of("ErrImage", "InvalidImageName").orFrom("kubelet", "ImagePullBackOff");
     private static final LogPattern CONTAINER_ERROR_LINE =
-            LogPattern.from("kubelet", "CreateContainer\\w*Error", "RunContainerError", "CreatePodSandbox");
+            LogPattern.of("RunContainerError").orFrom("kubelet", "CreateContainer\\w*Error", "CreatePodSandbox");
     private static final LogPattern KUBELET_EXIT_LINE =
-            LogPattern.from("kubelet", "command failed", "[Ff]ailed to run [Kk]ubelet");
+            LogPattern.of("command failed").orFrom("kubelet", "[Ff]ailed to run [Kk]ubelet");
 
     /// kubelet repeats its complaints about a pod several times a minute.
     private static final Duration LOG_WINDOW = Duration.ofMinutes(1);

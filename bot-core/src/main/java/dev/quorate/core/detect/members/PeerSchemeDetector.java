@@ -37,7 +37,8 @@ public final class PeerSchemeDetector implements Detector {
 
     private static final LogPattern NOT_TLS_LINE = LogPattern.of("first record does not look like a TLS handshake")
             .orFrom("Go v1.26.8 net/http/client.go", "HTTP response to HTTPS client");
-    private static final LogPattern HUNG_UP_LINE = LogPattern.of("EOF", "connection reset")
+    private static final LogPattern HUNG_UP_LINE = LogPattern.of("EOF")
+            .orFrom("Go v1.26.8 syscall/zerrors_linux_amd64.go", "connection reset")
             .orFrom("Go v1.26.8 net/http/response.go", "malformed HTTP response");
     private static final LogPattern REJECTED_NO_CLIENT_LINE = LogPattern.of("^rejected connection(?! on client)");
     private static final LogPattern REJECTED_PEER_LINE = LogPattern.of("^rejected connection on peer");
