@@ -81,6 +81,16 @@ final class DiagnosticsScriptTest {
     }
 
     @Test
+    void the_console_format_and_the_zap_logger_of_3_4_have_their_fatal_and_ready_lines() throws Exception {
+        var fatal = "2026-01-02T03:04:05Z\tfatal\tetcdmain/etcd.go:1\tdiscovery failed";
+        var log = Files.writeString(temporary.resolve("log"), fatal + "\n" + "waiting\n".repeat(9));
+        assertThat(run("digest 0 1 < " + log).lines()).containsExactly(fatal, "waiting");
+
+        Files.writeString(log, fatal + "\n{\"msg\":\"serving client traffic securely\"}\nserving\n");
+        assertThat(run("digest 0 1 < " + log).lines()).containsExactly("serving");
+    }
+
+    @Test
     void a_log_is_left_behind_only_in_the_directory_from_which_etcd_last_served() throws Exception {
         var former = temporary.resolve("former");
         var present = Files.createDirectory(temporary.resolve("present"));

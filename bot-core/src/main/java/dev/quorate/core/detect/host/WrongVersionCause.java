@@ -27,7 +27,7 @@ public final class WrongVersionCause implements HostCause {
                     "determined.cluster.version[:=] ?(3\\.\\d{1,3})",
                     "version \\W{0,2}(3\\.\\d{1,3})\\.\\d+\\W{0,2} is not supported")
             .reading("determined-cluster-version");
-    private static final String DATA_IS_INTACT = "The data is not damaged, so the member does not need to be replaced.";
+    private static final String NEEDS_OTHER_VERSION = "The member needs another version of etcd, not a replacement.";
 
     private static final Code DOWNGRADED = new Code(
             "data-from-newer-etcd",
@@ -61,7 +61,7 @@ public final class WrongVersionCause implements HostCause {
                         .filter(own -> own.compareTo(version) >= 0)
                         .isEmpty())
                 .map(version -> "etcd " + version + ", which the other members run")
-                .or(() -> written.map(version -> version + " again"))
+                .or(() -> written)
                 .orElse("the version of etcd that ran there before");
         var why = "its data is from " + written.map(version -> version + ", ").orElse("") + "a newer version than "
                 + installed;
@@ -70,13 +70,13 @@ public final class WrongVersionCause implements HostCause {
                         DOWNGRADE_LINE,
                         DOWNGRADED,
                         _ -> why,
-                        DATA_IS_INTACT,
+                        NEEDS_OTHER_VERSION,
                         _ -> cures.repairByHand("install " + needed))
                 .or(() -> errors.find(
                         FATAL_BLOCKER_LINE,
                         UPGRADED_TOO_EARLY,
                         _ -> installed + " refuses something that 3.5 left in the data",
-                        DATA_IS_INTACT,
+                        NEEDS_OTHER_VERSION,
                         _ -> cures.repairByHand(
                                 "go back to the latest etcd 3.5. Run quorate check-upgrade before you try again")));
     }
