@@ -44,7 +44,7 @@ data:
         tls: {ca: ca.pem, cert: bot.pem, key: bot.key}
         ssh: {user: quorate-bot, key: id_ed25519, known-hosts: known_hosts}
         rooms: ["slack:C024BE91L"]
-        watch: true
+        watch: {check-hosts: 1h}
     people:
       alice: {slack: U024BE7LH, groups: [etcd-oncall]}
       bob: {slack: U024BE7LJ, groups: [etcd-oncall]}

@@ -3,6 +3,7 @@ package dev.quorate.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.quorate.core.cluster.BootFacts;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
 import dev.quorate.core.cluster.HostTimes;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,12 +34,52 @@ final class DiagnosticsScriptTest {
 
     @Test
     void the_script_tells_the_disk_where_a_directory_would_be() throws Exception {
-        var out = run("known=none; disk " + temporary.resolve("not/yet"));
+        var out = run("known=none mount_points=; disk " + temporary.resolve("not/yet"));
         assertThat(new HostDiagnosticsParser(ScriptOutput.parse(out), new Redactor())
                         .parse(Map.of())
                         .disks())
                 .extracting(HostExam.FileSystem::bytes, HostExam.FileSystem::readOnly)
                 .containsExactly(tuple(Files.getFileStore(temporary).getTotalSpace(), false));
+    }
+
+    @Test
+    void the_parts_of_a_member_are_measured_on_their_disk() throws Exception {
+        var wal = Files.createDirectory(temporary.resolve("wal"));
+        var bytes = new byte[1 << 20];
+        new Random(1).nextBytes(bytes);
+        Files.write(wal.resolve("0.wal"), bytes);
+        Files.write(wal.resolve("1.wal"), bytes);
+        var out = run("known=none mount_points=; disk " + temporary + "; parts WAL " + wal + "; parts SET_ASIDE "
+                + temporary + "/member?*");
+
+        var disk = new HostDiagnosticsParser(ScriptOutput.parse(out), new Redactor())
+                .parse(Map.of())
+                .disks()
+                .getFirst();
+        assertThat(disk.dataParts())
+                .containsOnlyKeys(HostExam.DataPart.WAL, HostExam.DataPart.SET_ASIDE)
+                .containsEntry(HostExam.DataPart.SET_ASIDE, 0L);
+        assertThat(disk.bytesOf(HostExam.DataPart.WAL)).isBetween(2L << 20, 3L << 20);
+    }
+
+    @Test
+    void what_decides_the_next_boot_is_read() {
+        var boot = exam(
+                        "mount",
+                        "1000 no /data",
+                        "kubelet-enabled",
+                        "disabled",
+                        "failures",
+                        "103.500000 node2 etcd[7]: password=hunter2hunter2")
+                .boot();
+
+        assertThat(boot.mounts()).containsExactly(new BootFacts.Mount("/data", Instant.ofEpochSecond(1000), false));
+        assertThat(boot.isKubeletDisabled()).isTrue();
+        assertThat(boot.failures())
+                .singleElement()
+                .asString()
+                .contains("password=")
+                .doesNotContain("hunter2");
     }
 
     @Test

@@ -31,7 +31,36 @@ public record HostExam(
         Optional<StartTrial> nextStart,
         HostTimes timeline,
         List<PeerConnection> connections,
-        HostLookups lookups) {
+        HostLookups lookups,
+        BootFacts boot) {
+    public HostExam(
+            List<LogLine> log,
+            Map<Role, Symptoms.Certificate> certificates,
+            List<FileSystem> disks,
+            List<SizedFile> files,
+            Optional<Memory> memory,
+            Optional<EtcdProcess> process,
+            List<String> addresses,
+            List<Listener> listeners,
+            Optional<StartTrial> nextStart,
+            HostTimes timeline,
+            List<PeerConnection> connections,
+            HostLookups lookups) {
+        this(
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections,
+                lookups,
+                BootFacts.UNKNOWN);
+    }
 
     public HostExam {
         log = List.copyOf(log);
@@ -138,6 +167,10 @@ public record HostExam(
         return copyWith(copy -> copy.lookups = found);
     }
 
+    public HostExam with(BootFacts found) {
+        return copyWith(copy -> copy.boot = found);
+    }
+
     private HostExam copyWith(Consumer<Builder> edit) {
         var copy = new Builder();
         edit.accept(copy);
@@ -153,7 +186,8 @@ public record HostExam(
                 copy.nextStart,
                 copy.timeline,
                 copy.connections,
-                copy.lookups);
+                copy.lookups,
+                copy.boot);
     }
 
     private final class Builder {
@@ -165,6 +199,7 @@ public record HostExam(
         HostTimes timeline = HostExam.this.timeline;
         List<PeerConnection> connections = HostExam.this.connections;
         HostLookups lookups = HostExam.this.lookups;
+        BootFacts boot = HostExam.this.boot;
     }
 
     /// What a certificate file is used for. Of a file with several authorities, the one that lasts longest counts.
@@ -184,7 +219,8 @@ public record HostExam(
     }
 
     /// `freeBytes` leaves out what is reserved for root. `inodes` is 0 where their number has no limit. `largest` are
-    /// the largest files that a short search found; it is made only on a disk that is almost full.
+    /// the largest files that a short search found; it is made only on a disk that is three quarters
+    /// full. `dataParts` has the bytes of those parts of the member that lie on this disk, and could be measured.
     public record FileSystem(
             String mountPoint,
             String device,
@@ -193,10 +229,48 @@ public record HostExam(
             long inodes,
             long freeInodes,
             boolean readOnly,
-            List<SizedFile> largest) {
+            List<SizedFile> largest,
+            long reservedBytes,
+            Map<DataPart, Long> dataParts) {
         public FileSystem {
             largest = List.copyOf(largest);
+            dataParts = Collections.unmodifiableSortedMap(new TreeMap<>(dataParts));
         }
+
+        public FileSystem(
+                String mountPoint,
+                String device,
+                long bytes,
+                long freeBytes,
+                long inodes,
+                long freeInodes,
+                boolean readOnly,
+                List<SizedFile> largest) {
+            this(mountPoint, device, bytes, freeBytes, inodes, freeInodes, readOnly, largest, 0, Map.of());
+        }
+
+        public long usedBytes() {
+            return Math.max(0, bytes - freeBytes - reservedBytes);
+        }
+
+        /// As `df` counts it: of the space that is not reserved for root, rounded up.
+        public int usedPercent() {
+            return (int) Math.ceil(100.0 * usedBytes() / Math.max(1, usedBytes() + freeBytes));
+        }
+
+        public long bytesOf(DataPart part) {
+            return dataParts.getOrDefault(part, 0L);
+        }
+    }
+
+    /// A kind of file that a member keeps on its disk.
+    public enum DataPart {
+        DATABASE,
+        WAL,
+        /// All that lies beside the database.
+        RAFT_SNAPSHOTS,
+        /// The renamed and copied directories beside `member`.
+        SET_ASIDE
     }
 
     public record SizedFile(String path, long bytes) {}
@@ -209,6 +283,7 @@ public record HostExam(
     }
 
     /// The running etcd. `started` is by the host's clock. `throttling` is known where it has a CPU limit.
+    /// `heapBytes` is the part of `residentBytes` that is not mapped from files, or 0 if that is unknown.
     public record EtcdProcess(
             long pid,
             State state,
@@ -216,7 +291,18 @@ public record HostExam(
             long residentBytes,
             long openFiles,
             long mostOpenFiles,
-            Optional<Throttling> throttling) {
+            Optional<Throttling> throttling,
+            long heapBytes) {
+        public EtcdProcess(
+                long pid,
+                State state,
+                Instant started,
+                long residentBytes,
+                long openFiles,
+                long mostOpenFiles,
+                Optional<Throttling> throttling) {
+            this(pid, state, started, residentBytes, openFiles, mostOpenFiles, throttling, 0);
+        }
 
         public enum State {
             RUNNING,

@@ -5,14 +5,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A cluster's recent history, as the watch keeps it: each member's figures, and events. Both have the oldest first.
-public record Past(Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion) {
-
+/// A cluster's recent history, as the watch keeps it: each member's figures, events, and the disks. All have the
+/// oldest first.
+public record Past(
+        Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion, List<DiskReading> disks) {
     public static final Past NONE = new Past(Map.of(), List.of());
 
     public Past {
         members = Map.copyOf(members);
         events = List.copyOf(events);
+        disks = List.copyOf(disks);
+    }
+
+    public Past(Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion) {
+        this(members, events, deletion, List.of());
+    }
+
+    /// A disk of a member, as a check of the hosts has found it.
+    public record DiskReading(Instant at, Address host, String mountPoint, long freeBytes, int usedPercent) {}
+
+    public Past withDisks(List<DiskReading> readings) {
+        return new Past(members, events, deletion, readings);
     }
 
     public Past(Map<Address, Course> members, List<Event> events) {

@@ -54,6 +54,13 @@ public final class BlockingFindings {
     /// "Will it come back?" Returns why the member that runs on this host must not be stopped for a restart. The
     /// certificates of the others and of the bot count too, because every connection to it will be a new one.
     public static Optional<Finding> findRestartBlocker(Address host, ClusterState seen) {
+        return listRestartBlockers(host, seen)
+                .findFirst()
+                .or(() -> StaleCertificateDetector.findRejectingPeer(host, seen));
+    }
+
+    /// Returns all those reasons that a detector reports by itself.
+    public static Stream<Finding> listRestartBlockers(Address host, ClusterState seen) {
         var serving = ObservedMember.all(seen).stream()
                 .filter(ObservedMember::isServing)
                 .map(ObservedMember::host)
@@ -75,9 +82,7 @@ public final class BlockingFindings {
                                 .anyMatch(
                                         one -> one.what() == CertificateExpiry.Kind.BOT && one.daysLeft(seen.at()) < 0)
                         : finding.matters() && serving.stream().anyMatch(finding::isOn));
-        return Stream.concat(own, certificates)
-                .findFirst()
-                .or(() -> StaleCertificateDetector.findRejectingPeer(host, seen));
+        return Stream.concat(own, certificates);
     }
 
     /// What no new certificate of a member would cure.

@@ -29,6 +29,7 @@ import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.host.BadSettingsCause;
 import dev.quorate.core.detect.host.BlockedPeerPortCause;
 import dev.quorate.core.detect.host.ClockSkewDetector;
+import dev.quorate.core.detect.host.DiskFillingDetector;
 import dev.quorate.core.detect.host.DnsFailureCause;
 import dev.quorate.core.detect.host.FrozenProcessCause;
 import dev.quorate.core.detect.host.FullDiskCause;
@@ -36,9 +37,11 @@ import dev.quorate.core.detect.host.KubeletCause;
 import dev.quorate.core.detect.host.LostAddressCause;
 import dev.quorate.core.detect.host.LowDiskDetector;
 import dev.quorate.core.detect.host.MissingFileCause;
+import dev.quorate.core.detect.host.NextBootDetector;
 import dev.quorate.core.detect.host.OutOfMemoryCause;
 import dev.quorate.core.detect.host.PortOrLockCause;
 import dev.quorate.core.detect.host.ReadyNotificationCause;
+import dev.quorate.core.detect.host.RecurringLimitDetector;
 import dev.quorate.core.detect.host.RefusedDataDirCause;
 import dev.quorate.core.detect.host.StartTimeoutCause;
 import dev.quorate.core.detect.host.StoppedUnitCause;
@@ -144,9 +147,14 @@ public final class Detectors {
                 .toList();
     }
 
-    /// Not among `all`, because no repair may depend on them.
-    static List<Detector> forSnapshots() {
-        return List.of(new SnapshotHashDetector(), new SnapshotFaultDetector());
+    /// The snapshots, and trouble that is yet to come. Not among `all`, because no repair may depend on them.
+    static List<Detector> forReports() {
+        return List.of(
+                new SnapshotHashDetector(),
+                new SnapshotFaultDetector(),
+                new DiskFillingDetector(),
+                new NextBootDetector(),
+                new RecurringLimitDetector());
     }
 
     /// What would stop a new member too comes before the data, and a mere start comes last.

@@ -37,7 +37,7 @@ public final class Findings {
     public static List<Code> codes() {
         var codes = new ArrayList<Code>();
         Detectors.all().forEach(detector -> codes.addAll(detector.codes()));
-        Detectors.forSnapshots().forEach(detector -> codes.addAll(detector.codes()));
+        Detectors.forReports().forEach(detector -> codes.addAll(detector.codes()));
         codes.addAll(List.of(
                 QuorumLoss.QUORUM_HIDDEN,
                 QuorumLoss.QUORUM_UNKNOWN,
@@ -82,13 +82,13 @@ public final class Findings {
                 .toList();
     }
 
-    /// Like `detect`, with what is wrong with the snapshots. This is for reports: plans and refusals ask `detect`, so
-    /// a late snapshot cannot block or change a repair.
+    /// Like `detect`, with what is wrong with the snapshots, and the notes on trouble to come. This is for reports:
+    /// plans and refusals ask `detect`, so a late snapshot cannot block or change a repair.
     public static List<Finding> detectWithSnapshots(ClusterState seen) {
         var found = detect(seen);
         // After a mass deletion, `save snapshot` would declare that it was meant.
         var needsRepair = found.stream().anyMatch(Finding::matters);
-        var snapshots = Detectors.forSnapshots().stream()
+        var snapshots = Detectors.forReports().stream()
                 .flatMap(detector -> detector.in(seen).stream())
                 .map(finding -> needsRepair && isSnapshotWarning(finding)
                         ? finding.withCures(keepManualCures(finding.cures()))
@@ -98,7 +98,7 @@ public final class Findings {
                 .toList();
     }
 
-    /// Whether only `detectWithSnapshots` returns it.
+    /// Whether it is one of the findings on snapshots, which only `detectWithSnapshots` returns.
     public static boolean isAboutSnapshots(Finding finding) {
         return isSnapshotWarning(finding) || finding.code().equals(SnapshotHashDetector.CODE);
     }

@@ -60,8 +60,13 @@ public final class FindingText {
     }
 
     public static List<Report.Row> cures(Finding finding) {
+        return cures(finding.plainCures());
+    }
+
+    /// `cures` are spelled out.
+    public static List<Report.Row> cures(List<Cure> cures) {
         var rows = new ArrayList<Report.Row>();
-        for (var cure : finding.plainCures()) {
+        for (var cure : cures) {
             cure.introduction().lines().map(Report.Row::text).forEach(rows::add);
             cure.lines().forEach(line -> rows.add(Report.Row.command(line)));
         }

@@ -8,6 +8,7 @@ import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Report;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The disk and the memory of a host, in one line each.
 public final class HostResourcesText {
@@ -23,6 +24,10 @@ public final class HostResourcesText {
         return rows.isEmpty()
                 ? List.of(Report.Row.text("I could not read the disk and the memory of " + host + "."))
                 : rows;
+    }
+
+    static Optional<String> describeMemory(Address host, ClusterState seen) {
+        return seen.exam().of(host).flatMap(exam -> exam.memory().map(memory -> describeMemory(host, memory, exam)));
     }
 
     private static String describeDisk(Address host, HostExam.FileSystem disk) {

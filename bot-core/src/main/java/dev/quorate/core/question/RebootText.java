@@ -91,8 +91,8 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
                         ? "etcd's data on " + host() + " is in memory, below " + mountPoint(disk)
                                 + ". A reboot would erase it."
                         : "etcd's data is on the mount " + mountPoint(disk)
-                                + ". I have not checked that a boot mounts it, so make sure that it is in /etc/fstab"
-                                + " or has a mount unit.";
+                                + ". I have not seen what mounts it at boot, so make sure that it is in /etc/fstab or"
+                                + " has a mount unit.";
             case RebootReason.UnsafeStart(var why) ->
                 "A boot would start etcd on " + host() + ", and that is not safe. " + why;
             case RebootReason.NotInspected(var why) ->
@@ -120,8 +120,8 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
             case LEARNER -> host() + " is a learner, so the quorum of " + seen.name() + " does not depend on it.";
             case START_CHECKED ->
                 seen.unit(host()).filter(HostView.UnitFacts::isPod).isPresent()
-                        ? "etcd should come back if kubelet is enabled: I found nothing wrong with its manifest, files"
-                                + " or data."
+                        ? "etcd should come back: I found nothing wrong with kubelet, or with its manifest, files or"
+                                + " data."
                         : "etcd should come back: it starts at boot, and I found nothing wrong with its settings,"
                                 + " files or data.";
             case NO_STORE -> "I cannot tell whether a plan is open, because I have no store of a bot here.";

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.detect.data.CompactionAdvice;
 import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
@@ -23,7 +24,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// `space`: what fills the database, by the prefix of the keys, and what would help.
+/// `space`: what fills the database, by the prefix of the keys, what fills the disks and the memory, and what would
+/// help.
 record SpaceQuestion() implements Question {
     private static final int MAX_PREFIXES = 12;
 
@@ -37,12 +39,12 @@ record SpaceQuestion() implements Question {
 
     @Override
     public String summary() {
-        return "what fills the database, and what would help";
+        return "what fills database, disk and memory";
     }
 
     @Override
     public Set<Detail> details() {
-        return Set.of(Detail.USAGE);
+        return Set.of(Detail.USAGE, Detail.VITALS);
     }
 
     @Override
@@ -78,12 +80,21 @@ record SpaceQuestion() implements Question {
     }
 
     private static Report reportUnknown(ClusterState seen, String why, String next) {
-        return Report.of(List.of(Row.headline("I cannot tell what fills " + seen.name() + "."), Row.text(why + ".")))
-                .offering(List.of(next));
+        var hosts = new HostSpaceText(seen);
+        var rows = new ArrayList<>(List.of(
+                Row.headline("I cannot tell what fills the database of " + seen.name() + "." + hosts.headline()),
+                Row.text(why + ".")));
+        rows.addAll(hosts.rows());
+        if (!hosts.cures().isEmpty()) {
+            rows.add(Row.GAP);
+            rows.addAll(FindingText.cures(hosts.cures()));
+        }
+        return Report.of(rows).offering(List.of(next));
     }
 
     private static Report reportUsage(MemberDatabase source, ClusterHealth.Clear health, Usage.Read usage) {
         var rows = new ArrayList<Row>();
+        var hosts = new HostSpaceText(source.seen());
         var larger = findLargerMember(source, health);
         var fileBytes = larger.map(MemberDatabase::fileBytes).orElse(usage.fileBytes());
         rows.add(Row.headline("The database of " + source.seen().name() + " is " + Amounts.bytes(fileBytes)
@@ -92,7 +103,7 @@ record SpaceQuestion() implements Question {
                         .quota()
                         .map(quota -> ", " + 100 * fileBytes / quota + "% of its quota")
                         .orElse("")
-                + (health.isFull() ? ". Writes are refused (alarm NOSPACE)." : ".")));
+                + (health.isFull() ? ". Writes are refused (alarm NOSPACE)." : ".") + hosts.headline()));
         rows.add(Row.text("On " + source.where() + ": " + Amounts.bytes(usage.liveBytes()) + " live, "
                 + Amounts.bytes(usage.historyBytes()) + " history, " + Amounts.bytes(usage.freeBytes()) + " free, "
                 + Amounts.bytes(usage.otherBytes()) + " overhead."));
@@ -105,9 +116,27 @@ record SpaceQuestion() implements Question {
                         live, Amounts.bytes(one.historyBytes()), Formats.groupThousands(one.keys()), one.name()));
             }
         }
+        rows.addAll(hosts.rows());
         rows.add(Row.GAP);
-        var command = addAdvice(larger.orElse(source), fileBytes, health, usage, rows);
-        command.ifPresent(text -> rows.add(Row.command(text)));
+        // What the database needs is last, because it can stop all writes.
+        var advice = new ArrayList<Row>();
+        var command = addAdvice(larger.orElse(source), fileBytes, health, usage, advice);
+        command.ifPresent(text -> advice.add(Row.command(text)));
+        if (advice.isEmpty()) {
+            var isFine = hosts.cures().isEmpty() && hosts.headline().isEmpty();
+            rows.add(Row.text(
+                    isFine
+                            ? "There is nothing to do: compacting or defragmenting would free very little."
+                            : "Compacting or defragmenting would free very little."
+                                    + (hosts.cures().isEmpty()
+                                            ? " Enlarge the disk, or delete keys that nobody needs."
+                                            : "")));
+        }
+        rows.addAll(FindingText.cures(hosts.cures()));
+        if (!advice.isEmpty() && !hosts.cures().isEmpty()) {
+            rows.add(Row.GAP);
+        }
+        rows.addAll(advice);
         return Report.of(rows).offering(command.stream().toList());
     }
 
@@ -136,7 +165,7 @@ record SpaceQuestion() implements Question {
         return shown;
     }
 
-    /// Adds what would help, and returns the command for it.
+    /// Adds what would help the database, if anything, and returns the command for it.
     private static Optional<String> addAdvice(
             MemberDatabase largest, long fileBytes, ClusterHealth.Clear health, Usage.Read usage, List<Row> rows) {
         var seen = largest.seen();
@@ -169,7 +198,6 @@ record SpaceQuestion() implements Question {
                     + Amounts.bytes(fileBytes - used) + " back to the disk:"));
             return Optional.of("defragment cluster");
         }
-        rows.add(Row.text("There is nothing to do: compacting or defragmenting would free very little."));
         return Optional.empty();
     }
 }

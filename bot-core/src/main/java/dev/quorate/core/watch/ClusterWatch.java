@@ -48,6 +48,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     private final FiringAlertStore alerts;
     private final IncidentNotifier incidentNotifier;
     private final FaultEscalator faultEscalator;
+    private final HostWatch hosts;
     private final AtomicBoolean hasNewAlert = new AtomicBoolean();
     private final AtomicBoolean isSuspect = new AtomicBoolean();
 
@@ -62,7 +63,13 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     /// The hosts on which each topic had a finding when they were last seen.
     private final Map<IncidentTopic, Set<String>> faultyHosts = new HashMap<>();
 
-    ClusterWatch(ClusterReader cluster, Watch.SharedParts sharedParts, BotNetworkWatch network, Duration firstSample) {
+    /// `phase`, from 0 to 1, is the cluster's place among all that are watched.
+    ClusterWatch(
+            ClusterReader cluster,
+            Watch.SharedParts sharedParts,
+            BotNetworkWatch network,
+            Duration firstSample,
+            double phase) {
         this.cluster = cluster;
         this.network = network;
         this.sharedParts = sharedParts;
@@ -75,6 +82,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         alerts = new FiringAlertStore(name(), around);
         var onCall = sharedParts.settings().onCall().getOrDefault(name(), Set.of());
         incidentNotifier = new IncidentNotifier(name().value(), name().value(), inventory.rooms(), onCall, sharedParts);
+        hosts = new HostWatch(cluster, sharedParts, incidentNotifier, phase);
         faultEscalator = new FaultEscalator(incidentNotifier, this, sharedParts.pollInterval());
     }
 
@@ -141,6 +149,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         }
         excuseSnapshotAfterOutage(faults, elapsed);
         addAlerts(faults, firing, judge);
+        faults.putAll(hosts.findFaults(now, quietMembers.keySet()));
         if (!sharedParts.settings().notifiesAbout(name())) {
             faults.replaceAll((_, fault) -> fault.withoutUrgency());
         }
@@ -151,7 +160,11 @@ final class ClusterWatch implements FaultEscalator.Explainer {
                         || (faultyHosts.containsKey(topic) && judge.seesAll(faultyHosts.getOrDefault(topic, Set.of()))))
                 && !(topic.equals(IncidentTopic.LOAD) && faultyTopics.contains(topic) && poller.isSampleOverdue());
         var due = faultEscalator.evaluate(new FaultEscalator.Round(
-                faults, judged, muted, elapsed, now.seen().at()));
+                faults,
+                topic -> topic.isAboutHosts() ? hosts.canJudge(topic) : judged.test(topic),
+                muted,
+                elapsed,
+                now.seen().at()));
         sharedParts.recorder().addOpenPlans(name());
         sharedParts.recorder().flush();
         var members = faults.get(IncidentTopic.MEMBERS);
@@ -269,12 +282,15 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     public Optional<FaultExplanation> explain(FaultEscalator.FaultToExplain subject) throws InterruptedException {
         var now = poll.orElseThrow();
         var topic = subject.topic();
-        var explanation = faultyTopics.contains(topic)
-                ? faultDiagnoser
-                        .diagnose(subject, now, callRules())
-                        .map(causes -> causes.mapReport(report -> AlertText.addToReport(report, alertsOn(topic))))
-                : Optional.of(
-                        FaultExplanation.of(subject.fault(), AlertText.reportUnconfirmed(topic, alertsOn(topic), now)));
+        var explanation = topic.isAboutHosts()
+                ? Optional.of(hosts.explain(topic, subject.fault()))
+                : faultyTopics.contains(topic)
+                        ? faultDiagnoser
+                                .diagnose(subject, now, callRules())
+                                .map(causes ->
+                                        causes.mapReport(report -> AlertText.addToReport(report, alertsOn(topic))))
+                        : Optional.of(FaultExplanation.of(
+                                subject.fault(), AlertText.reportUnconfirmed(topic, alertsOn(topic), now)));
         // In a room with several clusters, a command must say which one it means.
         return explanation.map(words ->
                 sharedParts.sharesRoom(name()) ? words.mapCommands(command -> command + " on " + name()) : words);
@@ -282,6 +298,9 @@ final class ClusterWatch implements FaultEscalator.Explainer {
 
     @Override
     public String describeState(IncidentTopic topic) {
+        if (topic.isAboutHosts()) {
+            return hosts.describeEnd(topic);
+        }
         return topic.equals(AlertText.OTHER_TOPIC) ? AlertText.SOURCE + " no longer reports it." : describeState();
     }
 
@@ -296,7 +315,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
     }
 
     Past past() {
-        return history.past();
+        return history.past().withDisks(hosts.diskReadings());
     }
 
     ClusterStatus status() {

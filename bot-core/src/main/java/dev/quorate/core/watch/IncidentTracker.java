@@ -32,9 +32,12 @@ record IncidentTracker(
                 .toList();
     }
 
-    /// Returns the notice's incident. Alerts that etcd does not confirm, and the bot's own faults, are none.
+    /// Returns the notice's incident. Alerts that etcd does not confirm, the bot's own faults, and trouble that
+    /// is yet to come on a host are none.
     Optional<Incident> recordNotice(PostedNotice message, ActiveFault fault, FaultExplanation found) {
-        if (message.isOnlyAlerts() || message.topic().isAboutBot()) {
+        if (message.isOnlyAlerts()
+                || message.topic().isAboutBot()
+                || message.topic().isAboutHosts()) {
             return Optional.empty();
         }
         var incident = findOpen(message.topic())

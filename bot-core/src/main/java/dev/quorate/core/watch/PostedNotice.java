@@ -92,6 +92,11 @@ record PostedNotice(
         return faultKey.equals(FaultKeys.ONLY_ALERTS) ? isOnlyAlerts() : marks.contains(ENDED_PREFIX + faultKey);
     }
 
+    /// The keys of the faults that have not ended.
+    List<String> ongoingFaults() {
+        return marks.stream().filter(PostedNotice::isOngoingFault).toList();
+    }
+
     boolean isOnlyAlerts() {
         return marks.equals(Set.of(FaultKeys.ONLY_ALERTS));
     }

@@ -115,7 +115,10 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
         alertRouter = new AlertRouter(watched);
         for (var cluster : watched) {
             var firstSample = sharedParts.pacing().firstSampleDelay(watches.size(), watched.size());
-            watches.put(cluster.inventory().name(), new ClusterWatch(cluster, sharedParts, network, firstSample));
+            watches.put(
+                    cluster.inventory().name(),
+                    new ClusterWatch(
+                            cluster, sharedParts, network, firstSample, (double) watches.size() / watched.size()));
         }
     }
 

@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Reads each cluster's `watch`: `true`, or `{call: [GROUP], member-down: 10m}`. Without groups, those are called
-/// who may approve a destructive plan there.
+/// Reads each cluster's `watch`: `true`, or `{call: [GROUP], member-down: 10m, check-hosts: 1h}`. Without groups,
+/// those are called who may approve a destructive plan there.
 final class WatchSection {
 
     private static final int MAX_CLUSTERS = 1000;
     private static final int MAX_ENDPOINTS = 5000;
 
-    private static final List<String> KEYS = List.of("call", "member-down");
+    private static final List<String> KEYS = List.of("call", "member-down", "check-hosts");
     private static final Duration MAX_MEMBER_DOWN = Duration.ofHours(24);
 
     private WatchSection() {}
@@ -34,6 +34,7 @@ final class WatchSection {
             boolean servesHttp) {
         var onCall = new HashMap<ClusterName, Set<String>>();
         var delays = new HashMap<ClusterName, Duration>();
+        var hostChecks = new HashMap<ClusterName, Duration>();
         var sections = field.asSection("one key for each cluster").values();
         ConfigErrors.readEach(sections.entrySet(), cluster -> {
             var name = new ClusterName(cluster.getKey());
@@ -44,6 +45,10 @@ final class WatchSection {
                     .flatMap(at -> at.asSection(KEYS).find("member-down"))
                     .ifPresent(at -> delays.put(
                             name, at.asDuration(Duration.ZERO, MAX_MEMBER_DOWN, "a time from 0s to 24h, such as 10m")));
+            watch.filter(YamlField::isSection)
+                    .flatMap(at -> at.asSection(KEYS).find("check-hosts"))
+                    .flatMap(WatchSection::readHostCheckInterval)
+                    .ifPresent(interval -> hostChecks.put(name, interval));
         });
         var watched = clusters.stream()
                 .map(ClusterSettings::inventory)
@@ -54,7 +59,7 @@ final class WatchSection {
             throw field.error("one bot watches at most " + MAX_CLUSTERS + " clusters and " + MAX_ENDPOINTS
                     + " endpoints" + (servesHttp ? ", and with `http` it watches all" : "") + "; run another bot");
         }
-        return new WatchSettings(onCall, servesHttp, WatchSettings.DEFAULT_INTERVAL, delays, true);
+        return new WatchSettings(onCall, servesHttp, WatchSettings.DEFAULT_INTERVAL, delays, hostChecks, true);
     }
 
     private static Optional<Set<String>> readOnCallGroups(
@@ -68,6 +73,14 @@ final class WatchSection {
                         .map(group -> readKnownGroup(group, people))
                         .collect(Collectors.toSet()))
                 .orElse(approvers));
+    }
+
+    private static Optional<Duration> readHostCheckInterval(YamlField field) {
+        if (field.isBoolean()) {
+            return field.asBoolean() ? Optional.of(WatchSettings.DEFAULT_HOST_CHECK_INTERVAL) : Optional.empty();
+        }
+        return Optional.of(field.asDuration(
+                Duration.ofMinutes(1), Duration.ofHours(24), "true, false, or a time from 1m to 24h, such as 1h"));
     }
 
     private static String readKnownGroup(YamlField field, ConfiguredPeople people) {

@@ -294,7 +294,9 @@ public final class SetupWizard {
                 "Quorate refuses to plan for any other cluster. A restore changes the id.");
         appendYamlKey(
                 "    rooms: [\"console:ops\"]", "The chat rooms in which its repairs are requested and approved.");
-        appendYamlKey("    watch: true", "Watch it all the time, and tell its rooms what changes. This only reads.");
+        appendYamlKey(
+                "    watch: {check-hosts: 1h}",
+                "Watch it all the time, check its hosts every hour, and tell its rooms. This only reads.");
         if (found.endpoints().getFirst().scheme().equals("https")) {
             var tls = found.access()
                     .tls()

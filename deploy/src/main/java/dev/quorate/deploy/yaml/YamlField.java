@@ -146,6 +146,10 @@ public record YamlField(Path file, String keyPath, int line, YamlNode node, Conf
         return node instanceof YamlNode.Mapping;
     }
 
+    public boolean isBoolean() {
+        return asText("true or false").matches("(?i)true|yes|on|false|no|off");
+    }
+
     public boolean asBoolean() {
         return switch (asText("true or false").toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.watch.WatchSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -59,6 +60,18 @@ final class WatchSectionTest {
                 .isEqualTo(Map.of(FIRST, Set.of("dba")));
         assertThat(read(fleet(1, "Watch: {Call: tonight}")).onCall()).isEqualTo(Map.of(FIRST, Set.of("tonight")));
         assertThat(complaint(fleet(1, "watch: {call: [tonite]}"))).contains("nobody is in the group tonite");
+    }
+
+    @Test
+    void the_hosts_are_checked_only_where_the_configuration_says_so() {
+        assertThat(read(fleet(1, "watch: true")).hostCheckInterval(FIRST)).isEmpty();
+        assertThat(read(fleet(1, "watch: {check-hosts: Off}")).hostCheckInterval(FIRST))
+                .isEmpty();
+        assertThat(read(fleet(1, "watch: {check-hosts: true}")).hostCheckInterval(FIRST))
+                .contains(Duration.ofHours(1));
+        assertThat(read(fleet(1, "watch: {check-hosts: 15m}")).hostCheckInterval(FIRST))
+                .contains(Duration.ofMinutes(15));
+        assertThat(complaint(fleet(1, "watch: {check-hosts: 5s}"))).contains("from 1m to 24h");
     }
 
     @Test

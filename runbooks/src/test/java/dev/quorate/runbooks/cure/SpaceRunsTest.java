@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Notice;
@@ -14,6 +15,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.TestBot;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -356,6 +358,34 @@ class SpaceRunsTest {
 
         done();
         assertThat(bot.kinds()).endsWith("Disarm").doesNotContain("Compact", "Defragment");
+    }
+
+    @Test
+    void space_accounts_for_the_disk_and_does_not_call_a_full_one_nothing_to_do() throws InterruptedException {
+        bot.interceptor.showLogs();
+        assertThat(bot.answer("alice", "space")).contains("There is nothing to do", "Memory of 10.0.1.1");
+
+        var parts = Map.of(
+                HostExam.DataPart.DATABASE,
+                MIB,
+                HostExam.DataPart.WAL,
+                743 * MIB,
+                HostExam.DataPart.RAFT_SNAPSHOTS,
+                2 * MIB,
+                HostExam.DataPart.SET_ASIDE,
+                30 * MIB);
+        bot.interceptor.disks.put(
+                "10.0.1.2",
+                new HostExam.FileSystem(
+                        "/data", "/dev/vdb", 1050 * MIB, 190 * MIB, 0, 0, false, List.of(), 50 * MIB, parts));
+
+        assertThat(bot.answer("alice", "space"))
+                .contains(
+                        "The disk of 10.0.1.2 is 81% full.",
+                        "743 MiB  write-ahead log  a lower snapshot-count", "34 MiB  other files")
+                .contains("30 MiB  data set aside", "Raft snapshots", "Memory of 10.0.1.2", "On 10.0.1.3, / is")
+                .doesNotContain("nothing to do")
+                .endsWith("restart members");
     }
 
     @Test

@@ -61,6 +61,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     public final Map<Probe, Probe.Result> answers = new ConcurrentHashMap<>();
     /// What they answer instead, once.
     public final Map<Probe, Probe.Result> firstAnswers = new ConcurrentHashMap<>();
+    /// The disks of hosts, in the place of the simulated ones.
+    public final Map<String, HostExam.FileSystem> disks = new ConcurrentHashMap<>();
+
     /// What etcd says about the bot's rights.
     public volatile Probe.Result rights = new Probe.Result.Met();
     /// The cluster's database, if the test needs a large one.
@@ -228,7 +231,10 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return showsLogs ? cluster.readDiagnostics(host, deadline) : Optional.empty();
+        var disk = disks.get(host.address().value());
+        return showsLogs
+                ? cluster.readDiagnostics(host, deadline).map(exam -> disk == null ? exam : exam.with(disk))
+                : Optional.empty();
     }
 
     @Override

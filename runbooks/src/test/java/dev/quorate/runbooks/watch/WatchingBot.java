@@ -53,19 +53,24 @@ final class WatchingBot implements AutoCloseable {
     private final TestBot bot;
 
     WatchingBot(boolean speaks, String... names) throws InterruptedException {
-        this(speaks, false, 3, names);
+        this(speaks, false, false, 3, names);
     }
 
     /// Its members can begin again with empty disks.
     static WatchingBot withStaticList(String name) throws InterruptedException {
-        return new WatchingBot(true, true, 3, name);
+        return new WatchingBot(true, true, false, 3, name);
     }
 
     static WatchingBot withMembers(int size) throws InterruptedException {
-        return new WatchingBot(true, false, size, "prod");
+        return new WatchingBot(true, false, false, size, "prod");
     }
 
-    private WatchingBot(boolean speaks, boolean hasStaticList, int size, String... names) throws InterruptedException {
+    static WatchingBot checkingHosts(String... names) throws InterruptedException {
+        return new WatchingBot(true, false, true, 3, names);
+    }
+
+    private WatchingBot(boolean speaks, boolean hasStaticList, boolean checksHosts, int size, String... names)
+            throws InterruptedException {
         bot = TestBot.unstarted(names[0], size, TestBot.START);
         clock = bot.clock;
         journal = bot.journal;
@@ -84,6 +89,9 @@ final class WatchingBot implements AutoCloseable {
         var onCall = Stream.of(names)
                 .filter(_ -> speaks)
                 .collect(Collectors.toMap(ClusterName::new, _ -> Set.of("etcd-oncall")));
+        var hostChecks = onCall.keySet().stream()
+                .filter(_ -> checksHosts)
+                .collect(Collectors.toMap(name -> name, _ -> WatchSettings.DEFAULT_HOST_CHECK_INTERVAL));
         var people = new MemoryPeople(Map.of(
                 new People.Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
                 new People.Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
@@ -103,7 +111,7 @@ final class WatchingBot implements AutoCloseable {
                         disk))
                 .rule(TestBot.approvals(1))
                 .people(people)
-                .watch(new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL))
+                .watch(new WatchSettings(onCall, true, WatchSettings.DEFAULT_INTERVAL, Map.of(), hostChecks, true))
                 .paging(new PagingTargets(
                         List.of(pager),
                         Optional.of(new WebPageAddress("https://quorate.example.com")),

@@ -1,5 +1,6 @@
 package dev.quorate.host.reading;
 
+import dev.quorate.core.cluster.BootFacts;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Turns the report of examine.sh into values. A part that is missing or malformed is left out.
@@ -28,6 +30,10 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
     /// Block size, blocks, free blocks, inodes and free inodes; on a second line the mount point, device and options.
     private static final Pattern DISK_LINE = Pattern.compile((NUMBER + "\\s").repeat(5) + "(/\\S*) (\\S+) (\\S+)");
 
+    private static final Pattern RESERVED_LINE = Pattern.compile("^" + NUMBER + " (/\\S*)$");
+    private static final Pattern PART_LINE =
+            Pattern.compile("^(DATABASE|WAL|RAFT_SNAPSHOTS|SET_ASIDE) " + NUMBER + " (/\\S*)$");
+    private static final Pattern MOUNT_LINE = Pattern.compile("^(\\d{1,11}) (yes|no) (/[\\w./@:+-]{1,300})$");
     private static final Pattern FILE_LINE = Pattern.compile("(?m)^" + NUMBER + " (/.{1,300})$");
     private static final Pattern DATED_FILE_LINE = Pattern.compile("(?m)^(\\d{1,11}) " + NUMBER + " (/.{1,300})$");
     private static final Pattern ACCESS_LINE =
@@ -50,7 +56,20 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
         return new HostExam(
                         lines, certificates, disks, files, parseMemory(), parseProcess(), addresses, parseListeners())
                 .with(parseTimes(), SocketStatsParser.parse(report.text("connections")))
-                .with(parseLookups());
+                .with(parseLookups())
+                .with(parseBoot());
+    }
+
+    private BootFacts parseBoot() {
+        var mounts = findMatches(MOUNT_LINE, "mount")
+                .map(found -> new BootFacts.Mount(
+                        found.group(3),
+                        Instant.ofEpochSecond(parseGroup(found, 1)),
+                        found.group(2).equals("yes")));
+        return new BootFacts(
+                new HostLogParser(report, redaction).parseFailures(),
+                mounts.toList(),
+                report.text("kubelet-enabled").equals("disabled"));
     }
 
     private List<HostExam.Listener> parseListeners() {
@@ -121,7 +140,18 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
                 parseGroup(parts, 4),
                 parseGroup(parts, 5),
                 options.contains("ro") || options.contains("emergency_ro"),
-                parseFiles(report.sectionOrEmpty("largest-on", parts.group(6)).text("largest"))));
+                parseFiles(report.sectionOrEmpty("largest-on", parts.group(6)).text("largest")),
+                findMatches(RESERVED_LINE, "reserved")
+                        .filter(found -> found.group(2).equals(parts.group(6)))
+                        .mapToLong(found -> parseGroup(found, 1))
+                        .findFirst()
+                        .orElse(0),
+                findMatches(PART_LINE, "part")
+                        .filter(found -> found.group(3).equals(parts.group(6)))
+                        .collect(Collectors.toMap(
+                                found -> HostExam.DataPart.valueOf(found.group(1)),
+                                found -> parseGroup(found, 2),
+                                Long::sum))));
     }
 
     private List<HostExam.SizedFile> parseFiles(String text) {
@@ -142,13 +172,14 @@ public record HostDiagnosticsParser(ScriptOutput report, Redactor redaction) {
 
     private Optional<EtcdProcess> parseProcess() {
         var resident = findNumber("process", "VmRSS:").orElse(0L) * KIB;
+        var heap = findNumber("process", "RssAnon:").orElse(0L) * KIB;
         var open = findNumber("process", "open").orElse(0L);
         var mostOpen = findNumber("process", "Max open files").orElse(Long.MAX_VALUE);
         return findNumber("process", "Pid:")
                 .flatMap(pid -> findNumber("process", "started")
                         .map(Instant::ofEpochSecond)
                         .map(at -> new EtcdProcess(
-                                pid, parseProcessState(), at, resident, open, mostOpen, parseThrottling())));
+                                pid, parseProcessState(), at, resident, open, mostOpen, parseThrottling(), heap)));
     }
 
     private EtcdProcess.State parseProcessState() {

@@ -36,6 +36,15 @@ record HostLogParser(ScriptOutput report, Redactor redaction) {
         return all.subList(Math.max(0, all.size() - MAX_LINES), all.size());
     }
 
+    /// Returns the lines about earlier failures, which are read apart from the end of the log.
+    List<LogLine> parseFailures() {
+        return parseAndRedact("failures", line -> parseJournalLine(line, Source.ETCD)).stream()
+                .distinct()
+                .sorted(Comparator.comparing(LogLine::at))
+                .limit(MAX_LINES)
+                .toList();
+    }
+
     private List<LogLine> parseAndRedact(String key, Function<String, Optional<LogLine>> reader) {
         var blocks = new LineRedactor(redaction);
         return report.values(key).stream()

@@ -90,7 +90,7 @@ process() {
   esac
   age=$(ps -o etimes= -p "$pid" 2>/dev/null) || return 0
   set -- "/proc/$pid/fd"/*
-  say process "$(grep -hE '^(Pid:|State:|VmRSS:|Max open files)' "/proc/$pid/status" "/proc/$pid/limits"; echo "open $#"; echo "started $((now - age))")"
+  say process "$(grep -hE '^(Pid:|State:|VmRSS:|RssAnon:|Max open files)' "/proc/$pid/status" "/proc/$pid/limits"; echo "open $#"; echo "started $((now - age))")"
   group=/sys/fs/cgroup$(sed -n 's/^0:://p' "/proc/$pid/cgroup")
   say group "$(cat "$group/cgroup.events" "$group/cpu.stat" "$group/cpu.max" 2>/dev/null)"
   say limits "memory.max=$(cat "$group/memory.max" 2>/dev/null)"
@@ -116,14 +116,42 @@ largest() { # DIRECTORY MOUNT-POINT
 disk() { # DIRECTORY
   near=$1
   until [ -d "$near" ]; do near=${near%/*}; near=${near:-/}; done
-  space=$(briefly 1 stat -f -c '%S %b %a %c %d' -- "$near") || return 0
+  space=$(briefly 1 stat -f -c '%S %b %a %c %d %f' -- "$near") || return 0
   mount=$(briefly 1 findmnt --noheadings --raw --output TARGET,SOURCE,OPTIONS --target "$near" | tail -n 1)
   [ "$mount" != "$known" ] || return 0
   known=$mount
-  say disk "$space $mount"
+  say disk "${space% *} $mount"
   # shellcheck disable=SC2086  # numbers
   set -- $space
-  [ $(($3 * 10)) -ge "$2" ] || say largest-on "${mount%% *}" largest "$(largest "$near" "${mount%% *}")"
+  say reserved "$((($6 - $3) * $1)) ${mount%% *}"
+  [ $(($3 * 4)) -ge "$2" ] || say largest-on "${mount%% *}" largest "$(largest "$near" "${mount%% *}")"
+  case ${mount%% *} in /?*) mount_points="$mount_points ${mount%% *}" ;; esac
+}
+
+# The space that these files or directories take on the disk that was described last.
+parts() { # KIND PATH...
+  kind=$1
+  shift
+  total=$(briefly 0.5 du -csxlHB1 -- "$@" | sed -n 's/\ttotal$//p')
+  [ -z "$total" ] || say part "$kind $total ${known%% *}"
+}
+
+# Since when a file system is mounted, and whether a boot would mount it. systemd may not have read /etc/fstab again.
+mount_at_boot() { # MOUNT-POINT
+  shown=$(briefly 0.5 env TZ=UTC systemctl show --property=ActiveEnterTimestamp,WantedBy,RequiredBy,TriggeredBy -- "$1")
+  since=$(printf '%s\n' "$shown" | sed -n 's/^ActiveEnterTimestamp=//p')
+  [ -n "$since" ] || return 0
+  case $shown in *By=[a-z]*) wanted=yes ;; *) wanted=no ;; esac
+  case $(briefly 0.5 findmnt --fstab --noheadings --output OPTIONS --mountpoint "$1") in '' | *noauto*) ;; *) wanted=yes ;; esac
+  say mount "$(date -d "$since" +%s) $wanted $1"
+}
+
+# How starts failed in the first minutes of this boot, and which limits have ended etcd since.
+failures() {
+  booted=$((now - host_age))
+  say failures "$(journal --unit="$unit" --since="@$booted" --until="@$((booted + 300))" --lines=2000 | digest 3 2000 |
+    grep -B 2 -E 'exited, code=exited, status=[1-9]|repeated too quickly|Failed to load environment' | tail -n 20
+  journal --unit="$unit" --identifier=systemd --since=-7d --lines=200 | grep -E "result '(oom-kill|timeout)'|start operation timed out" | tail -n 10)"
 }
 
 # The log's directory in the data directory from which etcd last served, if that was another one and the log is still there.
@@ -195,17 +223,29 @@ case $unit in
 esac
 process
 connections
+host_age=$(ps -o etimes= -p 1 2>/dev/null)
 # shellcheck disable=SC2086  # names without blanks
-say age "$(ps -o etimes= -p 1 2>/dev/null)" setup "$(briefly 1 stat -L -c '%Z %s %n' -- /etc/hosts $setup)"
+say age "$host_age" setup "$(briefly 1 stat -L -c '%Z %s %n' -- /etc/hosts $setup)"
 # shellcheck disable=SC2086  # names without blanks
 unresolved $names
 [ -z "$needs" ] || rights
 [ -n "$directory" ] || exit 0
-known=none wal=${QUORATE_WAL:-$directory/member/wal}
+known=none mount_points='' wal=${QUORATE_WAL:-$directory/member/wal}
 disk "$directory"
+parts DATABASE "$directory/member/snap/db"
+parts RAFT_SNAPSHOTS "$directory/member/snap"/*.snap* "$directory/member/snap"/db?* "$directory/member/snap"/tmp*
+parts SET_ASIDE "$directory"/member?*
 [ -z "${QUORATE_WAL:-}" ] || disk "$wal"
+parts WAL "$wal"
+[ -z "${QUORATE_WAL:-}" ] || parts SET_ASIDE "$wal".*
 say files "$(briefly 1 stat -L -c '%s %n' -- "$directory/member/snap/db" "$wal"/*.wal "$directory/member/snap"/*.snap* | head -n 100)"
 # A container's paths are not the host's, and a member that listens has found its data.
 [ -z "$unit" ] || [ "$unit" = kubelet.service ] || [ -n "$container$listeners" ] ||
   briefly 0.5 journalctl --quiet --no-pager --all --output=cat --unit="$unit" --reverse \
     --grep='ready to serve client requests|serving client traffic|starting an etcd server|data dir = ' | left_behind "$directory"
+for place in $mount_points; do mount_at_boot "$place"; done
+case $unit in
+  '') ;;
+  kubelet.service) say kubelet-enabled "$(briefly 0.5 systemctl is-enabled kubelet.service)" ;;
+  *) [ -z "$host_age" ] || failures ;;
+esac

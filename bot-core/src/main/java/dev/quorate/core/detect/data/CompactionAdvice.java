@@ -42,7 +42,7 @@ public final class CompactionAdvice {
                 + " of key history.";
     }
 
-    static Optional<String> findRetention(ClusterState seen) {
+    public static Optional<String> findRetention(ClusterState seen) {
         return seen.hosts().stream()
                 .flatMap(host -> host.unit().stream())
                 .flatMap(unit -> unit.setting("ETCD_AUTO_COMPACTION_RETENTION").stream())

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.SteadyGrowth;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -32,13 +33,8 @@ public final class QuotaForecastDetector implements Detector {
             "The database has grown steadily, and will reach its quota within days.",
             "`space` shows what fills it.");
 
-    private static final Duration MIN_HISTORY = Duration.ofMinutes(5);
     private static final Duration NOTE_HORIZON = Duration.ofDays(30);
     private static final Duration WARNING_HORIZON = Duration.ofDays(3);
-    /// A database grows for a while after each defragmentation, so a short history warns only of a near end.
-    private static final int MAX_EXTRAPOLATION = 12;
-
-    private static final int HISTORY_SEGMENTS = 3;
 
     @Override
     public List<Code> codes() {
@@ -60,9 +56,9 @@ public final class QuotaForecastDetector implements Detector {
                 .toList();
     }
 
-    private record Trend(ObservedMember member, Past.Point first, Past.Point last, long quota, Duration left) {}
+    private record Trend(
+            ObservedMember member, Past.Point first, Past.Point last, long quota, SteadyGrowth growth, Duration left) {}
 
-    /// One large import is no trend: each third of the history must have grown, and the slowest one counts.
     private static Optional<Trend> forecast(ObservedMember member) {
         var course = member.seen().exam().past().members().get(member.host());
         var quota = member.vitals().quota();
@@ -71,23 +67,15 @@ public final class QuotaForecastDetector implements Detector {
             return Optional.empty();
         }
         var points = pointsSinceShrink(course.sizes());
-        if (points.size() <= HISTORY_SEGMENTS
-                || points.getLast().second() - points.getFirst().second() < MIN_HISTORY.toSeconds()
-                || size.get() < points.getLast().dbBytes()) {
-            return Optional.empty();
-        }
-        var slowest = Double.MAX_VALUE;
-        for (var part = 0; part < HISTORY_SEGMENTS; part++) {
-            var from = points.get((points.size() - 1) * part / HISTORY_SEGMENTS);
-            var to = points.get((points.size() - 1) * (part + 1) / HISTORY_SEGMENTS);
-            slowest = Math.min(
-                    slowest, (to.dbBytes() - from.dbBytes()) / (double) Math.max(1, to.second() - from.second()));
-        }
-        if (slowest <= 0) {
-            return Optional.empty();
-        }
-        var left = Duration.ofSeconds((long) (Math.max(0, quota.get() - size.get()) / slowest));
-        return Optional.of(new Trend(member, points.getFirst(), points.getLast(), quota.get(), left));
+        return SteadyGrowth.of(points, Past.Point::at, Past.Point::dbBytes)
+                .filter(_ -> size.get() >= points.getLast().dbBytes())
+                .map(growth -> new Trend(
+                        member,
+                        points.getFirst(),
+                        points.getLast(),
+                        quota.get(),
+                        growth,
+                        growth.timeFor(quota.get() - size.get())));
     }
 
     private static List<Past.Point> pointsSinceShrink(List<Past.Point> points) {
@@ -99,12 +87,13 @@ public final class QuotaForecastDetector implements Detector {
     }
 
     private static Finding toFinding(Trend trend) {
-        var history = Duration.between(trend.first().at(), trend.last().at());
-        var presses = trend.left().compareTo(WARNING_HORIZON) <= 0
-                && trend.left().compareTo(history.multipliedBy(MAX_EXTRAPOLATION)) <= 0;
+
+        var presses =
+                trend.left().compareTo(WARNING_HORIZON) <= 0 && trend.growth().canForesee(trend.left());
         var growth = "The database of " + trend.member().host() + " grew from "
                 + Amounts.bytes(trend.first().dbBytes()) + " to "
-                + Amounts.bytes(trend.last().dbBytes()) + " in " + Amounts.roughly(history)
+                + Amounts.bytes(trend.last().dbBytes()) + " in "
+                + Amounts.roughly(trend.growth().history())
                 + ". Its quota is "
                 + Amounts.bytes(trend.quota()) + ".";
         return QUOTA_SOON

@@ -48,11 +48,16 @@ public record HostCures(ObservedHost host) {
 
     /// Returns the commands that write such a drop-in.
     public static String[] dropInCommands(UnitFacts unit, String setting) {
+        var name = setting.substring(0, setting.indexOf('=')).toLowerCase(Locale.ROOT);
+        return dropInCommands(unit, name, List.of("[Service]", setting));
+    }
+
+    /// Returns the commands that write a drop-in with these lines, none of which may have a quote or a percent sign.
+    public static String[] dropInCommands(UnitFacts unit, String name, List<String> lines) {
         var directory = "/etc/systemd/system/" + unit.name() + ".d";
-        var file = "zz-" + setting.substring(0, setting.indexOf('=')).toLowerCase(Locale.ROOT) + ".conf";
         return new String[] {
             "mkdir -p " + directory,
-            "printf '[Service]\\n" + setting + "\\n' > " + directory + "/" + file,
+            "printf '" + String.join("\\n", lines) + "\\n' > " + directory + "/zz-" + name + ".conf",
             "systemctl daemon-reload"
         };
     }

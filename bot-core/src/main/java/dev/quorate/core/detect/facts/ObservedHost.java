@@ -1,8 +1,10 @@
 package dev.quorate.core.detect.facts;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BootFacts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
@@ -21,6 +23,7 @@ import dev.quorate.core.finding.Clue;
 import dev.quorate.core.plan.Mask;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -73,6 +76,28 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
 
     public List<SizedFile> files() {
         return inspection().map(HostExam::files).orElse(List.of());
+    }
+
+    public BootFacts bootFacts() {
+        return inspection().map(HostExam::boot).orElse(BootFacts.UNKNOWN);
+    }
+
+    /// Whether a file of the unit or of etcd's settings has changed after this time of the host's clock.
+    public boolean hasNewSettingsSince(Instant time) {
+        var files = inspection().map(exam -> exam.timeline().files()).orElse(Map.of());
+        return unit().stream()
+                .flatMap(unit -> Stream.concat(
+                        HostCures.listUnitFiles(unit).stream(),
+                        unit.isPod()
+                                ? Stream.of(Container.MANIFEST)
+                                : unit.configFile().map(HostView.ConfigFile::path).stream()))
+                .flatMap(path -> Stream.ofNullable(files.get(path)))
+                .anyMatch(file -> file.changed().isAfter(time));
+    }
+
+    /// By the host's own clock.
+    public Optional<Instant> bootTime() {
+        return inspection().flatMap(exam -> exam.timeline().booted());
     }
 
     public List<LogLine> logLines() {

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /// A member cannot resolve a name in the peer URLs.
 public final class DnsFailureCause implements HostCause {
-    private static final LogPattern LOOKUP_ERROR_LINE = LogPattern.of(
+    static final LogPattern LOOKUP_ERROR_LINE = LogPattern.of(
             "lookup ([\\w.-]{1,253})(?: on \\S+)?: (?:no such host|server misbehaving|(?:dial|read) udp |i/o"
                     + " timeout|Temporary failure)");
     /// What etcd says while a name holds up its start.

@@ -79,23 +79,34 @@ public final class FullDiskCause implements HostCause {
         return disk.inodes() > 0 && disk.freeInodes() < MIN_FREE_INODES;
     }
 
+    /// Whether a tenth of its inodes or fewer are left, and those run out before its space.
+    static boolean isShortOfInodes(HostExam.FileSystem disk) {
+        return lacksInodes(disk)
+                || (disk.inodes() > 0 && 10 * disk.freeInodes() <= disk.inodes() && disk.usedPercent() < 90);
+    }
+
     static List<Clue> describeUsage(HostExam.FileSystem disk, ObservedHost host) {
-        if (lacksInodes(disk)) {
+        if (isShortOfInodes(disk)) {
             return List.of(host.evidence(
                     disk.mountPoint() + " has " + disk.freeInodes() + " of " + disk.inodes() + " inodes free."));
         }
         var free = host.evidence(disk.mountPoint() + " has " + Amounts.bytes(disk.freeBytes()) + " of "
                 + Amounts.bytes(disk.bytes()) + " free.");
-        var files = disk.largest().stream()
+        return Stream.concat(Stream.of(free), listLargestFiles(disk, host).stream())
+                .toList();
+    }
+
+    static List<Clue> listLargestFiles(HostExam.FileSystem disk, ObservedHost host) {
+        return disk.largest().stream()
                 .filter(file -> file.bytes() >= disk.bytes() / LARGE_FILE_DIVISOR && !isEtcdFile(file, host))
                 .limit(FILES_SHOWN)
-                .map(file -> new Clue(host.seen().at(), file.path() + " takes " + Amounts.bytes(file.bytes()), true));
-        return Stream.concat(Stream.of(free), files).toList();
+                .map(file -> new Clue(host.seen().at(), file.path() + " takes " + Amounts.bytes(file.bytes()), true))
+                .toList();
     }
 
     /// Named as a large file, etcd's own would invite their deletion.
     private static boolean isEtcdFile(SizedFile file, ObservedHost host) {
-        return etcdDirectories(host).anyMatch(directory -> file.path().startsWith(directory + "/"));
+        return etcdDirectories(host).anyMatch(directory -> file.path().startsWith(directory));
     }
 
     private static Stream<String> etcdDirectories(ObservedHost host) {
@@ -105,7 +116,7 @@ public final class FullDiskCause implements HostCause {
     }
 
     static String adviseCleanup(HostExam.FileSystem disk, ObservedHost host) {
-        return (lacksInodes(disk) ? "delete files that you do not need from " : "free space in ")
+        return (isShortOfInodes(disk) ? "delete files that you do not need from " : "free space in ")
                 + disk.mountPoint()
                 + etcdDirectories(host)
                         .reduce((one, other) -> one + " or " + other)
@@ -115,7 +126,7 @@ public final class FullDiskCause implements HostCause {
 
     static String usageCommand(HostExam.FileSystem disk) {
 
-        return "du -x " + (lacksInodes(disk) ? "--inodes" : "-ah") + " " + Formats.quoteForShell(disk.mountPoint())
+        return "du -x " + (isShortOfInodes(disk) ? "--inodes" : "-ah") + " " + Formats.quoteForShell(disk.mountPoint())
                 + " | sort -rh | head -20";
     }
 }

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -31,19 +30,27 @@ public final class LowDiskDetector implements Detector {
         return ObservedHost.all(seen)
                 .filter(ObservedHost::isUp)
                 .flatMap(host -> host.disks().stream()
-                        .filter(disk ->
-                                disk.freeBytes() < 2 * FullDiskCause.WAL_FILE_BYTES || FullDiskCause.lacksInodes(disk))
+                        .filter(LowDiskDetector::isAlmostFull)
                         .limit(1)
                         .map(disk -> toFinding(host, disk)))
                 .toList();
     }
 
+    static boolean isAlmostFull(HostExam.FileSystem disk) {
+        return disk.freeBytes() < 2 * FullDiskCause.WAL_FILE_BYTES || FullDiskCause.lacksInodes(disk);
+    }
+
+    /// Space is needed at once, so a cleanup comes before what needs a restart.
     private static Finding toFinding(ObservedHost host, HostExam.FileSystem disk) {
+        var usage = new DiskUsage(host, disk);
         return CODE.on(host.address(), "The disk for etcd's data on " + host.address() + " is almost full.")
                 .shownBy(FullDiskCause.describeUsage(disk, host))
-                .meaning("etcd is still working there, but will crash when the disk is full.")
-                .curedBy(new Cure.ByHand(
-                        "On " + host.address() + ", " + FullDiskCause.adviseCleanup(disk, host) + ".",
-                        FullDiskCause.usageCommand(disk)));
+                .shownBy(usage.describeShares())
+                .meaning("etcd is still working there, but will crash when the disk is full."
+                        + usage.explainLargeWal().map(" "::concat).orElse(""))
+                .curedBy(usage.cleanup())
+                .curedBy(usage.firstCures().stream()
+                        .filter(cure -> !cure.equals(usage.cleanup()))
+                        .toList());
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /// The kernel killed etcd for its memory, or Go could not allocate any more.
 public final class OutOfMemoryCause implements HostCause {
-    private static final LogPattern OOM_KILL_LINE = LogPattern.from(
+    static final LogPattern OOM_KILL_LINE = LogPattern.from(
                     "systemd", "OOM killer", "'oom-kill'", "systemd-oomd killed")
             .orFrom("the kernel", "Killed process \\d+ \\(etcd");
     private static final LogPattern ALLOC_FAILURE_LINE = LogPattern.of("cannot allocate memory")
@@ -62,7 +62,7 @@ public final class OutOfMemoryCause implements HostCause {
                 .orElse(Optional.of(finding));
     }
 
-    private static Optional<Map.Entry<String, Long>> findTightestLimit(HostExam.Memory memory) {
+    static Optional<Map.Entry<String, Long>> findTightestLimit(HostExam.Memory memory) {
         return memory.limits().entrySet().stream()
                 .filter(limit -> limit.getValue() < memory.bytes() || limitsAddressSpace(limit.getKey()))
                 .min(Map.Entry.comparingByValue());
@@ -73,8 +73,7 @@ public final class OutOfMemoryCause implements HostCause {
         return limit.startsWith("Limit");
     }
 
-    private static String describeMemory(
-            ObservedHost host, HostExam.Memory memory, Optional<Map.Entry<String, Long>> limit) {
+    static String describeMemory(ObservedHost host, HostExam.Memory memory, Optional<Map.Entry<String, Long>> limit) {
         return limit.map(found -> found.getKey() + " allows etcd " + Amounts.bytes(found.getValue()) + ". ")
                         .orElse("")
                 + "The host has " + Amounts.bytes(memory.availableBytes()) + " of " + Amounts.bytes(memory.bytes())
@@ -87,12 +86,10 @@ public final class OutOfMemoryCause implements HostCause {
     private static List<Cure> adviseOnMemory(ObservedHost host, Optional<Map.Entry<String, Long>> limit) {
         var cures = new HostCures(host);
         var unit = host.unit();
-        if (unit.isPresent() && limit.isPresent() && !limit.get().getKey().equals("memory.max")) {
-            var name = limit.get().getKey();
-            var doubled = name + "=" + 2 * limit.get().getValue();
-            return limitsAddressSpace(name)
-                    ? cures.overrideUnit(unit.get(), "remove the unit's memory limit", name + "=infinity")
-                    : cures.overrideUnit(unit.get(), "double the unit's memory limit", doubled);
+        var higher = limit.flatMap(OutOfMemoryCause::findHigherLimit);
+        if (unit.isPresent() && higher.isPresent()) {
+            var what = limitsAddressSpace(higher.get()) ? "remove" : "double";
+            return cures.overrideUnit(unit.get(), what + " the unit's memory limit", higher.get());
         }
         var ofContainer = unit.flatMap(UnitFacts::container)
                 .map(_ ->
@@ -101,5 +98,13 @@ public final class OutOfMemoryCause implements HostCause {
         return cures.repairByHand(
                 ofContainer + "check what else uses the memory, or add memory to the host",
                 "ps -eo rss,comm --sort=-rss | head");
+    }
+
+    /// Returns the setting that raises a limit of the unit. A container's limit has none.
+    static Optional<String> findHigherLimit(Map.Entry<String, Long> limit) {
+        var name = limit.getKey();
+        return name.equals("memory.max")
+                ? Optional.empty()
+                : Optional.of(name + "=" + (limitsAddressSpace(name) ? "infinity" : 2 * limit.getValue()));
     }
 }

@@ -25,7 +25,7 @@ import java.util.Optional;
 /// Nothing starts etcd, and nothing else is known to be wrong: it was stopped, masked or killed, or systemd gave up.
 public final class StoppedUnitCause implements HostCause {
     private static final LogPattern STOP_LINE = LogPattern.of("^Stopp(ed|ing) ");
-    private static final LogPattern START_LIMIT_LINE = LogPattern.of("[Ss]tart request repeated too quickly");
+    static final LogPattern START_LIMIT_LINE = LogPattern.of("[Ss]tart request repeated too quickly");
     private static final LogPattern KILL_LINE = LogPattern.of("code=killed, status=(9/KILL|15/TERM)");
     private static final LogPattern DEPENDENCY_LINE = LogPattern.of("^Dependency failed for ");
     private static final LogPattern PANIC_LINE =
@@ -97,9 +97,16 @@ public final class StoppedUnitCause implements HostCause {
         if (!DataLossCures.isSafeToStart(host) || (log.find(PANIC_LINE).isPresent() && !isFixed)) {
             return Optional.empty();
         }
+        var race = BootRace.find(host).filter(found -> log.lines().contains(found.failure()));
         return explainStop(host, unit, isFixed)
-                .map(finding -> addCure(
-                        isFixed ? finding : finding.shownBy(log.findEvidence(FatalLine.LOGGED_AS_FATAL)), host));
+                .map(finding -> race.map(found -> finding.code()
+                                .on(host.address(), found.describe())
+                                .shownBy(Clue.logged(found.failure())))
+                        .orElseGet(
+                                () -> isFixed ? finding : finding.shownBy(log.findEvidence(FatalLine.LOGGED_AS_FATAL))))
+                .map(finding -> addCure(finding, host))
+                .map(finding -> race.map(found -> finding.meaning(finding.meaning() + " " + found.describePrevention()))
+                        .orElse(finding));
     }
 
     private static Finding addCure(Finding finding, ObservedHost host) {

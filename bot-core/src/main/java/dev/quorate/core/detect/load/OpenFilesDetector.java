@@ -29,7 +29,7 @@ public final class OpenFilesDetector implements Detector {
     /// etcd keeps this many for itself, and accepts no client beyond the rest.
     private static final int RESERVED_DESCRIPTORS = 150;
 
-    private static final LogPattern FILE_LIMIT_LINE = LogPattern.of("too many open files")
+    public static final LogPattern FILE_LIMIT_LINE = LogPattern.of("too many open files")
             .orFrom("etcd v3.4.23 etcdserver/metrics.go", "of (?:the )?file descriptors? (?:are|limit is) used");
 
     @Override
@@ -53,16 +53,10 @@ public final class OpenFilesDetector implements Detector {
         long most = process.map(HostExam.EtcdProcess::mostOpenFiles)
                 .or(() -> member.latestValue(Metric.MOST_FILES))
                 .orElse(0L);
-        var full = open >= most - RESERVED_DESCRIPTORS;
-        if (most <= 0 || (!full && open < 0.8 * most)) {
+        if (!isNearLimit(open, most)) {
             return Optional.empty();
         }
         var host = member.host();
-        var limit = member.unit()
-                .filter(unit -> unit.container().isEmpty())
-                .map(unit -> "LimitNOFILE of " + unit.name())
-                .orElse("etcd's limit of open files");
-        var port = member.view().endpoint().port();
         return Optional.of(TOO_MANY_FILES
                 .on(host, "etcd on " + host + " is running out of file descriptors.")
                 .as(member.isAnswering() ? Severity.WARNING : Severity.CRITICAL)
@@ -73,12 +67,26 @@ public final class OpenFilesDetector implements Detector {
                 .meaning("etcd keeps the last " + RESERVED_DESCRIPTORS
                         + " for itself, so new clients hang before the limit is reached. Clients that are already"
                         + " connected keep working.")
-                .curedBy(new Cure.ByHand(
+                .curedBy(cures(member)));
+    }
+
+    public static boolean isNearLimit(long open, long most) {
+        return most > 0 && (open >= most - RESERVED_DESCRIPTORS || open >= 0.8 * most);
+    }
+
+    public static List<Cure> cures(ObservedMember member) {
+        var host = member.host();
+        var limit = member.unit()
+                .filter(unit -> unit.container().isEmpty())
+                .map(unit -> "LimitNOFILE of " + unit.name())
+                .orElse("etcd's limit of open files");
+        var port = member.view().endpoint().port();
+        return List.of(
+                new Cure.ByHand(
                         "On " + host + ", count the connections of each client, and restart one that leaks them.",
                         "ss -Htn state established '( sport = :" + port
                                 + " )' | awk '{ sub(/:[0-9]+$/, \"\", $4); print $4 }' | sort | uniq -c | sort"
-                                + " -rn | head"))
-                .curedBy(new Cure.ByHand(
-                        "If they are all needed, raise " + limit + ", and restart one member at a time.")));
+                                + " -rn | head"),
+                new Cure.ByHand("If they are all needed, raise " + limit + ", and restart one member at a time."));
     }
 }

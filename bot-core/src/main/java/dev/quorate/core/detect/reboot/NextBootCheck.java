@@ -3,7 +3,6 @@ package dev.quorate.core.detect.reboot;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
@@ -15,6 +14,7 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.host.NextBootDetector;
 import dev.quorate.core.detect.reboot.RebootReason.StartUnchecked;
 import dev.quorate.core.detect.reboot.RebootReason.StartUnchecked.Gap;
 import dev.quorate.core.detect.start.StartGate;
@@ -22,20 +22,10 @@ import dev.quorate.core.plan.Mask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 /// What etcd would do on a host after a boot. An etcd that is up must come back, as for `restart member`. One that is
 /// down must stay down, or pass the start gate. `members` are those on the host.
 record NextBootCheck(Address host, List<Member> members, ClusterState seen, ClusterHealth.Clear health) {
-    /// The states of `systemctl is-enabled` in which `systemctl enable` is missing, or has not outlasted a boot.
-    private static final Set<String> NOT_ENABLED =
-            Set.of("disabled", "enabled-runtime", "linked", "linked-runtime", "transient");
-
-    /// A bind mount has its directory in brackets.
-    private static final Pattern MEMORY_DEVICE = Pattern.compile("(tmpfs|ramfs|shm|/dev/z?ram\\d+)(\\[.*)?");
-
-    private static final Set<String> MEMORY_MOUNT_POINTS = Set.of("/run", "/dev/shm");
 
     List<RebootReason> listReasons() {
         var observed = ObservedHost.at(host, seen).orElse(null);
@@ -47,15 +37,15 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
             var hasNoEtcd = members.isEmpty() && observed.view().facts().owner() instanceof HostView.Nobody;
             return hasNoEtcd ? List.of() : List.of(new StartUnchecked(Gap.NO_UNIT));
         }
-        var reasons = new ArrayList<>(mayBeUp(observed, unit) ? judgeRunning(observed, unit) : judgeDown(unit));
+        var reasons =
+                new ArrayList<>(mayBeUp(observed, unit) ? judgeRunning(observed, unit) : judgeDown(observed, unit));
         if (members.size() > 1) {
             reasons.add(new StartUnchecked(Gap.SEVERAL_MEMBERS));
         }
         if (observed.hasWal()) {
             observed.disks().stream()
-                    .map(disk -> new RebootReason.Mount(disk, isInMemory(disk)))
-                    .filter(mount ->
-                            mount.isInMemory() || !mount.disk().mountPoint().equals("/"))
+                    .filter(disk -> NextBootDetector.isInMemory(disk) || !isMountedAtBoot(observed, disk))
+                    .map(disk -> new RebootReason.Mount(disk, NextBootDetector.isInMemory(disk)))
                     .forEach(reasons::add);
         }
         var isChecked = observed.isUp()
@@ -97,6 +87,7 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
     private List<RebootReason> judgeRunning(ObservedHost observed, UnitFacts unit) {
         var reasons = new ArrayList<RebootReason>();
         BlockingFindings.findRestartBlocker(host, seen)
+                .or(() -> NextBootDetector.detectFailingBoot(observed))
                 .map(finding -> new RebootReason.Found(RebootCode.WOULD_NOT_START, finding))
                 .or(() -> BlockingFindings.findHostBlocker(host, seen)
                         .map(finding -> new RebootReason.Found(RebootCode.HOST_NOT_READY, finding)))
@@ -105,11 +96,10 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
             findDoubt(observed).ifPresent(reasons::add);
         }
         // The detectors have already objected to a mask, and to a pod without its manifest.
-        if (!unit.masked() && !unit.isPod() && !isStartedByBoot(unit)) {
-            reasons.add(
-                    NOT_ENABLED.contains(unit.enablement())
-                            ? new RebootReason.NotEnabled(unit.name())
-                            : new StartUnchecked(Gap.STARTER_UNKNOWN));
+        if (NextBootDetector.isNotEnabled(observed, unit) && !unit.awaitsManifest()) {
+            reasons.add(new RebootReason.NotEnabled(unit.name()));
+        } else if (!unit.masked() && !unit.isPod() && !NextBootDetector.isStartedByBoot(observed, unit)) {
+            reasons.add(new StartUnchecked(Gap.STARTER_UNKNOWN));
         }
         observed.member()
                 .flatMap(member -> VersionStep.of(seen, member, host))
@@ -135,8 +125,8 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
                 : Optional.of(new StartUnchecked(Gap.INCOMPLETE, untried.orElse(List.of())));
     }
 
-    private List<RebootReason> judgeDown(UnitFacts unit) {
-        if (staysDown(unit)) {
+    private List<RebootReason> judgeDown(ObservedHost observed, UnitFacts unit) {
+        if (staysDown(observed, unit)) {
             return members.isEmpty() ? List.of() : List.of(new RebootReason.AlreadyDown(true));
         }
         return switch (StartGate.judge(StartRequest.toRejoin(host, seen), seen)) {
@@ -149,23 +139,19 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
     }
 
     /// A mask in /run ends with the boot, and so does a mask of ours.
-    private boolean staysDown(UnitFacts unit) {
+    private static boolean staysDown(ObservedHost observed, UnitFacts unit) {
         if (unit.isStartLocked()) {
             return true;
         }
         return unit.masked()
                 ? unit.enablement().equals("masked") && !Mask.isOurs(unit)
-                : NOT_ENABLED.contains(unit.enablement()) && !isStartedByBoot(unit);
+                : NextBootDetector.isNotEnabled(observed, unit);
     }
 
-    /// An enabled unit that requires etcd starts it too.
-    private boolean isStartedByBoot(UnitFacts unit) {
-        return unit.enablement().equals("enabled")
-                || DependentUnits.findOnHost(host, seen).units().stream()
-                        .anyMatch(other -> other.enabled() && other.startsEtcd());
-    }
-
-    private static boolean isInMemory(HostExam.FileSystem disk) {
-        return MEMORY_DEVICE.matcher(disk.device()).matches() || MEMORY_MOUNT_POINTS.contains(disk.mountPoint());
+    private static boolean isMountedAtBoot(ObservedHost observed, HostExam.FileSystem disk) {
+        return disk.mountPoint().equals("/")
+                || observed.bootFacts().mounts().stream()
+                        .anyMatch(mount ->
+                                mount.isConfigured() && mount.mountPoint().equals(disk.mountPoint()));
     }
 }

@@ -20,6 +20,15 @@ public record IncidentTopic(String name) {
     public static final IncidentTopic DIFFERENT_DATA = new IncidentTopic("data-differs");
     public static final IncidentTopic LATE_SNAPSHOT = new IncidentTopic("snapshot-late");
 
+    public static final IncidentTopic HOST_DISK = new IncidentTopic("host-disk");
+    public static final IncidentTopic HOST_RESTART = new IncidentTopic("host-restart");
+    public static final IncidentTopic HOST_UNCHECKED = new IncidentTopic("host-unchecked");
+
+    /// Whether only the periodic check of the hosts can tell.
+    public boolean isAboutHosts() {
+        return equals(HOST_DISK) || equals(HOST_RESTART) || equals(HOST_UNCHECKED);
+    }
+
     /// Whether it says nothing about any cluster.
     public boolean isAboutBot() {
         return equals(BOT_LATE) || equals(PAGING);

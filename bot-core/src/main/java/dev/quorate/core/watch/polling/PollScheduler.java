@@ -32,6 +32,7 @@ public final class PollScheduler {
     private static final int SUSPECTS_AT_ONCE = 24;
     private static final int CONNECTING_AT_ONCE = 2;
     private static final int DIAGNOSES_AT_ONCE = 3;
+    private static final int HOST_CHECKS_AT_ONCE = 3;
 
     /// An observation that takes longer, not counting the time in which the bot had no CPU, is waiting for the
     /// network. It lets the next one begin.
@@ -80,6 +81,7 @@ public final class PollScheduler {
     private final Semaphore urgentSamples = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore outageTurns = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore diagnosisTurns = new Semaphore(DIAGNOSES_AT_ONCE);
+    private final Semaphore hostCheckTurns = new Semaphore(HOST_CHECKS_AT_ONCE);
 
     /// The ends of the observations under way that are urgent, or have outlasted a turn.
     private final Set<CountDownLatch> urgentUnderWay = ConcurrentHashMap.newKeySet();
@@ -207,6 +209,16 @@ public final class PollScheduler {
         } finally {
             diagnosisTurns.release();
         }
+    }
+
+    /// A periodic check of hosts takes no turn from a poll or a diagnosis. If this is true, call `endHostCheck`
+    /// later.
+    boolean tryBeginHostCheck() {
+        return hasTimeForRoutine() && hostCheckTurns.tryAcquire();
+    }
+
+    void endHostCheck() {
+        hostCheckTurns.release();
     }
 
     private <T> T runInTurn(Semaphore turns, Priority kind, Work<T> work) throws InterruptedException {

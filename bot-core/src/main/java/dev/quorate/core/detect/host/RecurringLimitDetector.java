@@ -1,0 +1,174 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.data.CompactionAdvice;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.detect.load.OpenFilesDetector;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A member that is up again after it has run into a limit, while nothing has raised that limit.
+public final class RecurringLimitDetector implements Detector {
+    private static final Code CODE = new Code(
+            "limit-reached-earlier",
+            Layer.HOST,
+            Severity.NOTE,
+            "etcd is up again after an OOM kill, a start timeout, too many open files or a full database.",
+            "The limit is the same as then, so it will be reached again.",
+            "Raise the limit, or lower the need.");
+
+    private static final LogPattern QUOTA_LINE = LogPattern.of("^alarm raised alarm=NOSPACE", "^alarm NOSPACE raised")
+            .reading("alarm");
+
+    private static final Duration LOOKBACK = Duration.ofDays(7);
+
+    /// `happened` is a clause. `meaning` and `cures` are of the present.
+    private record Limit(LogLine line, String happened, String meaning, List<Cure> cures) {}
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedHost.all(seen)
+                .filter(host -> host.isMember() && host.isUp())
+                .flatMap(host -> detectOnHost(host).stream())
+                .toList();
+    }
+
+    /// Reports the newest limit of a host. A change of the settings since then may have been the cure.
+    private static Optional<Finding> detectOnHost(ObservedHost host) {
+        var log = new StartLog(Stream.concat(host.bootFacts().failures().stream(), host.logLines().stream())
+                .filter(line -> line.at().isAfter(host.hostTime().minus(LOOKBACK)))
+                .sorted(Comparator.comparing(LogLine::at))
+                .toList());
+        return host.unit().stream()
+                .flatMap(unit -> Stream.of(
+                        findMemory(host, unit, log),
+                        findStartTimeout(host, unit, log),
+                        findOpenFiles(host, log),
+                        findQuota(host, log)))
+                .flatMap(Optional::stream)
+                .filter(limit -> !host.hasNewSettingsSince(limit.line().at()))
+                .max(Comparator.comparing(limit -> limit.line().at()))
+                .map(limit -> CODE.on(
+                                host.address(),
+                                "etcd on " + host.address() + " " + limit.happened() + " at "
+                                        + Utc.day(limit.line().at()) + ", and its settings have not changed since.")
+                        .shownBy(Clue.logged(limit.line()))
+                        .meaning("It works now, but that can happen again. " + limit.meaning())
+                        .curedBy(limit.cures()));
+    }
+
+    /// A host that has booted since may have more memory now. The kernel does not say whose etcd it has killed, so
+    /// one that has run since before the kill was not the victim.
+    private static Optional<Limit> findMemory(ObservedHost host, UnitFacts unit, StartLog log) {
+        var memory = host.inspection().flatMap(HostExam::memory).orElse(null);
+        if (memory == null) {
+            return Optional.empty();
+        }
+        var limit = OutOfMemoryCause.findTightestLimit(memory);
+        var cure = limit.flatMap(OutOfMemoryCause::findHigherLimit)
+                .map(setting -> new Cure.ByHand(
+                        "On " + host.address() + ", raise the unit's memory limit.",
+                        HostCures.dropInCommands(unit, setting)))
+                .orElse(new Cure.ByHand(
+                        "On " + host.address()
+                                + ", raise the memory limit of the container if it has one. Otherwise, check"
+                                + " what else uses the memory, or add memory to the host.",
+                        "ps -eo rss,comm --sort=-rss | head"));
+        return log.find(OutOfMemoryCause.OOM_KILL_LINE)
+                .map(StartLog.Match::line)
+                .filter(line -> hasStartedSince(host, line)
+                        && (limit.isPresent()
+                                || host.bootTime().filter(line.at()::isBefore).isEmpty()))
+                .map(line -> new Limit(
+                        line, "was OOM-killed", OutOfMemoryCause.describeMemory(host, memory, limit), List.of(cure)));
+    }
+
+    private static boolean hasStartedSince(ObservedHost host, LogLine line) {
+        return host.inspection()
+                .flatMap(HostExam::process)
+                .filter(process -> process.started().plusSeconds(2).isAfter(line.at()))
+                .isPresent();
+    }
+
+    /// A start without a quorum times out too, and a unit that tries again gets over that by itself.
+    private static Optional<Limit> findStartTimeout(ObservedHost host, UnitFacts unit, StartLog log) {
+        var seconds = host.symptoms().startSeconds();
+        var cure = new Cure.ByHand(
+                "On " + host.address() + ", let systemd wait for etcd. This restarts nothing.",
+                HostCures.dropInCommands(unit, "TimeoutStartSec=infinity"));
+        return log.find(StartTimeoutCause.TIMEOUT_LINE)
+                .filter(_ -> seconds > 0 && unit.restart().equals("no"))
+                .map(line -> new Limit(
+                        line.line(),
+                        "was ended by systemd during a slow start",
+                        "TimeoutStartSec is " + Amounts.duration(Duration.ofSeconds(seconds))
+                                + ", and systemd does not try again.",
+                        List.of(cure)));
+    }
+
+    private static Optional<Limit> findOpenFiles(ObservedHost host, StartLog log) {
+        var member = ObservedMember.at(host.address(), host.seen()).orElse(null);
+        var process = host.inspection().flatMap(HostExam::process).orElse(null);
+        if (member == null
+                || process == null
+                || OpenFilesDetector.isNearLimit(process.openFiles(), process.mostOpenFiles())) {
+            return Optional.empty();
+        }
+        return log.find(OpenFilesDetector.FILE_LIMIT_LINE)
+                .map(line -> new Limit(
+                        line.line(),
+                        "ran short of file descriptors",
+                        "It may open " + Formats.groupThousands(process.mostOpenFiles()) + ", and has "
+                                + Formats.groupThousands(process.openFiles()) + " open.",
+                        OpenFilesDetector.cures(member)));
+    }
+
+    /// Kubernetes and auto-compaction keep the history short, so what filled the database then has been deleted.
+    private static Optional<Limit> findQuota(ObservedHost host, StartLog log) {
+        var seen = host.seen();
+        var isCompacted = CompactionAdvice.findRetention(seen).isPresent()
+                || MemberDatabase.servesKubernetes(seen).orElse(false);
+        // The alarm is the cluster's, so one member tells of it.
+        var isLeader = ObservedMember.at(host.address(), seen)
+                .filter(ObservedMember::isLeader)
+                .isPresent();
+        if (isCompacted
+                || !isLeader
+                || host.quorum().filter(ClusterHealth.Clear::isFull).isPresent()) {
+            return Optional.empty();
+        }
+        return log.find(QUOTA_LINE)
+                .map(line -> new Limit(
+                        line.line(),
+                        "reached its quota",
+                        "etcd does not compact its history by itself.",
+                        List.of(new Cure.ByHand(CompactionAdvice.describe(seen)))));
+    }
+}
