@@ -34,7 +34,7 @@ final class DiagnosticsScriptTest {
 
     @Test
     void the_script_tells_the_disk_where_a_directory_would_be() throws Exception {
-        var out = run("known=none mount_points=; disk " + temporary.resolve("not/yet"));
+        var out = run("known=none mount_points= directory=/none wal=/none; disk " + temporary.resolve("not/yet"));
         assertThat(new HostDiagnosticsParser(ScriptOutput.parse(out), new Redactor())
                         .parse(Map.of())
                         .disks())
@@ -49,8 +49,8 @@ final class DiagnosticsScriptTest {
         new Random(1).nextBytes(bytes);
         Files.write(wal.resolve("0.wal"), bytes);
         Files.write(wal.resolve("1.wal"), bytes);
-        var out = run("known=none mount_points=; disk " + temporary + "; parts WAL " + wal + "; parts SET_ASIDE "
-                + temporary + "/member?*");
+        var out = run("known=none mount_points= directory=/none wal=/none; disk " + temporary + "; parts WAL " + wal
+                + "; parts SET_ASIDE " + temporary + "/member?*");
 
         var disk = new HostDiagnosticsParser(ScriptOutput.parse(out), new Redactor())
                 .parse(Map.of())
@@ -60,6 +60,22 @@ final class DiagnosticsScriptTest {
                 .containsOnlyKeys(HostExam.DataPart.WAL, HostExam.DataPart.SET_ASIDE)
                 .containsEntry(HostExam.DataPart.SET_ASIDE, 0L);
         assertThat(disk.bytesOf(HostExam.DataPart.WAL)).isBetween(2L << 20, 3L << 20);
+    }
+
+    @Test
+    void many_files_count_for_their_directory_and_those_of_the_member_do_not() throws Exception {
+        var found = Files.writeString(temporary.resolve("found"), """
+            60 /var/backups/a/0.wal
+            60 /var/backups/b/0.wal
+            60 /var/backups/c/0.wal
+            90 /var/log/big one.log
+            99 /var/lib/etcd/member/wal/0.wal
+            """);
+
+        assertThat(run("directory=/var/lib/etcd wal=/var/lib/etcd/member/wal; add_directories < " + found)
+                        .lines())
+                .contains("180 /var/backups/", "90 /var/log/big one.log")
+                .noneMatch(line -> line.contains("/var/lib") || line.endsWith("/var/log/"));
     }
 
     @Test

@@ -282,8 +282,9 @@ final class ApiErrors {
                             SPECIFIC,
                             "The client's user has no role that allows this request. Changes to members, users and"
                                     + " roles need the role root.",
-                            "Compare `etcdctl user get` and `etcdctl role get` with the keys that the client uses."
-                                    + " Grant only that prefix, and do not switch authentication off.")
+                            "Compare `etcdctl user get` and `etcdctl role get` with the keys that the client uses. A"
+                                    + " grant is for one key, and `*` is no wildcard: use `role grant-permission"
+                                    + " --prefix`. Do not switch authentication off.")
                     .or("etcd3.PermissionDenied")
                     .showing(ClusterFact.USERS),
             v3(

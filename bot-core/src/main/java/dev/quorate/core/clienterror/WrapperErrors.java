@@ -94,6 +94,21 @@ final class WrapperErrors {
                     .or("the server was unable to return a response in the time allotted")
                     .showing(ClusterFact.LEADER),
             ClientError.of(
+                            "CommonName of client sending a request against gateway",
+                            SPECIFIC,
+                            "etcd has authentication on, and its JSON gateway refuses every client certificate that"
+                                    + " has a common name. Patroni and curl use the gateway, and etcdctl does not.",
+                            "Give this client a certificate without a common name, and the name and password of an"
+                                    + " etcd user.")
+                    .showing(SettingFact.CLIENT_CERT_AUTH),
+            ClientError.of(
+                            "Host header was unrecognized",
+                            SPECIFIC,
+                            "etcd refused an HTTP request, because the name that the client called is not in"
+                                    + " host-whitelist.",
+                            "Call etcd by a name in that list, or use TLS.")
+                    .orChange("Otherwise add the name to host-whitelist on every member."),
+            ClientError.of(
                             "DCS is not accessible",
                             VAGUE,
                             "Patroni could not read or renew its keys in etcd in time. A primary then demotes itself,"

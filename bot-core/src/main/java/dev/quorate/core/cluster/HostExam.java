@@ -219,8 +219,8 @@ public record HostExam(
     }
 
     /// `freeBytes` leaves out what is reserved for root. `inodes` is 0 where their number has no limit. `largest` are
-    /// the largest files that a short search found; it is made only on a disk that is three quarters
-    /// full. `dataParts` has the bytes of those parts of the member that lie on this disk, and could be measured.
+    /// the largest files and directories that a short search found, on a disk that is three quarters full.
+    /// `dataParts` has the bytes of those parts of the member that lie on this disk, and could be measured.
     public record FileSystem(
             String mountPoint,
             String device,

@@ -7,9 +7,8 @@ public enum Metric {
     DEFRAGMENTING("etcd_disk_defrag_inflight"),
     DEFRAG_SECONDS("etcd_disk_backend_defrag_duration_seconds_sum"),
     DEFRAGS("etcd_disk_backend_defrag_duration_seconds_count"),
-    /// Of all calls, only those for a snapshot are counted.
-    SNAPSHOTS_BEGUN("grpc_server_started_total"),
-    SNAPSHOTS_ENDED("grpc_server_handled_total"),
+    SNAPSHOTS_BEGUN("grpc_server_started_total", "Snapshot"),
+    SNAPSHOTS_ENDED("grpc_server_handled_total", "Snapshot"),
     ROUND_TRIP("etcd_network_peer_round_trip_time_seconds"),
     SEND_FAILURES("etcd_network_peer_sent_failures_total"),
     ACTIVE_PEERS("etcd_network_active_peers"),
@@ -32,12 +31,26 @@ public enum Metric {
     CLUSTER_VERSION("etcd_cluster_version"),
     OPEN_FILES("process_open_fds"),
     MOST_FILES("process_max_fds"),
-    STARTED("process_start_time_seconds");
+    STARTED("process_start_time_seconds"),
+    LOGINS("grpc_server_started_total", "Authenticate");
 
     private final String word;
 
+    /// Of a metric that counts calls, the one gRPC method that counts.
+    private final String method;
+
     Metric(String word) {
+        this(word, "");
+    }
+
+    Metric(String word, String method) {
         this.word = word;
+        this.method = method;
+    }
+
+    /// Tells it from the other metrics with the same name.
+    String key() {
+        return word + method;
     }
 
     /// The name in etcd's `/metrics`.

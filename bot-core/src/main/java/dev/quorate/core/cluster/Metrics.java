@@ -21,8 +21,9 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     private static final Pattern PEER_LABEL = Pattern.compile("(?:To|Remote)=\"([0-9a-f]{1,16})\"");
     private static final Pattern MINOR_VERSION_LABEL = Pattern.compile("cluster_version=\"3\\.(\\d{1,3})[\".]");
     private static final Pattern BUCKET_LABEL = Pattern.compile("le=\"(\\d++(?:\\.\\d++)?)\"");
-    private static final Map<String, Metric> BY_NAME =
-            Arrays.stream(Metric.values()).collect(Collectors.toUnmodifiableMap(Metric::word, metric -> metric));
+    private static final String METHOD_LABEL = "grpc_method=\"";
+    private static final Map<String, Metric> BY_KEY =
+            Arrays.stream(Metric.values()).collect(Collectors.toUnmodifiableMap(Metric::key, metric -> metric));
 
     /// `peer` is NOBODY unless the metric is kept for each peer. `upTo` is the upper bound of a histogram's bucket in
     /// seconds, and infinite for all else.
@@ -38,7 +39,8 @@ public record Metrics(Instant at, Map<Series, Double> values) {
         text.lines()
                 .filter(line -> line.length() <= MAX_LINE_LENGTH && isWanted(line))
                 .map(SAMPLE_LINE::matcher)
-                .filter(line -> line.matches() && BY_NAME.containsKey(line.group(1)))
+                .filter(line -> line.matches()
+                        && findMetric(line.group(1), line.group()).isPresent())
                 .limit(MAX_SERIES)
                 .forEach(line -> values.merge(
                         parseSeries(line),
@@ -52,9 +54,17 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     private static boolean isWanted(String line) {
         var labels = line.indexOf('{');
         var name = line.substring(0, Math.max(0, labels >= 0 ? labels : line.indexOf(' ')));
-        return BY_NAME.containsKey(
-                        name.endsWith(BUCKET_SUFFIX) ? name.substring(0, name.length() - BUCKET_SUFFIX.length()) : name)
-                && (!name.startsWith("grpc_") || line.contains("grpc_method=\"Snapshot\""));
+        return findMetric(
+                        name.endsWith(BUCKET_SUFFIX) ? name.substring(0, name.length() - BUCKET_SUFFIX.length()) : name,
+                        line)
+                .isPresent();
+    }
+
+    private static Optional<Metric> findMetric(String name, String line) {
+        var label = name.startsWith("grpc_") ? line.indexOf(METHOD_LABEL) : -1;
+        var from = label + METHOD_LABEL.length();
+        var method = label < 0 ? "" : line.substring(from, Math.max(from, line.indexOf('"', from)));
+        return Optional.ofNullable(BY_KEY.get(name + method));
     }
 
     /// etcd has a series for each version that the cluster has had, with 1 for the present one and 0 for the others.
@@ -66,7 +76,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     private static Series parseSeries(MatchResult line) {
         var labels = Objects.requireNonNullElse(line.group(3), "");
         return new Series(
-                Objects.requireNonNull(BY_NAME.get(line.group(1))),
+                findMetric(line.group(1), labels).orElseThrow(),
                 findLabel(PEER_LABEL, labels).flatMap(MemberId::parse).orElse(MemberId.NOBODY),
                 findLabel(BUCKET_LABEL, labels).map(Double::parseDouble).orElse(Double.POSITIVE_INFINITY));
     }
@@ -118,6 +128,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
         return values.entrySet().stream()
                 .filter(entry -> Double.isInfinite(entry.getKey().upTo()))
                 .map(entry -> entry.getKey().metric().word()
+                        + (entry.getKey().metric() == Metric.LOGINS ? "/Authenticate" : "")
                         + (entry.getKey().peer().isNobody()
                                 ? ""
                                 : "/" + entry.getKey().peer())

@@ -55,6 +55,7 @@ import dev.quorate.core.detect.host.WrongOwnerCause;
 import dev.quorate.core.detect.host.WrongVersionCause;
 import dev.quorate.core.detect.load.BacklogDetector;
 import dev.quorate.core.detect.load.CpuStarvationDetector;
+import dev.quorate.core.detect.load.FarLeaderDetector;
 import dev.quorate.core.detect.load.FlappingLeaderDetector;
 import dev.quorate.core.detect.load.HeavyClientDetector;
 import dev.quorate.core.detect.load.MissingMetricsDetector;
@@ -133,6 +134,7 @@ public final class Detectors {
                 new SlowDiskDetector(),
                 new CpuStarvationDetector(),
                 new SlowNetworkDetector(),
+                new FarLeaderDetector(),
                 new FlappingLeaderDetector(),
                 new HeavyClientDetector(),
                 new OpenFilesDetector(),

@@ -110,8 +110,8 @@ public record DiagnoseQuestion() implements Question {
         var fresh = all.stream()
                 .filter(finding -> finding.matters()
                         ? before.stream().filter(Finding::matters).noneMatch(finding::isLike)
-                        // Without a login, only the second sample has the peer port.
-                        : CertificateExpiry.isExpiryFinding(finding)
+                        // Only the second sample has rates, and without a login the peer port.
+                        : (finding.layer() == Layer.LOAD || CertificateExpiry.isExpiryFinding(finding))
                                 && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.host.DiskUsage;
+import dev.quorate.core.detect.load.HeavyClientDetector;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Report.Row;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
 record HostSpaceText(ClusterState seen) {
     /// With less, the memory of etcd is worth no explanation.
     private static final long LARGE_HEAP_BYTES = 256L << 20;
+
+    private static final long MIN_SHRINKABLE_BYTES = 1 << 20;
 
     List<Row> rows() {
         var disks = listDisks();
@@ -84,7 +87,10 @@ record HostSpaceText(ClusterState seen) {
         var shares = usage.shares();
         if (!shares.isEmpty()) {
             rows.add(formatRow("size", "what", "what shrinks it"));
-            shares.forEach(share -> rows.add(formatRow(Amounts.bytes(share.bytes()), share.name(), share.remedy())));
+            shares.forEach(share -> rows.add(formatRow(
+                    Amounts.bytes(share.bytes()),
+                    share.name(),
+                    share.bytes() < MIN_SHRINKABLE_BYTES ? "-" : share.remedy())));
         }
         usage.largestOtherFiles().forEach(file -> rows.add(Row.quote(file.text())));
         usage.explainLargeWal().ifPresent(why -> rows.add(Row.text(why)));
@@ -105,7 +111,11 @@ record HostSpaceText(ClusterState seen) {
             return "";
         }
         var split = " Of that, " + Amounts.bytes(process.heapBytes())
-                + " is its heap, and the rest is cached files that the kernel can reclaim.";
+                + " is its heap, and the rest is cached files that the kernel can reclaim."
+                + HeavyClientDetector.detectManyWatchers(host.seen())
+                        .filter(finding -> finding.isOn(host.address()))
+                        .map(finding -> " " + finding.summary() + " " + finding.meaning())
+                        .collect(Collectors.joining());
         if (process.heapBytes() < LARGE_HEAP_BYTES) {
             return split;
         }

@@ -253,4 +253,13 @@ public final class Scene {
         return new Member(
                 id(number), name, List.of(peer(number)), name.isEmpty() ? List.of() : List.of(client(number)), learner);
     }
+
+    public Scene takes(int number, Duration time) {
+        return endpoint(
+                number,
+                view -> view instanceof EndpointView.Answered(var url, var evidence, var status, var reading)
+                        ? new EndpointView.Answered(
+                                url, new Evidence(evidence.at(), url.toString(), time), status, reading)
+                        : view);
+    }
 }

@@ -23,6 +23,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,6 +121,19 @@ public final class Ward {
         return goes(from, series + "0.1024\"}", quick, quick)
                 .goes(from, series + "0.8192\"}", quick + slow, quick + slow)
                 .goes(from, series + "+Inf\"}", quick + slow, quick + slow);
+    }
+
+    /// All round trips took between half this bound and the bound.
+    public Ward usualRoundTrip(int from, int to, double bound) {
+        var series = Metric.ROUND_TRIP.word() + "_bucket{To=\"" + Scene.id(to) + "\",le=\"";
+        for (var step = 0; step < 16; step++) {
+            var upTo = new BigDecimal("0.0001")
+                    .multiply(BigDecimal.valueOf(1L << step))
+                    .stripTrailingZeros();
+            var count = upTo.doubleValue() < bound ? 0 : 9;
+            goes(from, series + upTo.toPlainString() + "\"}", count, count);
+        }
+        return goes(from, series + "+Inf\"}", 9, 9);
     }
 
     /// Returns the real line of this version in which the pattern is found.

@@ -102,6 +102,16 @@ connections() {
   [ -z "$filter" ] || say connections "$(briefly 1 ss -Htin "( $filter )" | head -n 400)"
 }
 
+# Reads KIB PATH, leaves out the member's own files, and adds each directory such as /var/backups/ that has several.
+add_directories() {
+  awk -v data="$directory/member" -v wal="$wal" '
+    { path = substr($0, length($1) + 2) }
+    index(path, data) == 1 || index(path, wal) == 1 { next }
+    { print }
+    match(path, "^/[^/]+/[^/]+/") { top = substr(path, 1, RLENGTH); kib[top] += $1; files[top]++ }
+    END { for (top in kib) if (files[top] > 2 && index(data, top) != 1 && index(wal, top) != 1) printf "%.0f %s\n", kib[top], top }'
+}
+
 # The usual suspects are searched first, because the time may not be enough for a whole disk.
 largest() { # DIRECTORY MOUNT-POINT
   device=$(stat -c %d -- "$1") top=$2
@@ -110,7 +120,7 @@ largest() { # DIRECTORY MOUNT-POINT
     [ "$(stat -c %d -- "$place" 2>/dev/null)" != "$device" ] || set -- "$@" "$place"
   done
   briefly 0.4 stdbuf -oL find "$@" -xdev -type f -size +4M -printf '%k %p\n' |
-    sort -u | sort -rn | head -n 5 | while read -r kib file; do printf '%s %s\n' "$((kib * 1024))" "$file"; done
+    sort -u | add_directories | sort -rn | head -n 5 | while read -r kib file; do printf '%s %s\n' "$((kib * 1024))" "$file"; done
 }
 
 disk() { # DIRECTORY
@@ -128,11 +138,11 @@ disk() { # DIRECTORY
   case ${mount%% *} in /?*) mount_points="$mount_points ${mount%% *}" ;; esac
 }
 
-# The space that these files or directories take on the disk that was described last.
+# The space that these files or directories take on the disk that was described last. On overlayfs, `du -x` would skip all files.
 parts() { # KIND PATH...
   kind=$1
   shift
-  total=$(briefly 0.5 du -csxlHB1 -- "$@" | sed -n 's/\ttotal$//p')
+  total=$(briefly 0.5 du -cslHB1 -- "$@" | sed -n 's/\ttotal$//p')
   [ -z "$total" ] || say part "$kind $total ${known%% *}"
 }
 

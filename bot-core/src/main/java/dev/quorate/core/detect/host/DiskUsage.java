@@ -34,10 +34,7 @@ public record DiskUsage(ObservedHost host, HostExam.FileSystem disk) {
         var other = Math.max(
                 0, disk.usedBytes() - shares.stream().mapToLong(Share::bytes).sum());
         shares.add(new Share(
-                "other files",
-                other,
-                "a cleanup; not etcd's",
-                isFilling() ? ifWorthIt(other, List.of(cleanup())) : List.of()));
+                "other files", other, "a cleanup", isFilling() ? ifWorthIt(other, List.of(cleanup())) : List.of()));
         shares.sort(Comparator.comparingLong(Share::bytes).reversed());
         return shares;
     }

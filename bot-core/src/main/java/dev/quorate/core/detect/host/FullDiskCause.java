@@ -96,10 +96,14 @@ public final class FullDiskCause implements HostCause {
                 .toList();
     }
 
-    static List<Clue> listLargestFiles(HostExam.FileSystem disk, ObservedHost host) {
+    private static Stream<SizedFile> findLargestFiles(HostExam.FileSystem disk, ObservedHost host) {
         return disk.largest().stream()
                 .filter(file -> file.bytes() >= disk.bytes() / LARGE_FILE_DIVISOR && !isEtcdFile(file, host))
-                .limit(FILES_SHOWN)
+                .limit(FILES_SHOWN);
+    }
+
+    static List<Clue> listLargestFiles(HostExam.FileSystem disk, ObservedHost host) {
+        return findLargestFiles(disk, host)
                 .map(file -> new Clue(host.seen().at(), file.path() + " takes " + Amounts.bytes(file.bytes()), true))
                 .toList();
     }
@@ -121,12 +125,21 @@ public final class FullDiskCause implements HostCause {
                 + etcdDirectories(host)
                         .reduce((one, other) -> one + " or " + other)
                         .map(own -> ". Do not delete anything in " + own)
-                        .orElse("");
+                        .orElse("")
+                + (findLargestFiles(disk, host).anyMatch(FullDiskCause::isTextLog)
+                        ? ". Empty a large log with `truncate -s 0`, and have it rotated: deleting it frees nothing"
+                                + " while a program has it open"
+                        : "");
     }
 
     static String usageCommand(HostExam.FileSystem disk) {
 
         return "du -x " + (isShortOfInodes(disk) ? "--inodes" : "-ah") + " " + Formats.quoteForShell(disk.mountPoint())
                 + " | sort -rh | head -20";
+    }
+
+    /// A database's log or a journal must not be emptied, so only the usual places of text logs count.
+    private static boolean isTextLog(SizedFile file) {
+        return file.path().matches("/var/(log/(.*\\.(log|out)|syslog|messages)|lib/docker/containers/.*-json\\.log)");
     }
 }

@@ -1,13 +1,14 @@
 package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.data.CompactionAdvice;
 import dev.quorate.core.detect.facts.Formats;
@@ -39,13 +40,14 @@ public final class RecurringLimitDetector implements Detector {
             "The limit is the same as then, so it will be reached again.",
             "Raise the limit, or lower the need.");
 
-    private static final LogPattern QUOTA_LINE = LogPattern.of("^alarm raised alarm=NOSPACE", "^alarm NOSPACE raised")
-            .reading("alarm");
-
     private static final Duration LOOKBACK = Duration.ofDays(7);
 
     /// `happened` is a clause. `meaning` and `cures` are of the present.
-    private record Limit(LogLine line, String happened, String meaning, List<Cure> cures) {}
+    private record Limit(Clue evidence, String happened, String meaning, List<Cure> cures) {
+        Limit(LogLine line, String happened, String meaning, List<Cure> cures) {
+            this(Clue.logged(line), happened, meaning, cures);
+        }
+    }
 
     @Override
     public List<Code> codes() {
@@ -71,15 +73,15 @@ public final class RecurringLimitDetector implements Detector {
                         findMemory(host, unit, log),
                         findStartTimeout(host, unit, log),
                         findOpenFiles(host, log),
-                        findQuota(host, log)))
+                        findQuota(host)))
                 .flatMap(Optional::stream)
-                .filter(limit -> !host.hasNewSettingsSince(limit.line().at()))
-                .max(Comparator.comparing(limit -> limit.line().at()))
+                .filter(limit -> !host.hasNewSettingsSince(limit.evidence().at()))
+                .max(Comparator.comparing(limit -> limit.evidence().at()))
                 .map(limit -> CODE.on(
                                 host.address(),
                                 "etcd on " + host.address() + " " + limit.happened() + " at "
-                                        + Utc.day(limit.line().at()) + ", and its settings have not changed since.")
-                        .shownBy(Clue.logged(limit.line()))
+                                        + Utc.day(limit.evidence().at()) + ", and its settings have not changed since.")
+                        .shownBy(limit.evidence())
                         .meaning("It works now, but that can happen again. " + limit.meaning())
                         .curedBy(limit.cures()));
     }
@@ -150,23 +152,30 @@ public final class RecurringLimitDetector implements Detector {
                         OpenFilesDetector.cures(member)));
     }
 
-    /// Kubernetes and auto-compaction keep the history short, so what filled the database then has been deleted.
-    private static Optional<Limit> findQuota(ObservedHost host, StartLog log) {
+    /// etcd 3.6 does not log its alarms, so this takes the watch's history. Where the history is compacted regularly,
+    /// it was not what filled the database.
+    private static Optional<Limit> findQuota(ObservedHost host) {
         var seen = host.seen();
         var isCompacted = CompactionAdvice.findRetention(seen).isPresent()
                 || MemberDatabase.servesKubernetes(seen).orElse(false);
         // The alarm is the cluster's, so one member tells of it.
-        var isLeader = ObservedMember.at(host.address(), seen)
-                .filter(ObservedMember::isLeader)
-                .isPresent();
-        if (isCompacted
-                || !isLeader
-                || host.quorum().filter(ClusterHealth.Clear::isFull).isPresent()) {
+        var leader = ObservedMember.at(host.address(), seen).filter(ObservedMember::isLeader);
+        var quota = leader.flatMap(member -> member.vitals().quota()).orElse(null);
+        var size = leader.flatMap(ObservedMember::status)
+                .map(EndpointView.Status::dbBytes)
+                .orElse(null);
+        var course = seen.exam().past().members().get(host.address());
+        if (isCompacted || quota == null || size == null || course == null || 2 * size > quota) {
             return Optional.empty();
         }
-        return log.find(QUOTA_LINE)
-                .map(line -> new Limit(
-                        line.line(),
+        return Stream.concat(course.sizes().stream(), course.recent().stream())
+                .filter(point -> MemberQuota.isNearlyFull(point.dbBytes(), quota))
+                .max(Comparator.comparing(Past.Point::at))
+                .map(point -> new Limit(
+                        Clue.read(
+                                point.at(),
+                                "The database had " + Amounts.bytes(point.dbBytes()) + ", and its quota is "
+                                        + Amounts.bytes(quota) + "."),
                         "reached its quota",
                         "etcd does not compact its history by itself.",
                         List.of(new Cure.ByHand(CompactionAdvice.describe(seen)))));

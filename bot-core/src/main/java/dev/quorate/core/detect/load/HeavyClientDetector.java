@@ -15,13 +15,16 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// What clients do to a member: huge reads, watches that they do not drain, leases that they never give back.
+/// What clients do to a member: huge reads, watches that they do not drain or close, leases that they never give
+/// back, and a login for each request.
 public final class HeavyClientDetector implements Detector {
     static final Code HUGE_READS = new Code(
             "huge-reads",
@@ -45,6 +48,22 @@ public final class HeavyClientDetector implements Detector {
             "A client grants leases with a long TTL, and never revokes them.",
             "Have that client use one lease for many keys, or revoke them.");
 
+    private static final Code WATCHER_LEAK = new Code(
+            "watchers-many",
+            Layer.LOAD,
+            Severity.NOTE,
+            "etcd's memory grows, although its database is small.",
+            "A client opens watches, and never closes them.",
+            "Have that client cancel its watches, or watch one prefix in place of many keys.");
+
+    private static final Code MANY_LOGINS = new Code(
+            "logins-frequent",
+            Layer.LOAD,
+            Severity.NOTE,
+            "Small requests are slow, and etcd is busy with few of them.",
+            "A client logs in for each request, and etcd checks each password with bcrypt.",
+            "Have that client reuse its connection and its token.");
+
     private static final LogPattern RESPONSE_SIZE_FIELDS = LogPattern.of(
                     "response count ?= ?(\\d{1,12}),? response size ?= ?(\\d{1,15})",
                     "range_response_count:(\\d{1,12}) size:(\\d{1,15})")
@@ -59,10 +78,14 @@ public final class HeavyClientDetector implements Detector {
     private static final int MANY_EVENTS = 100;
     private static final int MANY_WATCHERS = 100;
     private static final int MANY_LEASES = 10_000;
+    private static final int MIN_LEAKED_WATCHERS = 20_000;
+
+    /// With bcrypt's default cost, these take a fifth of a core.
+    private static final int MIN_LOGINS_A_SECOND = 2;
 
     @Override
     public List<Code> codes() {
-        return List.of(HUGE_READS, SLOW_WATCHERS, LEASE_LEAK);
+        return List.of(HUGE_READS, SLOW_WATCHERS, LEASE_LEAK, WATCHER_LEAK, MANY_LOGINS);
     }
 
     @Override
@@ -75,7 +98,56 @@ public final class HeavyClientDetector implements Detector {
                 .max(Comparator.comparingLong(HeavyClientDetector::countOpenLeases))
                 .flatMap(HeavyClientDetector::detectLeaseLeak)
                 .ifPresent(found::add);
+        detectManyWatchers(seen).forEach(found::add);
+        members.forEach(member -> detectFrequentLogins(member).ifPresent(found::add));
         return found;
+    }
+
+    /// Watchers that do not keep up have a finding of their own.
+    public static Stream<Finding> detectManyWatchers(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .filter(member -> member.latestValue(Metric.WATCHERS).orElse(0L) >= MIN_LEAKED_WATCHERS
+                        && detectSlowWatchers(member).isEmpty())
+                .map(member -> WATCHER_LEAK
+                        .on(
+                                member.host(),
+                                "Clients hold " + formatValue(member, Metric.WATCHERS) + " watchers on " + member.host()
+                                        + ".")
+                        .meaning("Each takes memory in etcd until its client cancels it or disconnects. If the number"
+                                + " only grows, a client leaks them.")
+                        .curedBy(new Cure.ByHand(
+                                "On " + member.host()
+                                        + ", list the clients. Restart the one that you suspect, and ask again: its"
+                                        + " watchers end with its connection. Then have it cancel the watches that it"
+                                        + " no longer needs.",
+                                socketListCommand(member, ""))));
+    }
+
+    private static Optional<Finding> detectFrequentLogins(ObservedMember member) {
+        var samples = member.vitals().samples();
+        var logins = member.increaseOf(Metric.LOGINS);
+        if (samples.size() < 2
+                || logins
+                        < MIN_LOGINS_A_SECOND
+                                * Math.max(
+                                        MIN_REPEATS,
+                                        Duration.between(
+                                                        samples.getFirst().at(),
+                                                        samples.getLast().at())
+                                                .toSeconds())) {
+            return Optional.empty();
+        }
+        return Optional.of(MANY_LOGINS
+                .on(member.host(), "Clients log in to " + member.host() + " again and again.")
+                .shownBy(member.sampleEvidence(
+                        Formats.groupThousands(logins) + " logins in the last " + member.describeSampleSpan() + "."))
+                .meaning("etcd checks each password with bcrypt, which is slow on purpose: about 100 ms of CPU at the"
+                        + " default cost. A client that logs in for each request waits that long each time.")
+                .curedBy(new Cure.ByHand(
+                        "On " + member.host()
+                                + ", list the clients. Have the one whose connections keep changing reuse its etcd"
+                                + " client and its token.",
+                        socketListCommand(member, ""))));
     }
 
     private record RangeRead(LogLine line, String prefix, Optional<String> client, long keys, long bytes) {

@@ -90,6 +90,22 @@ final class DiskFillingTest {
                 .contains("space");
     }
 
+    @ParameterizedTest
+    @CsvSource({"/var/log/etcd.log, true", "/var/lib/mysql/redo.log, false", "/var/log/journal/a/system.journal, false"
+    })
+    void only_a_text_log_is_to_be_emptied(String path, boolean isEmptied) {
+        var largest = List.of(new HostExam.SizedFile(path, 700 * MIB));
+        var parts =
+                Map.of(DataPart.DATABASE, MIB, DataPart.WAL, 0L, DataPart.RAFT_SNAPSHOTS, 0L, DataPart.SET_ASIDE, 0L);
+        ward.examined(
+                1,
+                exam -> exam.with(new HostExam.FileSystem(
+                        "/var", "/dev/vdb", 1000 * MIB, 150 * MIB, 0, 0, false, largest, 0, parts)));
+
+        assertThat(only("disk-filling").cures().getFirst().words().contains("truncate -s 0"))
+                .isEqualTo(isEmptied);
+    }
+
     @Test
     void inodes_run_out_too() {
         ward.examined(

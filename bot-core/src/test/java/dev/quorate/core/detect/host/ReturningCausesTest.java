@@ -9,6 +9,8 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.BrokenHost;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -177,6 +180,19 @@ final class ReturningCausesTest {
         failsAt(Duration.ofDays(-8), "accept tcp [::]:2379: accept4: too many open files");
         unitChanged = BOOTED.minus(Duration.ofDays(30));
         assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void a_database_that_was_full_will_fill_again_without_compaction() {
+        ward.everywhere(Metric.QUOTA, 2L << 30).database(1L << 28, 1L << 28);
+        var full = new Past.Point(Scene.AT.minusSeconds(600).getEpochSecond(), true, true, 1, 1, 2L << 30, 2L << 30);
+        var past = new Past(Map.of(Scene.address(1), new Past.Course(List.of(full), List.of())), List.of());
+        Supplier<List<Finding>> detect =
+                () -> new RecurringLimitDetector().in(seen().with(seen().exam().after(past)));
+
+        assertThat(FindingText.report(detect.get()).text()).contains("reached its quota", "auto-compaction-retention");
+        ward.scene.host(1, host -> host.environment.put("ETCD_AUTO_COMPACTION_RETENTION", "1h"));
+        assertThat(detect.get()).isEmpty();
     }
 
     private void failsAt(Duration afterBoot, String... lines) {

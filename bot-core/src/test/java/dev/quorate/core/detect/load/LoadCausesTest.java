@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Ward;
+import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.plan.Planner;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -312,5 +314,44 @@ final class LoadCausesTest {
         assertThat(Ward.lines(ward.only("metrics-not-read cluster")))
                 .containsExactly("curl -s http://127.0.0.1:2381/metrics");
         assertThat(ward.atFirstSight().found()).isEmpty();
+    }
+
+    @Test
+    void a_client_that_logs_in_for_each_request_is_told_from_one_that_logged_in_often_long_ago() {
+        var logins =
+                "grpc_server_started_total{grpc_method=\"Authenticate\",grpc_service=\"etcdserverpb.Auth\",grpc_type=\"unary\"}";
+        assertThat(new Ward().goes(2, logins, 90_000, 90_004).found()).isEmpty();
+
+        var ward = new Ward().goes(2, logins, 100, 130);
+        assertThat(ward.only("logins-frequent 10.0.1.2").evidence().getFirst().text())
+                .startsWith("30 logins");
+        assertThat(ObservedMember.all(ward.seen()).get(1).increaseOf(Metric.SNAPSHOTS_BEGUN))
+                .isZero();
+    }
+
+    @Test
+    void very_many_watchers_are_counted() {
+        assertThat(new Ward().has(1, Metric.WATCHERS, 5000).found()).isEmpty();
+        assertThat(new Ward()
+                        .has(1, Metric.WATCHERS, 100_000)
+                        .only("watchers-many 10.0.1.1")
+                        .summary())
+                .contains("100,000 watchers");
+    }
+
+    @Test
+    void a_leader_is_far_only_if_another_member_has_a_majority_close_by() {
+        assertThat(Ward.lines(withDistances(0.0512, 0.0512, 0.0004).only("leader-far 10.0.1.1")))
+                .containsExactly("move leader to 10.0.1.2");
+        assertThat(withDistances(0.0004, 0.0512, 0.0512).found()).isEmpty();
+        assertThat(withDistances(0.0512, 0.0512, 0.0512).found()).isEmpty();
+        assertThat(withDistances(0.0032, 0.0032, 0.0004).found()).isEmpty();
+    }
+
+    /// The round trips in seconds from the leader 1 to 2 and 3, and between those.
+    private static Ward withDistances(double toSecond, double toThird, double between) {
+        var ward = new Ward();
+        IntStream.rangeClosed(1, 3).forEach(number -> ward.scene.takes(number, Duration.ofMillis(60)));
+        return ward.usualRoundTrip(1, 2, toSecond).usualRoundTrip(1, 3, toThird).usualRoundTrip(2, 3, between);
     }
 }

@@ -45,6 +45,7 @@ import dev.quorate.core.detect.host.UnmountedDiskDetector;
 import dev.quorate.core.detect.host.UnreachableHostDetector;
 import dev.quorate.core.detect.load.BacklogDetector;
 import dev.quorate.core.detect.load.CpuStarvationDetector;
+import dev.quorate.core.detect.load.FarLeaderDetector;
 import dev.quorate.core.detect.load.FlappingLeaderDetector;
 import dev.quorate.core.detect.load.HeavyClientDetector;
 import dev.quorate.core.detect.load.MissingMetricsDetector;
@@ -74,6 +75,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class OrdinaryLifeTest {
     /// These give only notes, tell of a run, or need the hosts, which the watch visits only to explain trouble.
     private static final Set<Class<?>> NEVER_CALLING = Set.of(
+            FarLeaderDetector.class,
             HostLoginDetector.class,
             DamagedSnapshotDetector.class,
             JsonGatewayDetector.class,
