@@ -69,13 +69,14 @@ final class DiagnosticsScriptTest {
             60 /var/backups/b/0.wal
             60 /var/backups/c/0.wal
             90 /var/log/big one.log
+            95 /usr/bin/etcd
             99 /var/lib/etcd/member/wal/0.wal
             """);
 
         assertThat(run("directory=/var/lib/etcd wal=/var/lib/etcd/member/wal; add_directories < " + found)
                         .lines())
                 .contains("180 /var/backups/", "90 /var/log/big one.log")
-                .noneMatch(line -> line.contains("/var/lib") || line.endsWith("/var/log/"));
+                .noneMatch(line -> line.contains("etcd") || line.endsWith("/var/log/"));
     }
 
     @Test

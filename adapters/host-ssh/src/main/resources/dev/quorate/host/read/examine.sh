@@ -102,11 +102,12 @@ connections() {
   [ -z "$filter" ] || say connections "$(briefly 1 ss -Htin "( $filter )" | head -n 400)"
 }
 
-# Reads KIB PATH, leaves out the member's own files, and adds each directory such as /var/backups/ that has several.
+# Reads KIB PATH, and adds each directory such as /var/backups/ that has several. Being named invites a deletion, so
+# the member's own files and the installed programs are left out.
 add_directories() {
   awk -v data="$directory/member" -v wal="$wal" '
     { path = substr($0, length($1) + 2) }
-    index(path, data) == 1 || index(path, wal) == 1 { next }
+    index(path, data) == 1 || index(path, wal) == 1 || path ~ "^/(usr|lib|boot)/" { next }
     { print }
     match(path, "^/[^/]+/[^/]+/") { top = substr(path, 1, RLENGTH); kib[top] += $1; files[top]++ }
     END { for (top in kib) if (files[top] > 2 && index(data, top) != 1 && index(wal, top) != 1) printf "%.0f %s\n", kib[top], top }'
