@@ -27,8 +27,8 @@ public record ErrorPaste(List<ClientError> errors, List<DialedAddress> dialed) {
     /// The most exact first, because a sign uses up the text that it matches.
     private static final List<Sign> SIGNS = TABLE.stream()
             .flatMap(error -> error.signs().stream().map(sign -> Sign.of(error, sign)))
-            .sorted(Comparator.comparing((Sign sign) -> sign.context().size())
-                    .thenComparing(sign -> sign.text().pattern().length())
+            .sorted(Comparator.comparingInt((Sign sign) -> sign.context().size())
+                    .thenComparingInt(sign -> sign.text().pattern().length())
                     .reversed())
             .toList();
 
