@@ -112,8 +112,9 @@ public final class WebProxyCause implements HostCause {
 
     /// Returns the peer URLs of the other members that NO_PROXY does not cover.
     private static List<Url> findProxiedPeers(ObservedHost host, UnitFacts unit) {
-        var exempt = NoProxyList.parse(
-                findVariable(unit, "NO_PROXY").map(unit.startEnvironment()::get).orElse(""));
+        var exempt = NoProxyList.parse(findVariable(unit, "NO_PROXY")
+                .map(name -> unit.startEnvironment().getOrDefault(name, ""))
+                .orElse(""));
         var listed = host.seen().lastMemberList().stream()
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
