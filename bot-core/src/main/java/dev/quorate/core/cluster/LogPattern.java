@@ -37,7 +37,7 @@ public record LogPattern(List<Wording> wordings) {
         wordings = List.copyOf(wordings);
     }
 
-    /// For wordings that `deploy/testbed/record-logs` has recorded. Each regex numbers its groups from 1.
+    /// For wordings that `deploy/tools/record-logs` has recorded. Each regex numbers its groups from 1.
     public static LogPattern of(String... regexes) {
         return compile(Optional.empty(), regexes);
     }

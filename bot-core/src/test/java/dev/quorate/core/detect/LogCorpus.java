@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// The lines that `deploy/testbed/record-logs` has recorded, as they reach a detector.
+/// The lines that `deploy/tools/record-logs` has recorded, as they reach a detector.
 public final class LogCorpus {
     private static final Path FOLDER = Path.of("src/test/resources/dev/quorate/core/detect/corpus");
 

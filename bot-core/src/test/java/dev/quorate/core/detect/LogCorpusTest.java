@@ -198,7 +198,7 @@ final class LogCorpusTest {
                 .forEach(wording -> unproven.add(name + ": " + wording.regex())));
 
         assertThat(unproven)
-                .as("Add the fault to deploy/testbed/record-logs, or name the source with LogPattern.from")
+                .as("Add the fault to deploy/tools/record-logs, or name the source with LogPattern.from")
                 .isEmpty();
     }
 
