@@ -1,17 +1,14 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.finding.Severity;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -86,14 +83,7 @@ public record ClusterQuestionHandler(
             return;
         }
         var member = new TargetResolver(cluster.names(), seen).resolveForQuestion(command.member());
-        // An address in a pasted error is no sign that somebody means to reboot a host of a healthy cluster.
-        var isOnlyQuoted = question instanceof SituationQuestion situation
-                && situation.inquiry().paste().isPresent()
-                && seen.health() instanceof ClusterHealth.Clear clear
-                && clear.downVoters().isEmpty()
-                && Findings.detect(seen).stream().noneMatch(finding -> finding.severity() == Severity.CRITICAL);
-        var meant = isOnlyQuoted ? List.<Target>of() : named;
-        sendReport(incoming, question, RebootWarning.answer(question, member, meant, seen, planner), seen);
+        sendReport(incoming, question, RebootWarning.answer(question, member, named, seen, planner), seen);
         if (question.samplesTwice()) {
             var later = observer.observe(cluster, new Purpose.SecondSample(seen));
             question.followUp(member, seen, later, planner)
