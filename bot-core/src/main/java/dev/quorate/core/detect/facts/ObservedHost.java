@@ -127,6 +127,13 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
         return quorum().isPresent() || seen.endpoints().size() == 1;
     }
 
+    /// Whether all voters are up, no plan is under way, and no loss of data is open.
+    public boolean isClusterSettled() {
+        return seen.exam().underWay().isEmpty()
+                && seen.lineage().continuity().openBreak().isEmpty()
+                && quorum().filter(clear -> clear.downVoters().isEmpty()).isPresent();
+    }
+
     public HostLookups lookups() {
         return inspection().map(HostExam::lookups).orElse(HostLookups.NONE);
     }

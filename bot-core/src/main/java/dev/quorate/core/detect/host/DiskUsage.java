@@ -138,10 +138,8 @@ public record DiskUsage(ObservedHost host, HostExam.FileSystem disk) {
                                 .map(wal -> Formats.quoteForShell(wal) + ".*")
                                 .stream())
                 .collect(Collectors.joining(" "));
-        var isWhole = host.seen().exam().underWay().isEmpty()
-                && host.quorum().filter(clear -> clear.downVoters().isEmpty()).isPresent();
         return List.of(
-                isWhole
+                host.isClusterSettled()
                         ? new Cure.ByHand(
                                 "On " + host.address()
                                         + ", move the data that was set aside to another disk or machine."
@@ -149,6 +147,6 @@ public record DiskUsage(ObservedHost host, HostExam.FileSystem disk) {
                                         + " nothing, because it may hold writes that no member has.",
                                 "du -sh " + paths)
                         : new Cure.ByHand("Keep the data that was set aside on " + host.address()
-                                + " until all members are up and no plan is open. A repair may need it."));
+                                + " until the cluster is healthy and no plan is open. A repair may need it."));
     }
 }

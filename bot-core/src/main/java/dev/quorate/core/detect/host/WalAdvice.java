@@ -61,6 +61,11 @@ record WalAdvice(ObservedHost host) {
                 .orElse("--" + flag);
         var value = flag.equals("max-wals") ? DEFAULT_MAX_WALS : suggestSnapshotCount();
         var warning = "Never delete files of the write-ahead log: etcd would not start again.";
+        if (!host.isClusterSettled()) {
+            // The edit of a pod's manifest is a restart too.
+            return List.of(new Cure.ByHand("Shrinking the write-ahead log needs a restart, so do not change " + flag
+                    + " until the cluster is healthy and no plan is open. " + warning));
+        }
         if (flag.equals("snapshot-count")
                 && readNumber("ETCD_SNAPSHOT_COUNT").filter(set -> set <= value).isPresent()) {
             return List.of(new Cure.ByHand(setting + " is low already. If etcd on " + host.address()

@@ -62,6 +62,16 @@ final class DiskFillingTest {
     }
 
     @Test
+    void no_restart_is_advised_for_a_large_log_while_another_member_is_down() {
+        disk(5000, 3000, 1500, 0);
+        ward.silent(3, EndpointView.Silence.REFUSED);
+
+        var finding = only("wal-large");
+        assertThat(finding.commands()).isEmpty();
+        assertThat(finding.cures()).singleElement().asString().contains("do not change snapshot-count until");
+    }
+
+    @Test
     void other_files_are_cleaned_up_and_data_that_was_set_aside_is_moved() {
         disk(10_000, 1500, 128, 0);
         assertThat(Ward.lines(only("disk-filling"))).singleElement().asString().startsWith("du -x -ah /data");
