@@ -32,8 +32,8 @@ record HostSpaceText(ClusterState seen) {
                     Row.text(
                             seen.hosts().stream().anyMatch(host -> host.seen().isPresent())
                                     ? "I could not read the disks and the memory of the hosts in time."
-                                    : "I cannot see the disks and the memory of the hosts, because I have no SSH login"
-                                            + " there."));
+                                    : "I cannot see the disks and the memory of the hosts, because I could not log"
+                                            + " in."));
         }
         var host = disks.getFirst().host();
         var rows = new ArrayList<Row>();

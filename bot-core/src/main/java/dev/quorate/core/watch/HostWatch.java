@@ -110,8 +110,9 @@ final class HostWatch {
                 findings.stream().filter(finding -> codes.add(finding.code())).toList();
         var rows = new ArrayList<>(List.of(
                 Report.Row.headline(cluster + " works, but " + describeTrouble(topic) + "."),
-                Report.Row.text("I have called nobody. `diagnose` checks the hosts again now, and I do that every "
-                        + Amounts.inWords(interval()).replaceFirst("^1 (\\w+)$", "$1") + "."),
+                Report.Row.text("I have called nobody. I check its hosts every "
+                        + Amounts.inWords(interval()).replaceFirst("^1 (\\w+)$", "$1")
+                        + ". To check them now, ask `diagnose`."),
                 Report.Row.GAP));
         findings.stream()
                 .filter(finding -> !explained.contains(finding))

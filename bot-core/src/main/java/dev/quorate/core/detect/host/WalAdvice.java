@@ -101,8 +101,7 @@ record WalAdvice(ObservedHost host) {
                 .findAnswerAt(host.address())
                 .map(view -> view.status().version())
                 .or(host::etcdVersion);
-        var usual = host.unit()
-                .flatMap(EtcdCommand::of)
+        var usual = EtcdCommand.findUnitShowing("snapshot-count", host.address(), host.seen())
                 .flatMap(_ -> version)
                 .map(known -> known.isAtLeast(3, 2, 0) && !known.isAtLeast(3, 6, 0) ? 100_000L : 10_000L);
         return readNumber("ETCD_SNAPSHOT_COUNT").filter(count -> count > 0).or(() -> usual);
