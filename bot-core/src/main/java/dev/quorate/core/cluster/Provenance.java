@@ -37,12 +37,14 @@ public record Provenance(
 
     public enum Maker {
         PLAN,
-        /// A schedule. No other snapshot is ever deleted.
+        /// A schedule. Retention deletes no other snapshot.
         SCHEDULE,
         /// It was fetched from the off-site storage.
         FETCH,
         /// Somebody put it into the folder. Its time is that of the file.
-        OTHER_TOOL
+        OTHER_TOOL,
+        /// The change log was replayed onto another snapshot. Its time is when the bot received its last change.
+        REPLAY
     }
 
     /// Why a plan saved it.

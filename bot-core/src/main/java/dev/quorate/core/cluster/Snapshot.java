@@ -121,6 +121,10 @@ public record Snapshot(
         return proof().filter(proof -> proof.kind() == kind).isPresent();
     }
 
+    public boolean isReplayed() {
+        return provenance.maker() == Provenance.Maker.REPLAY;
+    }
+
     public boolean isScheduled() {
         return provenance.maker() == Provenance.Maker.SCHEDULE;
     }

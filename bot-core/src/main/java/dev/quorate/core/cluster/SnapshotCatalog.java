@@ -105,9 +105,10 @@ public final class SnapshotCatalog {
         return purpose == null ? one : one.with(one.provenance().withPurpose(purpose));
     }
 
-    /// Another tool's file may be of any age, and of any cluster.
+    /// Another tool's file may be of any age, and of any cluster. A replayed one comes and goes with people's
+    /// requests, so no hold may depend on it.
     private static boolean isTrustworthy(Snapshot one) {
-        return !one.is(Proof.Kind.DAMAGED) && !one.isOfAnotherTool();
+        return !one.is(Proof.Kind.DAMAGED) && !one.isOfAnotherTool() && !one.isReplayed();
     }
 
     /// The one that was taken last comes first.

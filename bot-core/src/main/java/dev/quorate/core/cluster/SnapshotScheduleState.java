@@ -10,15 +10,24 @@ import java.util.Optional;
 /// - `offSite`: empty until the off-site storage has answered
 /// - `faults`: what is wrong now, each with its cause as a clause
 /// - `notesWritten`: grows when the bot learns more of a file, so that readers know when to list the folder again
-public record SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten) {
+public record SnapshotScheduleState(
+        Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten, ChangeLogState changeLog) {
     public static final SnapshotScheduleState UNKNOWN = new SnapshotScheduleState(Optional.empty(), Map.of());
 
     public SnapshotScheduleState {
         faults = Map.copyOf(faults);
     }
 
+    public SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten) {
+        this(offSite, faults, notesWritten, ChangeLogState.OFF);
+    }
+
     public SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults) {
         this(offSite, faults, 0);
+    }
+
+    public SnapshotScheduleState with(ChangeLogState known) {
+        return new SnapshotScheduleState(offSite, faults, notesWritten, known);
     }
 
     /// What the off-site storage held when it last answered. Each path is a bare file name.

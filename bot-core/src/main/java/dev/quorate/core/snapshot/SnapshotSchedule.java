@@ -3,10 +3,15 @@ package dev.quorate.core.snapshot;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
-/// How often a cluster's snapshot is taken, and which are kept.
-public record SnapshotSchedule(Duration every, RetentionPolicy keep) {
+/// How often a cluster's snapshot is taken, which are kept, and whether the changes between them are.
+public record SnapshotSchedule(Duration every, RetentionPolicy keep, Optional<ChangeLogSettings> changeLog) {
     private static final Duration MIN_DELAY = Duration.ofSeconds(1);
+
+    public SnapshotSchedule(Duration every, RetentionPolicy keep) {
+        this(every, keep, Optional.empty());
+    }
 
     public SnapshotSchedule(Duration every, int keep) {
         this(every, RetentionPolicy.keepLast(keep));

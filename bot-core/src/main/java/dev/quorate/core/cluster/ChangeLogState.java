@@ -1,0 +1,122 @@
+package dev.quorate.core.cluster;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What the running bot knows of a cluster's change log, on its disk and off-site. Each list has the oldest first.
+///
+/// - `spans`: what can be restored
+/// - `interruptions`: what lies between the spans, or after the last one. A restore by the bot is none
+/// - `faults`: what is wrong now, each with its cause as a clause
+/// - `deletions`: the largest ones that a restore can still undo
+/// - `lastProven`: when a replay last gave the same hash as a member
+public record ChangeLogState(
+        boolean isOn,
+        List<Span> spans,
+        List<Interruption> interruptions,
+        Map<Fault, String> faults,
+        List<Deletion> deletions,
+        Optional<Instant> lastProven) {
+
+    public static final ChangeLogState OFF =
+            new ChangeLogState(false, List.of(), List.of(), Map.of(), List.of(), Optional.empty());
+
+    public ChangeLogState {
+        spans = List.copyOf(spans);
+        interruptions = List.copyOf(interruptions);
+        faults = Map.copyOf(faults);
+        deletions = List.copyOf(deletions);
+    }
+
+    /// A revision, and a time at which the cluster had it.
+    public record Position(long revision, Instant at) {}
+
+    /// Every revision from `first` to `last` can be restored.
+    ///
+    /// - `snapshots`: those that a replay can start from, the newest first. There is at least one
+    /// - `isGrowing`: the bot is adding to it, so `last` is no more than a few seconds old
+    public record Span(ClusterId cluster, Position first, Position last, List<Snapshot> snapshots, boolean isGrowing) {
+
+        public Span {
+            snapshots = List.copyOf(snapshots);
+        }
+
+        public boolean contains(RestorePoint point) {
+            return switch (point) {
+                case RestorePoint.AtRevision(var revision) ->
+                    first.revision() <= revision && revision <= last.revision();
+                case RestorePoint.AtTime(var time) -> !time.isBefore(first.at()) && !time.isAfter(last.at());
+            };
+        }
+
+        /// Returns the newest snapshot that is not known to be later than this point.
+        public Snapshot findBase(RestorePoint point) {
+            return snapshots.stream()
+                    .filter(one -> switch (point) {
+                        case RestorePoint.AtRevision(var revision) -> one.revision() <= revision;
+                        case RestorePoint.AtTime(var time) -> !one.at().isAfter(time);
+                    })
+                    .findFirst()
+                    .orElseGet(snapshots::getLast);
+        }
+    }
+
+    /// No replay goes across it.
+    ///
+    /// - `before`: where the log ended
+    /// - `noticed`: when the bot found that out
+    /// - `isOver`: a later span has begun
+    public record Interruption(Cause cause, Position before, Instant noticed, boolean isOver) {}
+
+    public enum Cause {
+        /// etcd compacted changes that the bot had not received. The bot takes a snapshot at once.
+        GAP,
+        /// The cluster no longer has the logged history. The bot hurries no snapshot, which would become `latest`.
+        BREAK,
+        /// A file of the log is damaged or missing.
+        DAMAGE,
+        /// A replay gave other data than the next snapshot has.
+        MISMATCH
+    }
+
+    public enum Fault {
+        /// Changes do not reach the bot's disk, or reach it late.
+        BEHIND,
+        /// Changes do not reach the off-site storage. The clause begins with its name and a colon.
+        COPY,
+        /// The last replay test did not finish, or this machine has no etcd for it.
+        REPLAY_TEST
+    }
+
+    /// Many keys were deleted in a short time.
+    ///
+    /// - `before`: the last revision that has them all
+    /// - `last`: the revision that ended the deletion
+    /// - `keys`: by how many the number of keys fell
+    /// - `at`: when it began
+    public record Deletion(ClusterId cluster, long before, long last, long keys, Instant at) {}
+
+    /// Returns the span that a replay from this snapshot belongs to.
+    public Optional<Span> findSpanOf(Snapshot snapshot) {
+        return spans.reversed().stream()
+                .filter(span ->
+                        span.snapshots().stream().anyMatch(one -> one.fileName().equals(snapshot.fileName())))
+                .findFirst();
+    }
+
+    /// Returns the span whose end `latest` means. People have given up the rest of one that a restore has replaced.
+    public Optional<Span> findLatestSpan(SnapshotCatalog catalog, Lineage lineage) {
+        return catalog.latest()
+                .flatMap(this::findSpanOf)
+                .filter(span -> lineage.current()
+                        .filter(now -> lineage.supersedes(now, span.cluster()))
+                        .isEmpty());
+    }
+
+    /// Returns the spans that have this point, the newest first. After a rollback, several have the same revision.
+    public List<Span> findSpansWith(RestorePoint point) {
+        return spans.reversed().stream().filter(span -> span.contains(point)).toList();
+    }
+}
