@@ -12,6 +12,7 @@ import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.EtcdPrograms;
 import dev.quorate.snapshot.S3FileStorage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,10 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
         lines.add(settings.ambiguity()
                 .map(why -> CheckLine.warn(schedule, "`every`: " + why))
                 .orElseGet(() -> CheckLine.ok(schedule)));
-        checkRestoreTools().ifPresent(lines::add);
+        var changeLog = settings.schedule().changeLog();
+        changeLog.ifPresent(log -> lines.add(CheckLine.ok(withPrefix(
+                "a change log keeps the changes between them, in at most " + Amounts.bytes(log.maxBytes())))));
+        checkRestoreTools(changeLog.isPresent()).ifPresent(lines::add);
         try {
             var storage = wiring.createOffSiteStorage();
             if (storage.isPresent()) {
@@ -46,12 +50,16 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                 + Amounts.inWords(reach.toDays() < 7 ? reach : Duration.ofDays(reach.toDays()));
     }
 
-    /// Says nothing if no member answers, which has a line of its own.
-    private Optional<CheckLine> checkRestoreTools() throws InterruptedException {
+    /// If no member answers, the version is unknown. Then only a replay's lack of any etcd is reported.
+    private Optional<CheckLine> checkRestoreTools(boolean hasChangeLog) throws InterruptedException {
         var version =
                 seen.answered().stream().map(view -> view.status().version()).findFirst();
         if (version.isEmpty()) {
-            return Optional.empty();
+            return hasChangeLog
+                            && wiring.etcdPrograms().folders().stream()
+                                    .noneMatch(folder -> Files.isExecutable(folder.resolve("etcd")))
+                    ? Optional.of(failReplay("I find no etcd on this machine"))
+                    : Optional.empty();
         }
         if (version.get().generation() == Generation.V2) {
             return Optional.of(CheckLine.fail(
@@ -61,10 +69,18 @@ record SnapshotSetupCheck(SnapshotWiring wiring, ClusterState seen) {
                 .findToolset(version.get())
                 .map(toolset -> CheckLine.ok(
                         withPrefix("restore tests use etcd " + toolset.version() + " from " + toolset.etcd())))
-                .orElseGet(() -> CheckLine.warn(
-                        withPrefix(EtcdPrograms.describeMissing(version.get())
-                                + ", so I only verify the snapshot files, and do not restore them"),
-                        "unpack that release of etcd into a folder, and name it in `drill-with`")));
+                .orElseGet(() -> hasChangeLog
+                        ? failReplay(EtcdPrograms.describeMissing(version.get()))
+                        : CheckLine.warn(
+                                withPrefix(EtcdPrograms.describeMissing(version.get())
+                                        + ", so I only verify the snapshot files, and do not restore them"),
+                                "unpack that release of etcd into a folder, and name it in `drill-with`")));
+    }
+
+    private CheckLine failReplay(String why) {
+        return CheckLine.fail(
+                withPrefix(why + ", so I cannot restore from the change log"),
+                "unpack the release of etcd that the cluster runs into a folder, and name it in `drill-with`");
     }
 
     private CheckLine checkOffSite(EncryptedStorage storage) {

@@ -1,6 +1,8 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.command.DurationParser;
+import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -15,12 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads a cluster's `snapshots`.
 final class SnapshotsSection {
-    private static final List<String> KEYS = List.of("every", "keep", "drill-with", "copy-to");
+    private static final List<String> KEYS = List.of("every", "keep", "change-log", "drill-with", "copy-to");
     private static final List<String> COPY_TO_KEYS = List.of("folder", "s3", "key-file", "recipients");
     private static final List<String> S3_KEYS = List.of(
             "url", "region", "access-key-id", "secret-key-file", "session-token-file", "credentials", "ca-file");
@@ -35,17 +39,21 @@ final class SnapshotsSection {
     private static final String EXAMPLE_URL = "https://s3.eu-central-1.amazonaws.com/BUCKET/PREFIX";
     private static final Pattern BUCKET_PATH = Pattern.compile("/([\\w-][\\w.-]*)((?:/[\\w-][\\w.-]*)*)/?");
 
+    private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,6}(?:\\.\\d{1,3})?) *([KMGT])(iB?|B)");
+
     private SnapshotsSection() {}
 
     static SnapshotSettings read(YamlField field) {
         var section = field.asSection(KEYS);
         var keep = section.read("keep", SnapshotsSection::readKeepPolicy, RetentionPolicy.keepLast(DEFAULT_KEEP));
+        var changeLog =
+                section.read("change-log", SnapshotsSection::readChangeLog, Optional.<ChangeLogSettings>empty());
         var programs = section.read("drill-with", SnapshotsSection::readFolders, List.<Path>of());
         var copyTo = section.readOptional("copy-to", SnapshotsSection::readCopyTo);
         var everyField = section.require("every", "6h");
         var every = everyField.asDuration(MIN_INTERVAL, MAX_INTERVAL, "a time such as 30m, 6h or 1d, from 5s to 7d");
         return new SnapshotSettings(
-                new SnapshotSchedule(every, keep),
+                new SnapshotSchedule(every, keep, changeLog),
                 programs,
                 copyTo,
                 DurationParser.findAmbiguity(everyField.asText("6h")));
@@ -66,6 +74,37 @@ final class SnapshotsSection {
                     + " snapshots, as in {hourly: 24, daily: 7, weekly: 4}");
         }
         return keep;
+    }
+
+    private static Optional<ChangeLogSettings> readChangeLog(YamlField field) {
+        if (field.isSection()) {
+            var maxBytes = field.asSection(List.of("max-size"))
+                    .read("max-size", SnapshotsSection::readMaxSize, ChangeLogSettings.DEFAULT.maxBytes());
+            return Optional.of(new ChangeLogSettings(maxBytes));
+        }
+        var wanted = "true, false or {max-size: 10GiB}";
+        var _ = field.asText(wanted);
+        if (!field.isBoolean()) {
+            throw field.error("not a boolean; write " + wanted);
+        }
+        return field.asBoolean() ? Optional.of(ChangeLogSettings.DEFAULT) : Optional.empty();
+    }
+
+    /// Reads `10GiB`, Kubernetes' `10Gi`, and `10GB` as a power of 1000. A bare number is refused: its unit is a
+    /// guess.
+    private static long readMaxSize(YamlField field) {
+        var wanted = "a size such as 500MiB or 10GiB";
+        var size = SIZE.matcher(field.asText(wanted));
+        if (!size.matches()) {
+            throw field.error("not a size with a unit; write " + wanted);
+        }
+        var power = "KMGT".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1;
+        var unit = Math.pow(size.group(3).equalsIgnoreCase("B") ? 1000 : 1024, power);
+        var bytes = Math.round(Double.parseDouble(size.group(1)) * unit);
+        if (bytes < ChangeLogSettings.MIN_BYTES) {
+            throw field.error("less than " + Amounts.bytes(ChangeLogSettings.MIN_BYTES) + "; write " + wanted);
+        }
+        return bytes;
     }
 
     private static List<Path> readFolders(YamlField field) {

@@ -2,6 +2,7 @@ package dev.quorate.deploy.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.snapshot.ChangeLogSettings;
 import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import java.nio.file.Path;
@@ -43,6 +44,27 @@ final class SnapshotsSectionTest {
         assertThat(settings.ambiguity().isPresent()).isEqualTo(warns);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "false,0",
+        "true,2147483648",
+        "{max-size: 1.5 GiB},1610612736",
+        "{max-size: 1Mi},1048576",
+        "{max-size: 10gb},10000000000"
+    })
+    void the_change_log_is_a_switch_or_has_a_size(String value, long bytes) {
+        var file = ConfigurationFolder.in(temporary).write(with("{every: 6h, change-log: " + value + "}"));
+
+        var settings =
+                ConfigurationFile.read(file).clusters().getFirst().snapshots().orElseThrow();
+
+        assertThat(settings.schedule()
+                        .changeLog()
+                        .map(ChangeLogSettings::maxBytes)
+                        .orElse(0L))
+                .isEqualTo(bytes);
+    }
+
     @Test
     void tiers_stand_in_place_of_the_number() {
         var file = ConfigurationFolder.in(temporary)
@@ -68,6 +90,11 @@ final class SnapshotsSectionTest {
                 "{every: 1d, copy-to: {key-file: bot.key, s3: {url: s3://b, credentials: iam}}} | not a source",
                 "{every: 1d, copy-to: {key-file: bot.key, s3: {url: s3://b, access-key-id: A}}} | secret-key-file",
                 "{every: 6h, keep: 0} | keep",
+                "{every: 6h, change-log: 10GiB} | write true, false or {max-size: 10GiB}",
+                "{every: 6h, change-log: [true]} | write true, false or {max-size: 10GiB}",
+                "{every: 6h, change-log: {max-size: 10}} | not a size with a unit",
+                "{every: 6h, change-log: {max-size: 900KiB}} | less than 1 MiB",
+                "{every: 6h, change-log: {maxsize: 1GiB}} | did you mean `max-size`",
                 "{every: 6h, drill-with: [absent]} | there is no folder",
                 "{every: 6h, copy-to: {folder: /mnt}} | always encrypted",
                 "{every: 6h, copy-to: {key-file: bot.key}} | write either folder",

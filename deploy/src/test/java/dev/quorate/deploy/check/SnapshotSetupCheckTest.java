@@ -1,0 +1,46 @@
+package dev.quorate.deploy.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.wiring.SnapshotWiring;
+import dev.quorate.deploy.wiring.SystemClock;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SnapshotSetupCheckTest {
+    @TempDir
+    Path temporary;
+
+    private List<CheckLine> checkWithoutEtcd(boolean hasChangeLog, ClusterState seen) throws InterruptedException {
+        var section = "    snapshots: {every: 6h, drill-with: [.], change-log: " + hasChangeLog + "}\n";
+        var file = ConfigurationFolder.in(temporary)
+                .write(ConfigurationFolder.CONSOLE_ONLY.replace("    rooms:", section + "    rooms:"));
+        var cluster = ConfigurationFile.read(file).clusters().getFirst();
+        return new SnapshotSetupCheck(new SnapshotWiring(temporary, cluster, new SystemClock()), seen).run();
+    }
+
+    @Test
+    void a_change_log_without_etcd_for_the_replay_fails_the_check() throws InterruptedException {
+        var lines = checkWithoutEtcd(true, Scene.of(3).state());
+
+        assertThat(lines.get(1).what()).endsWith("in at most 2.0 GiB");
+        assertThat(lines.getLast().format()).startsWith("fail").contains("3.4", "from the change log", "`drill-with`");
+        assertThat(checkWithoutEtcd(false, Scene.of(3).state())).noneMatch(CheckLine::isFailure);
+    }
+
+    @Test
+    void some_etcd_is_needed_also_while_no_member_tells_its_version() throws InterruptedException {
+        var down = Scene.of(1).silent(1).state();
+
+        assertThat(checkWithoutEtcd(true, down).getLast().format())
+                .startsWith("fail")
+                .contains("I find no etcd");
+        assertThat(checkWithoutEtcd(false, down)).hasSize(1);
+    }
+}
