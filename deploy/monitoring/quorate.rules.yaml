@@ -85,7 +85,7 @@ groups:
           summary: No snapshot of {{ or $labels.exported_cluster $labels.cluster }} has passed a restore test in the last 8 days. Ask Quorate for `snapshots`.
       # These findings leave the cluster's state at `healthy`. The bot knows the schedule, so no age is set here.
       - alert: QuorateSnapshotTrouble
-        expr: max by (job, cluster, exported_cluster, code) (quorate_findings{code=~"snapshot-.+", severity="warning"}) > 0 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
+        expr: max by (job, cluster, exported_cluster, code) (quorate_findings{code=~"(snapshot|change-log)-.+", severity="warning"}) > 0 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
         for: 15m
         labels: {severity: warning, origin: quorate}
         annotations:

@@ -135,6 +135,10 @@ public record BotCommand(Verb verb, String object, String clause) {
         return of(Verb.RESTORE_CLUSTER, snapshot.fileName());
     }
 
+    public static BotCommand restore(RestorePoint point) {
+        return of(Verb.RESTORE_CLUSTER, point.word());
+    }
+
     public static BotCommand restart(Address member) {
         return of(Verb.RESTART_MEMBER, member.value());
     }

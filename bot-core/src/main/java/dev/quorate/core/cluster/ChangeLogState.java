@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,8 @@ public record ChangeLogState(
 
     public static final ChangeLogState OFF =
             new ChangeLogState(false, List.of(), List.of(), Map.of(), List.of(), Optional.empty());
+
+    private static final int MAX_DESCRIBED = 3;
 
     public ChangeLogState {
         spans = List.copyOf(spans);
@@ -118,5 +121,36 @@ public record ChangeLogState(
     /// Returns the spans that have this point, the newest first. After a rollback, several have the same revision.
     public List<Span> findSpansWith(RestorePoint point) {
         return spans.reversed().stream().filter(span -> span.contains(point)).toList();
+    }
+
+    /// Returns a sentence on the last replay test.
+    public String describeProof(Instant now) {
+        return lastProven
+                .map(at -> "A replay last matched the cluster's data " + Snapshot.since(at, now) + " ago.")
+                .orElse("No replay has been compared with the cluster's data yet.");
+    }
+
+    /// Returns a sentence for each of the newest spans, the newest first, or one that says why there is none.
+    public List<String> describeSpans() {
+        if (spans.isEmpty()) {
+            return List.of(
+                    isOn
+                            ? "The change log has no snapshot to start from yet."
+                            : "I keep no change log of this cluster. To keep one, set `change-log: true` under"
+                                    + " `snapshots`.");
+        }
+        var sentences = new ArrayList<String>();
+        for (var span : spans.reversed().subList(0, Math.min(MAX_DESCRIBED, spans.size()))) {
+            sentences.add((sentences.isEmpty() ? "The change log can restore any moment from " : "Also from ")
+                    + Utc.day(span.first().at()) + " to "
+                    + (span.isGrowing() ? "now" : Utc.day(span.last().at()))
+                    + " (revisions " + span.first().revision() + " to "
+                    + span.last().revision() + ").");
+        }
+        if (spans.size() > MAX_DESCRIBED) {
+            sentences.add("It has " + Amounts.count(spans.size() - MAX_DESCRIBED, "older span") + ", back to "
+                    + Utc.day(spans.getFirst().first().at()) + ".");
+        }
+        return sentences;
     }
 }

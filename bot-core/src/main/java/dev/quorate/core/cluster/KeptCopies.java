@@ -1,8 +1,10 @@
 package dev.quorate.core.cluster;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The copies of a cluster's data that no member uses: snapshots, data that was set aside, and what the bot saw last.
 public record KeptCopies(ClusterState seen) {
@@ -31,14 +33,39 @@ public record KeptCopies(ClusterState seen) {
         return snapshotsAheadOf(atRevision(revision));
     }
 
-    /// The snapshots that have more than this copy, the furthest first.
+    /// The snapshots that have more than this copy, alone or with the change log. The furthest comes first.
     public List<Snapshot> snapshotsAheadOf(Copy kept) {
+        return restoresAheadOf(kept).stream().map(RestoreReach::snapshot).toList();
+    }
+
+    /// The restores that give more than this copy has, the furthest first.
+    public List<RestoreReach> restoresAheadOf(Copy kept) {
+        return restoresAheadOf(kept, _ -> true);
+    }
+
+    /// A replayed snapshot is soon deleted. A span's older snapshots lead no further than its newest, unless keys
+    /// were lost between them.
+    private List<RestoreReach> restoresAheadOf(Copy kept, Predicate<Snapshot> among) {
         var catalog = seen.catalog();
-        var ahead = catalog.undamaged()
-                .filter(snapshot -> Copy.of(snapshot, seen.lineage()).isAheadOf(kept)
-                        && !catalog.isOfEmptiedCluster(snapshot, kept))
-                .toList();
-        return Copy.furthestFirst(ahead, snapshot -> Optional.of(Copy.of(snapshot, seen.lineage()))).stream()
+        var spans = new HashSet<ChangeLogState.Span>();
+        var ahead = new ArrayList<RestoreReach>();
+        for (var snapshot : catalog.undamaged()
+                .filter(among)
+                .filter(one -> !one.isReplayed())
+                .toList()) {
+            var isNewest = seen.schedule()
+                    .changeLog()
+                    .findSpanOf(snapshot)
+                    .map(spans::add)
+                    .orElse(true);
+            if (isNewest || snapshot.provenance().keysLost().isPresent()) {
+                var reach = RestoreReach.of(snapshot, seen);
+                if (reach.toCopy(seen.lineage()).isAheadOf(kept) && !catalog.isOfEmptiedCluster(snapshot, kept)) {
+                    ahead.add(reach);
+                }
+            }
+        }
+        return Copy.furthestFirst(ahead, reach -> Optional.of(reach.toCopy(seen.lineage()))).stream()
                 .limit(MAX_SNAPSHOTS)
                 .toList();
     }
@@ -80,13 +107,21 @@ public record KeptCopies(ClusterState seen) {
 
     /// Returns warnings for a plan after which the cluster continues from this copy.
     public List<String> warnings(Copy kept) {
+        return warnings(kept, _ -> true);
+    }
+
+    /// Of the snapshots, it names only the `alternatives`.
+    public List<String> warnings(Copy kept, Predicate<Snapshot> alternatives) {
         var start = "WARNING: This plan keeps no writes after revision "
                 + kept.extent().atMost() + ", but ";
         var warnings = new ArrayList<String>();
-        snapshotsAheadOf(kept)
-                .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.formatTime(snapshot.at(), seen)
-                        + " has " + describeRevision(Copy.of(snapshot, seen.lineage()), kept) + ". "
-                        + BotCommand.restore(snapshot)
+        restoresAheadOf(kept, alternatives)
+                .forEach(reach -> warnings.add(start
+                        + (reach.usesLog()
+                                ? "my change log"
+                                : "the snapshot of "
+                                        + Copies.formatTime(reach.snapshot().at(), seen))
+                        + " has " + describeRevision(reach.toCopy(seen.lineage()), kept) + ". " + reach.command()
                         + " may lose fewer writes."));
         Copy.furthestFirst(seen.aside(), copy -> Optional.of(Copy.of(copy, seen.lineage()))).stream()
                 .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(kept))

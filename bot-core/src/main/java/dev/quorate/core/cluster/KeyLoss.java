@@ -131,6 +131,11 @@ public record KeyLoss(
                         .isPresent();
     }
 
+    /// Whether this restore ends right before the deletion, or its snapshot likely has the keys.
+    public boolean likelyHasLostKeys(RestoreReach reach) {
+        return reach.endsAtDeletion() || likelyHasLostKeys(reach.snapshot());
+    }
+
     /// Whether the loss is recent and may be unnoticed. Whoever has asked for a snapshot since has seen this cluster
     /// as it is, and that snapshot keeps the history that there was.
     public boolean isNews() {

@@ -16,7 +16,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case MEMBER -> "an IP address, a host name, a member's name or its hex id";
             case MEMBERS -> "members, separated by commas: addresses, names or hex ids";
             case NAME -> "a name, one word";
-            case SNAPSHOT -> "the name of a snapshot that the bot keeps";
+            case SNAPSHOT -> "`latest`, a snapshot's name, or with a change log a time in UTC or a revision";
             case ADDRESS -> "an IP address or a host name";
             case CLUSTER -> "which cluster, where the room has several";
             case PLAN -> "the id of the plan, as on its card";
@@ -36,7 +36,8 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case COMMAND, REASON -> value.strip();
             case TIME -> value.replaceAll("\\s+", "");
             case MEMBERS -> value.strip().replaceAll("[\\s,]+", ",");
-            case MEMBER, NAME, SNAPSHOT, ADDRESS, CLUSTER, PLAN, RUN, VERSION, STEP ->
+            case SNAPSHOT -> MomentWords.join(value).replaceAll("[\\s,]+", "_");
+            case MEMBER, NAME, ADDRESS, CLUSTER, PLAN, RUN, VERSION, STEP ->
                 value.strip().replaceAll("[\\s,]+", "_");
         };
     }

@@ -55,12 +55,36 @@ public final class Grammar {
         if (named.isEmpty()) {
             return suggestCommand(words);
         }
-        return words.hasOnlyValidWords() || hasReasonWithoutBecause(named.get(), words)
-                ? parseArguments(named.get(), words)
+        if (words.lowerCaseText().matches("(preview )?restore cluster from .+")) {
+            return parseRestore(named.get(), words);
+        }
+        return parseValidWords(named.get(), words);
+    }
+
+    /// The source of a restore may be a moment of several words.
+    private ParsedCommand parseRestore(CommandDefinition command, CommandWords typed) {
+        var words = List.of(MomentWords.join(String.join(" ", typed.words())).split(" ", -1));
+        var source = words.stream()
+                .dropWhile(word -> !word.equalsIgnoreCase("from"))
+                .skip(1)
+                .takeWhile(word -> !word.equalsIgnoreCase("lost"))
+                .toList();
+        return MomentWords.isUnreadableTime(source)
+                ? reject(
+                        RefusalCode.INVALID_ARGUMENT,
+                        MomentWords.ONLY_UTC,
+                        "Write the time like `03:02` or `2026-12-30 03:02:11 UTC`, or name a revision. A reason goes"
+                                + " after `because`.")
+                : parseValidWords(command, new CommandWords(words, typed.cluster(), typed.reason()));
+    }
+
+    private ParsedCommand parseValidWords(CommandDefinition command, CommandWords words) {
+        return words.hasOnlyValidWords() || hasReasonWithoutBecause(command, words)
+                ? parseArguments(command, words)
                 : reject(
                         RefusalCode.INVALID_ARGUMENT,
                         "Only letters, digits and . _ : - are allowed in a command. No word may start with `-`.",
-                        "Say `" + named.get().phrase().usage() + "`. Other text can follow after `because`.");
+                        "Say `" + command.phrase().usage() + "`. Other text can follow after `because`.");
     }
 
     /// Only an observation can tell what `recover cluster` or `restore cluster` should start from.

@@ -3,6 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.bot.BotLoginDetector;
 import dev.quorate.core.detect.bot.BotNetworkDetector;
+import dev.quorate.core.detect.bot.ChangeLogDetector;
 import dev.quorate.core.detect.bot.DamagedSnapshotDetector;
 import dev.quorate.core.detect.bot.HostLoginDetector;
 import dev.quorate.core.detect.bot.OpenRunDetector;
@@ -154,6 +155,7 @@ public final class Detectors {
         return List.of(
                 new SnapshotHashDetector(),
                 new SnapshotFaultDetector(),
+                new ChangeLogDetector(),
                 new DiskFillingDetector(),
                 new NextBootDetector(),
                 new RecurringLimitDetector());

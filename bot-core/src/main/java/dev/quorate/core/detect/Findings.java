@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.bot.ChangeLogDetector;
 import dev.quorate.core.detect.bot.OpenRunDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.bot.SnapshotFaultDetector;
@@ -103,9 +104,9 @@ public final class Findings {
         return isSnapshotWarning(finding) || finding.code().equals(SnapshotHashDetector.CODE);
     }
 
-    /// Whether it is about the snapshots, and says nothing against etcd.
+    /// Whether it is about the snapshots or the change log, and says nothing against etcd.
     public static boolean isSnapshotWarning(Finding finding) {
-        return SnapshotFaultDetector.CODES.contains(finding.code());
+        return SnapshotFaultDetector.CODES.contains(finding.code()) || ChangeLogDetector.CODES.contains(finding.code());
     }
 
     /// Whether something other than the snapshots is wrong now.

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Whereabouts;
@@ -302,19 +303,22 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
             var cures = adviseStopToCompare(survivor.get(), best.get()).orElse(usual);
             return new SetAsideData(seen).adviseIfAhead(best.get(), cures);
         }
-        var restore = snapshot.<Cure>map(one -> offerRebuild(
+        var reach = snapshot.map(one -> RestoreReach.of(one, seen));
+        var restore = reach.<Cure>map(one -> offerRebuild(
                         (survivor.isEmpty() ? SEARCH_OR_RESTORE : "Restore")
-                                + " the snapshot taken at "
-                                + Utc.day(one.at())
+                                + (one.usesLog()
+                                        ? " from my change log, up to " + one.describe()
+                                        : " the snapshot taken at "
+                                                + Utc.day(one.snapshot().at()))
                                 + ". All writes since then will be lost. The restore keeps any old etcd files"
                                 + " on the hosts as a backup.",
-                        source.restoreCommand(one)))
+                        source.restoreCommand(one.snapshot())))
                 .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Do not delete anything. "
                         + SEARCH_OR_RESTORE + " one of your own backups with `etcdutl snapshot restore`."));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
-        var best = snapshot.map(one -> Copy.of(one, seen.lineage()))
+        var best = reach.map(one -> one.toCopy(seen.lineage()))
                 .orElseGet(() -> Copy.atRevision(Optional.empty(), 1, seen.lineage()));
         return new SetAsideData(seen)
                 .adviseIfAhead(best, Stream.concat(salvage, Stream.of(restore)).toList());
@@ -355,7 +359,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private Optional<List<Cure>> adviseStopToCompare(Address survivor, Copy known) {
         var rivals = Stream.concat(
                 new SetAsideData(seen).recoverableCopies().map(aside -> Copy.of(aside, seen.lineage())),
-                seen.catalog().bestToRestore().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
+                seen.catalog().bestToRestore().stream()
+                        .map(snapshot -> RestoreReach.of(snapshot, seen).toCopy(seen.lineage())));
         var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
         var words = "A snapshot or a backup may have newer data than " + survivor
                 + ". I can compare them only while etcd on " + survivor + " is stopped.";

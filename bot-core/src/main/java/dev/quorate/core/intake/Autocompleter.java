@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.MomentWords;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunProgress;
@@ -35,13 +36,21 @@ public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder re
                                 .map(queue -> CompletionItem.of(queue.name().value())),
                         typed);
             case PLAN, RUN -> filterByTyped(roomQueues.stream().flatMap(this::openRuns), typed);
-            case SNAPSHOT -> filterByTyped(roomQueues.stream().flatMap(Autocompleter::snapshotCandidates), typed);
+            case SNAPSHOT -> completeSource(roomQueues, typed);
             case COMMAND ->
                 grammar.complete(typed).stream().map(CompletionItem::of).toList();
             case VERSION -> filterByTyped(knownVersions(), typed);
             case TIME -> filterByTyped(Stream.of("30m", "2h", "8h", "off").map(CompletionItem::of), typed);
             case NAME, REASON, STEP -> List.of();
         };
+    }
+
+    /// A moment comes first. Otherwise Enter would choose a snapshot whose name has the same digits.
+    private static List<CompletionItem> completeSource(List<RunQueue> roomQueues, String typed) {
+        var moment = MomentWords.toWord(typed)
+                .map(word -> new CompletionItem(word, word.contains(":") ? word + " UTC" : "revision " + word));
+        var files = filterByTyped(roomQueues.stream().flatMap(Autocompleter::snapshotCandidates), typed);
+        return Stream.concat(moment.stream(), files.stream()).toList();
     }
 
     /// Returns the versions whose changes are known.

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
@@ -156,7 +157,7 @@ record SituationQuestion(ParsedCommand.Inquiry inquiry, Optional<RecentEpisode> 
         if (inquiry.topic() == Topic.UNKNOWN || inquiry.topic() == Topic.OVERVIEW || inquiry.topic() == Topic.RESTORE) {
             rows.add(Report.Row.text(seen.catalog()
                     .bestToRestore()
-                    .map(snapshot -> "My newest good snapshot is from " + Utc.day(snapshot.at()) + ".")
+                    .map(snapshot -> RestoreReach.of(snapshot, seen).describeSource())
                     .orElse("I have no snapshot to restore.")));
         }
         if (inquiry.topic() == Topic.UNKNOWN && seen.exam().runs().isEmpty()) {

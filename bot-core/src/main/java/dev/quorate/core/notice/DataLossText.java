@@ -29,8 +29,13 @@ public record DataLossText(Plan plan) {
                     + revisions.collect(Collectors.joining()));
         }
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
-            return Optional.of("All writes since the snapshot" + describeSnapshotAge() + " and any v2 data " + verb
-                    + " lost." + revisions.collect(Collectors.joining()));
+            var writes = plan.typedRemarks()
+                    .wordsOfKind(Remark.Kind.MOMENT)
+                    .findFirst()
+                    .map(moment -> moment + " All later writes")
+                    .orElseGet(() -> "All writes since the snapshot" + describeSnapshotAge());
+            return Optional.of(
+                    writes + " and any v2 data " + verb + " lost." + revisions.collect(Collectors.joining()));
         }
         return plan.survivor()
                 .map(host -> describeRecoveryLoss(host.value(), verb))

@@ -25,6 +25,9 @@ public record RestoreTestRemark(ClusterState seen) {
     }
 
     private String describeTests(Plan plan) {
+        if (plan.typedRemarks().has(Remark.Kind.MOMENT)) {
+            return seen.schedule().changeLog().describeProof(seen.at());
+        }
         return seen.catalog()
                 .lastRestoreTested()
                 .map(this::describeLastTest)

@@ -43,6 +43,8 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         MEMBER_DOWN(""),
         /// It compares a cluster that serves with the snapshot, and is shown with the data loss.
         REVISIONS(""),
+        /// The moment that a restore from the change log goes back to. The card's data loss begins with it.
+        MOMENT(""),
         /// It is about a snapshot that the plan can do without.
         SAVES_FIRST(""),
         /// Writes from an aborted recovery lie set aside. It is repeated when the run ends.

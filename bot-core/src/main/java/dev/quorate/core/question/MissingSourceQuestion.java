@@ -5,7 +5,7 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -73,7 +73,12 @@ public record MissingSourceQuestion(Kind kind) implements Question {
 
     public Refusal refusal(ClusterState seen, Planner planner, Advice advice) {
         var what = "I planned nothing for " + seen.name() + ".";
-        var why = "`" + kind.commandWords + " from` needs a source: " + kind.source;
+        var hasLog =
+                kind == Kind.RESTORE && !seen.schedule().changeLog().spans().isEmpty();
+        var why = "`" + kind.commandWords + " from` needs a source: "
+                + (hasLog
+                        ? "a time in UTC, a revision or a snapshot. A restore loses every later write."
+                        : kind.source);
         var advisor = new Advisor(planner, seen);
         var isNextStep =
                 Remedy.of(advice.nextStep()).commands().stream().anyMatch(command -> command.verb() == kind.verb);
@@ -104,8 +109,8 @@ public record MissingSourceQuestion(Kind kind) implements Question {
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
             case RESTORE ->
-                "My newest good snapshot is from "
-                        + Utc.day(seen.catalog().bestToRestore().orElseThrow().at()) + ".";
+                RestoreReach.of(seen.catalog().bestToRestore().orElseThrow(), seen)
+                        .describeSource();
         };
         var condition = command.clause().isEmpty()
                 ? "you are sure that no milder repair works"

@@ -17,6 +17,11 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
         sentences.add("`" + snapshot.fileName() + "`: " + snapshot.describeAge(seen.at()) + ", "
                 + Amounts.bytes(snapshot.bytes()) + ", revision " + snapshot.revision()
                 + snapshot.keyCount().map(count -> ", " + count.describe()).orElse("") + describeOtherCluster() + ".");
+        if (snapshot.isReplayed()) {
+            return sentences
+                    .add("I replayed it from the change log for a restore.")
+                    .toString();
+        }
         snapshot.provenance()
                 .agreement()
                 .filter(found -> found.voters() > 1)

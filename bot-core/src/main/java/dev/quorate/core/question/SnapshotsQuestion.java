@@ -1,8 +1,9 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.finding.Question;
@@ -47,13 +48,16 @@ record SnapshotsQuestion() implements Question {
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var catalog = seen.catalog();
         var all = catalog.all();
+        var newest = all.stream().filter(one -> !one.isReplayed()).findFirst();
         var rows = new ArrayList<Row>();
         rows.add(Row.headline(
-                all.isEmpty()
-                        ? "I have no snapshot of " + seen.name() + "."
-                        : "My newest snapshot of " + seen.name() + " is "
-                                + all.getFirst().describeAge(seen.at()) + "."));
-        rows.addAll(explainLatestAlias(catalog));
+                newest.map(one -> "My newest snapshot of " + seen.name() + " is " + one.describeAge(seen.at()) + ".")
+                        .orElse("I have no snapshot of " + seen.name() + ".")));
+        var log = seen.schedule().changeLog();
+        if (log.isOn() || !log.spans().isEmpty()) {
+            rows.add(Row.text(String.join(" ", log.describeSpans()) + " " + log.describeProof(seen.at())));
+        }
+        rows.addAll(explainLatestAlias(catalog, log.findLatestSpan(catalog, seen.lineage())));
         // Those that retention spares are the ones that somebody looks for.
         var wanted = Stream.of(catalog.latest(), catalog.bestToRestore(), catalog.lastRestoreTested())
                 .flatMap(Optional::stream)
@@ -79,15 +83,16 @@ record SnapshotsQuestion() implements Question {
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
             return endWithCommand(
                     rows,
-                    "A restore loses every write since its snapshot. First check whether a less drastic"
-                            + " repair is possible:",
+                    "A restore loses every write since its " + (log.spans().isEmpty() ? "snapshot" : "moment")
+                            + ". First check whether a less drastic repair is possible:",
                     "diagnose");
         }
         // `save snapshot` would say that a deletion was meant.
         var rescue = catalog.bestToRestore()
-                .filter(_ -> !catalog.wasReplacedByRestore(all.getFirst())
-                        && catalog.findBeforeLoss(all.getFirst()).isPresent())
-                .map(best -> "preview " + BotCommand.restore(best).typed());
+                .filter(_ -> newest.filter(one -> !catalog.wasReplacedByRestore(one))
+                        .flatMap(catalog::findBeforeLoss)
+                        .isPresent())
+                .map(best -> "preview " + RestoreReach.of(best, seen).command().typed());
         if (rescue.isPresent()) {
             return endWithCommand(rows, "If the loss was not intended, see what a restore would do:", rescue.get());
         }
@@ -99,10 +104,13 @@ record SnapshotsQuestion() implements Question {
         return Report.of(rows).offering(List.of(command));
     }
 
-    private static List<Row> explainLatestAlias(SnapshotCatalog catalog) {
+    private static List<Row> explainLatestAlias(SnapshotCatalog catalog, Optional<ChangeLogState.Span> span) {
         var rows = new ArrayList<Row>();
         catalog.latest().ifPresent(latest -> {
-            if (!catalog.newerThan(latest).isEmpty()) {
+            if (span.isPresent()) {
+                rows.add(Row.text("`latest` means `" + latest.fileName() + "` with the logged changes up to revision "
+                        + span.get().last().revision() + "."));
+            } else if (!catalog.newerThan(latest).isEmpty()) {
                 rows.add(Row.text("`latest` means `" + latest.fileName() + "`."));
             }
             catalog.findBeforeLoss(latest)

@@ -202,6 +202,7 @@ final class ClusterWatch implements FaultEscalator.Explainer {
         }
         if (lastOutage.isPresent() && elapsed.minus(lastOutage.get()).compareTo(SNAPSHOT_GRACE) < 0) {
             faults.computeIfPresent(IncidentTopic.LATE_SNAPSHOT, (_, late) -> late.asExcused());
+            faults.computeIfPresent(IncidentTopic.LATE_CHANGE_LOG, (_, late) -> late.asExcused());
         }
     }
 

@@ -29,6 +29,7 @@ public final class Scene {
     private final Map<Integer, Version> versions = new HashMap<>();
     private List<Snapshot> snapshots = List.of();
     private Examination exam = Examination.NONE;
+    private ChangeLogState changeLog = ChangeLogState.OFF;
     private boolean secure;
     private int leader = 1;
     private long term = 7;
@@ -200,7 +201,18 @@ public final class Scene {
                         numbers.stream().map(this::view).toList(),
                         hosts.values().stream().map(SceneHost::view).toList(),
                         snapshots)
-                .with(exam);
+                .with(exam)
+                .with(SnapshotScheduleState.UNKNOWN.with(changeLog));
+    }
+
+    public Scene changeLog(ChangeLogState known) {
+        changeLog = known;
+        return this;
+    }
+
+    public Scene exam(Examination done) {
+        exam = done;
+        return this;
     }
 
     /// Returns the health, for tests that know that it is clear.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HistoryBreak;
@@ -133,6 +134,15 @@ public final class AcceptDataLoss extends BuiltInRunbook {
                         Remark.Kind.DATA_RISK,
                         "The snapshot " + snapshot.fileName() + " (revision " + snapshot.revision()
                                 + ") has data that the cluster lacks. I will no longer advise restoring it."));
+        new KeptCopies(seen)
+                .restoresAheadOf(Copy.of(health, seen)).stream()
+                        .filter(reach ->
+                                reach.usesLog() && reach.toCopy(seen.lineage()).timeline() == Copy.Timeline.LOST)
+                        .findFirst()
+                        .ifPresent(reach -> remarks.add(
+                                Remark.Kind.DATA_RISK,
+                                "My change log has the lost data up to " + reach.describe()
+                                        + ". I will no longer advise restoring it."));
         remarks.add("This plan changes nothing in etcd, and deletes no snapshot and no backup.");
         remarks.add(
                 Remark.Kind.AFTERWARDS,

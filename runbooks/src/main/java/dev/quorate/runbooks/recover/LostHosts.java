@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
@@ -28,7 +27,7 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
         return absent;
     }
 
-    Optional<Refusal> findRefusal(Snapshot snapshot) {
+    Optional<Refusal> findRefusal() {
         if (cluster.usableHosts().isEmpty()) {
             return Optional.of(refusals.refuse(
                     RefusalCode.HOST_UNREACHABLE,
@@ -44,9 +43,10 @@ record LostHosts(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals)
                 ? "If it is off and stays off, restore without it."
                 : "If they are off and stay off, restore without them.";
         // In the words of the request, so that the advisor knows its own advice and does not repeat it.
-        var asked = ask.word("SNAPSHOT").equalsIgnoreCase("latest")
+        var word = ask.word("SNAPSHOT");
+        var asked = word.equalsIgnoreCase("latest")
                 ? BotCommand.RESTORE_LATEST
-                : BotCommand.restore(snapshot);
+                : new BotCommand(BotCommand.Verb.RESTORE_CLUSTER, word, "");
         return refusals.refuseIf(
                 !declaredLost().containsAll(gone),
                 RefusalCode.HOST_UNREACHABLE,

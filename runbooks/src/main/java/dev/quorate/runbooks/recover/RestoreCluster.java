@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.RestorePoint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
@@ -18,13 +19,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Makes a new cluster on the old hosts from a snapshot, for when no data directory is usable or the data is wrong.
+/// A moment of the change log is a snapshot too, once it is replayed; see [RestoredMoment].
 /// What was written after the snapshot is lost, and so is all v2 data. A cluster that serves is stopped for it.
 public final class RestoreCluster extends BuiltInRunbook {
     public RestoreCluster() {
         super(
                 "restore-cluster",
                 "restore cluster from SNAPSHOT:SNAPSHOT [lost Y,Z:MEMBERS]",
-                "make a new cluster from a snapshot, or `latest`");
+                "go back to a snapshot, time, revision or `latest`");
     }
 
     @Override
@@ -64,19 +66,33 @@ public final class RestoreCluster extends BuiltInRunbook {
     }
 
     private static Planned planFromSnapshot(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals) {
-        var snapshot = findSnapshot(cluster.seen(), ask.word("SNAPSHOT"));
+        var seen = cluster.seen();
+        var word = ask.word("SNAPSHOT");
+        var standIn = seen.catalog().findByName(word).isPresent()
+                ? Optional.<RestoredMoment>empty()
+                : RestoredMoment.ofWord(word, seen);
+        var snapshot = standIn.map(RestoredMoment::file).or(() -> findSnapshot(seen, word));
         if (snapshot.isEmpty()) {
-            return refuseUnknownSnapshot(cluster.seen(), ask.word("SNAPSHOT"), refusals);
+            return RestorePoint.parse(word, seen.at())
+                    .<Planned>map(point -> refuseUnknownMoment(seen, point, refusals))
+                    .orElseGet(() -> refuseUnknownSnapshot(seen, word, refusals));
         }
-        return cluster.planCleanup(ask).orElseGet(() -> planOnCleanHosts(ask, cluster, refusals, snapshot.get()));
+        var moment = standIn.or(() -> RestoredMoment.ofReplayed(snapshot.get(), seen));
+        return cluster.planCleanup(ask)
+                .orElseGet(() -> planOnCleanHosts(ask, cluster, refusals, snapshot.get(), moment));
     }
 
     private static Planned planOnCleanHosts(
-            Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, Snapshot snapshot) {
+            Ask ask,
+            ClusterWithoutQuorum cluster,
+            RefusalFactory refusals,
+            Snapshot snapshot,
+            Optional<RestoredMoment> moment) {
         var hands = ManualProcedure.ifNoSshLogin(cluster.seen(), refusals);
         if (hands.isPresent()) {
             var warnings = new Remarks.Builder();
-            warnings.addAll(new SnapshotWarnings(snapshot, cluster.seen()).remarks());
+            moment.map(RestoredMoment::remarks).ifPresent(warnings::addAll);
+            warnings.addAll(new SnapshotWarnings(snapshot, cluster.seen(), moment).remarks());
             new LoginAfterRestore(snapshot).warning().ifPresent(warnings::add);
             return hands.get()
                     .restoreCluster(
@@ -86,16 +102,24 @@ public final class RestoreCluster extends BuiltInRunbook {
         var refusal = new RecoveryGuards(refusals, cluster)
                 .findRefusal(lost.absentHosts())
                 .or(() -> ServingClusterRestore.of(cluster).flatMap(serving -> serving.findRefusal(refusals)))
-                .or(() -> lost.findRefusal(snapshot));
+                .or(() -> lost.findRefusal());
         return refusal.isPresent()
                 ? refusal.get()
-                : new SnapshotRestorePlanner(ask, cluster, refusals, snapshot).plan();
+                : new SnapshotRestorePlanner(ask, cluster, refusals, snapshot, moment).plan();
     }
 
     private static Optional<Snapshot> findSnapshot(ClusterState seen, String word) {
         return word.equalsIgnoreCase("latest")
                 ? seen.snapshot()
                 : seen.catalog().findByName(word);
+    }
+
+    private static Refusal refuseUnknownMoment(ClusterState seen, RestorePoint point, RefusalFactory refusals) {
+        return refusals.refuse(
+                RefusalCode.SNAPSHOT_UNUSABLE,
+                "I cannot go back to " + point.describe() + ". "
+                        + String.join(" ", seen.schedule().changeLog().describeSpans()),
+                "Ask `snapshots` for what I can restore.");
     }
 
     private static Planned refuseUnknownSnapshot(ClusterState seen, String word, RefusalFactory refusals) {

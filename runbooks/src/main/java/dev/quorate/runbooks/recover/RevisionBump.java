@@ -76,6 +76,10 @@ record RevisionBump(
                         ServingClusterRestore.of(cluster).stream()
                                 .map(now -> now.health().revision()),
                         seen.catalog().all().stream().map(Snapshot::revision),
+                        seen.schedule().changeLog().spans().stream()
+                                .map(span -> span.last().revision()),
+                        seen.schedule().changeLog().interruptions().stream()
+                                .map(one -> one.before().revision()),
                         seen.aside().stream().map(AsideCopy::revision),
                         seen.answered().stream().map(view -> view.status().revision()),
                         seen.hosts().stream()

@@ -85,12 +85,14 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
         return new PlanContext(ask, seen(), health).snapshotStep();
     }
 
-    Remarks remarks(Snapshot snapshot) {
+    Remarks remarks(Snapshot snapshot, Optional<RestoredMoment> moment) {
         var remarks = new Remarks.Builder();
-        remarks.add(
-                Remark.Kind.REVISIONS,
-                "The cluster was at revision " + health.revision() + " when I planned this; the snapshot has revision "
-                        + snapshot.revision() + ".");
+        if (moment.isEmpty()) {
+            remarks.add(
+                    Remark.Kind.REVISIONS,
+                    "The cluster was at revision " + health.revision()
+                            + " when I planned this; the snapshot has revision " + snapshot.revision() + ".");
+        }
         remarks.add("The current data is moved aside on each host, not deleted."
                 + " Until a majority of the members has started from the snapshot, `abort` brings back the"
                 + " current cluster with all its writes.");
@@ -98,10 +100,13 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
                 Remark.Kind.SAVES_FIRST,
                 "I save a snapshot of the current data first. That snapshot will lack the writes that"
                         + " clients make between then and the stop of etcd. `latest` never selects it.");
-        remarks.add(
-                Remark.Kind.AFTERWARDS,
-                "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the restored cluster.");
-        suggestMilderCure(snapshot).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));
+        // With a change log, the bot takes that snapshot by itself.
+        if (!seen().schedule().changeLog().isOn()) {
+            remarks.add(
+                    Remark.Kind.AFTERWARDS,
+                    "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the restored cluster.");
+        }
+        suggestMilderCure(snapshot, moment).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));
         cluster.usableHosts().stream()
                 .filter(place -> health.voters().stream().noneMatch(voter -> isMemberOnHost(voter, place)))
                 .forEach(place -> remarks.add(
@@ -119,7 +124,7 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
     }
 
     /// Suggests a cure that needs no restore. For findings other than deleted keys, the engine does that.
-    private Optional<String> suggestMilderCure(Snapshot snapshot) {
+    private Optional<String> suggestMilderCure(Snapshot snapshot, Optional<RestoredMoment> moment) {
         var loss = KeyLoss.in(seen());
         if (loss.isPresent()) {
             return loss.filter(KeyLoss::isInHistory)
@@ -131,9 +136,11 @@ record ServingClusterRestore(ClusterWithoutQuorum cluster, ClusterHealth.Clear h
         var isNeeded = Findings.detect(seen()).stream().anyMatch(Finding::matters)
                 || snapshot.provenance().held().isPresent()
                 || Copy.of(snapshot, seen().lineage()).isAheadOf(Copy.of(health, seen()));
-        var reading = snapshot.provenance().cluster().equals(Optional.of(health.id()))
-                ? " If only some keys are wrong, `etcdctl get KEY --rev=" + snapshot.revision()
-                        + "` reads what the snapshot has, unless etcd has compacted that revision."
+        var revision = moment.isPresent() ? moment.get().revision() : Optional.of(snapshot.revision());
+        var reading = revision.isPresent() && snapshot.provenance().cluster().equals(Optional.of(health.id()))
+                ? " If only some keys are wrong, `etcdctl get KEY --rev=" + revision.get() + "` reads what "
+                        + (moment.isPresent() ? "they were then" : "the snapshot has")
+                        + ", unless etcd has compacted that revision."
                 : " If only some keys are wrong, writing them again needs no outage.";
         return Optional.of("I see nothing wrong with the cluster." + reading).filter(_ -> !isNeeded);
     }

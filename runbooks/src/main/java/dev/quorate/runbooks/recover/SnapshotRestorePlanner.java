@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Snapshot;
@@ -33,7 +32,12 @@ import java.util.stream.Stream;
 /// The restore plan: stop all hosts, set their data aside, restore the snapshot on each, and start all together. No
 /// boot starts etcd meanwhile: on empty data directories it would bootstrap an empty cluster and serve it. A cluster
 /// that serves gets the snapshot's file before it is stopped, which keeps the outage short.
-record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFactory refusals, Snapshot snapshot) {
+record SnapshotRestorePlanner(
+        Ask ask,
+        ClusterWithoutQuorum cluster,
+        RefusalFactory refusals,
+        Snapshot snapshot,
+        Optional<RestoredMoment> moment) {
     Planned plan() {
         var source = new NewClusterSteps.RestoreSource(
                 "snapshot",
@@ -72,7 +76,8 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
             steps.add(VerifySteps.compareData(ask, places.size()));
         }
         return new Plan(
-                "restore cluster " + ask.cluster() + " from " + snapshot.fileName(),
+                "restore cluster " + ask.cluster() + " from "
+                        + moment.map(one -> one.point().describe()).orElseGet(snapshot::fileName),
                 ask,
                 genesis.clusterId(),
                 newCluster.version().toString(),
@@ -119,18 +124,22 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     private Remarks remarks(NewClusterSteps newCluster, Genesis genesis) {
 
         var remarks = new Remarks.Builder();
-        remarks.add("All writes since the snapshot will be lost, and so will any keys of the old v2 API."
-                + " The snapshot is "
-                + snapshot.describeAge(cluster.seen().at()) + ", and has revision " + snapshot.revision()
-                + SnapshotWarnings.describeKeyCount(snapshot)
-                + ".");
+        if (moment.isPresent()) {
+            remarks.addAll(moment.get().remarks());
+        } else {
+            remarks.add("All writes since the snapshot will be lost, and so will any keys of the old v2 API."
+                    + " The snapshot is "
+                    + snapshot.describeAge(cluster.seen().at()) + ", and has revision " + snapshot.revision()
+                    + SnapshotWarnings.describeKeyCount(snapshot)
+                    + ".");
+        }
         remarks.addAll(new LoginAfterRestore(snapshot).remarks());
-        servingCluster().ifPresent(now -> remarks.addAll(now.remarks(snapshot)));
+        servingCluster().ifPresent(now -> remarks.addAll(now.remarks(snapshot, moment)));
         remarks.addAll(newCluster.remarks(genesis));
         if (newCluster.source().admitsBot()) {
             describeAlarms(newCluster.places()).forEach(remarks::add);
         }
-        remarks.addAll(new SnapshotWarnings(snapshot, cluster.seen()).remarks());
+        remarks.addAll(new SnapshotWarnings(snapshot, cluster.seen(), moment).remarks());
         cluster.survivors().stream()
                 .filter(one -> !one.isEmpty() && !quorumHasDataOf(one))
                 .map(this::describeDiscardedData)
@@ -152,16 +161,14 @@ record SnapshotRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
     }
 
     private Remark describeDiscardedData(SurvivingMember one) {
-        var warnings = new SnapshotWarnings(snapshot, cluster.seen());
+        var warnings = new SnapshotWarnings(snapshot, cluster.seen(), moment);
         if (one.copy().filter(warnings::isFromAfterKeyLoss).isPresent()) {
             return Remark.of(
                     Remark.Kind.NOTE,
                     one.address() + " has data from after the keys were deleted: " + one.describeDataExtent()
                             + ". This plan moves that data aside, including all writes since the deletion.");
         }
-        var isLess = one.copy()
-                .filter(Copy.of(snapshot, cluster.seen().lineage())::isAheadOf)
-                .isPresent();
+        var isLess = one.copy().filter(warnings.restoredData()::isAheadOf).isPresent();
         return isLess
                 ? Remark.of(
                         Remark.Kind.NOTE,

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -10,6 +11,8 @@ import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.plan.Remark;
@@ -19,7 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// What somebody must know about a snapshot before it is restored, by a plan or by hand.
-record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
+///
+/// - `moment`: set if the data comes from the change log
+record SnapshotWarnings(Snapshot snapshot, ClusterState seen, Optional<RestoredMoment> moment) {
     Remarks remarks() {
         var doubts = new Remarks.Builder();
         snapshot.proof()
@@ -39,27 +44,80 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
         warnOfSnapshotData(catalog).forEach(words -> doubts.add(Remark.Kind.DATA_RISK, words));
         doubts.addAll(compareWithOthers(catalog));
         var loss = KeyLoss.in(seen);
-        loss.filter(lost -> lost.isBefore(snapshot))
-                .ifPresent(lost -> doubts.add(
-                        Remark.Kind.DATA_RISK,
-                        "This snapshot was saved after the keys were deleted, so it does not bring them back."
-                                + lost.snapshot()
-                                        .map(earlier -> " " + BotCommand.restore(earlier)
-                                                + (lost.likelyHasLostKeys(earlier)
-                                                        ? " brings them back."
-                                                        : " may bring them back."))
-                                        .orElse("")));
-        doubts.addAll(warnOfNewerCopies(keepOnlyAlternatives(catalog, loss), Copy.of(snapshot, seen.lineage())));
+        warnOfDeletion(loss).ifPresent(words -> doubts.add(Remark.Kind.DATA_RISK, words));
+        if (moment.isEmpty()) {
+            suggestChangeLog().ifPresent(words -> doubts.add(Remark.Kind.DATA_RISK, words));
+        }
+        doubts.addAll(warnOfAlternatives(catalog, loss));
         return doubts.build();
+    }
+
+    Copy restoredData() {
+        return new RestoreReach(snapshot, restoredRevision(), Optional.empty(), BotCommand.restore(snapshot), false)
+                .toCopy(seen.lineage());
+    }
+
+    private long restoredRevision() {
+        return moment.flatMap(RestoredMoment::revision).orElse(snapshot.revision());
+    }
+
+    private Optional<ChangeLogState.Span> findSpan() {
+        return moment.isPresent()
+                ? moment.get().span()
+                : seen.schedule().changeLog().findSpanOf(snapshot);
+    }
+
+    private Optional<String> warnOfDeletion(Optional<KeyLoss> loss) {
+        if (moment.isEmpty()) {
+            return loss.filter(lost -> lost.isBefore(snapshot))
+                    .map(lost -> "This snapshot was saved after the keys were deleted, so it does not bring them back."
+                            + RestoreReach.before(lost)
+                                    .map(earlier -> " " + earlier.command()
+                                            + (lost.likelyHasLostKeys(earlier)
+                                                    ? " brings them back."
+                                                    : " may bring them back."))
+                                    .orElse(""));
+        }
+        var point = new RestorePoint.AtRevision(restoredRevision());
+        return findSpan()
+                .flatMap(span -> loss.filter(lost -> lost.health().id().equals(span.cluster()))
+                        .flatMap(RestoreReach::before)
+                        .or(() -> Optional.of(RestoreReach.of(span.findBase(point), seen))))
+                .filter(earlier -> earlier.endsAtDeletion() && earlier.revision() < point.revision())
+                .map(earlier -> "Many keys were deleted after revision " + earlier.revision()
+                        + ", and this restore includes that deletion. " + earlier.command() + " brings them back.");
+    }
+
+    private Optional<String> suggestChangeLog() {
+        var reach = RestoreReach.of(snapshot, seen);
+        return reach.usesLog()
+                ? Optional.of("My change log goes on after this snapshot, up to " + reach.describe() + ". "
+                        + reach.command() + " loses fewer writes.")
+                : Optional.empty();
+    }
+
+    /// Whether the replay has all that this snapshot has, because it began there and ends before any loss.
+    private boolean isReplayedBeyond(Snapshot older) {
+        return moment.isPresent()
+                && isOfSameSpan(older)
+                && older.revision() <= restoredRevision()
+                && restoredRevision() <= RestoreReach.of(older, seen).revision();
+    }
+
+    private boolean isOfSameSpan(Snapshot one) {
+        return findSpan().isPresent()
+                && seen.schedule().changeLog().findSpanOf(one).equals(findSpan());
     }
 
     /// Warns of each copy outside the members that has newer data than the one that a plan keeps.
     static Remarks warnOfNewerCopies(ClusterState seen, Copy kept) {
-        return new Remarks(new KeptCopies(seen)
-                .warnings(kept).stream()
-                        .map(text -> Remark.of(
-                                Remark.Kind.DATA_RISK, Remark.parse(text).words()))
-                        .toList());
+        return toRemarks(new KeptCopies(seen).warnings(kept));
+    }
+
+    private static Remarks toRemarks(List<String> warnings) {
+        return new Remarks(warnings.stream()
+                .map(text -> Remark.of(Remark.Kind.DATA_RISK, Remark.parse(text).words()))
+                .toList());
     }
 
     private List<String> warnOfSnapshotData(SnapshotCatalog catalog) {
@@ -91,7 +149,9 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
 
     private Remarks compareWithOthers(SnapshotCatalog catalog) {
         var doubts = new Remarks.Builder();
-        var losses = catalog.listPreLossSnapshots(snapshot);
+        var losses = catalog.listPreLossSnapshots(snapshot).stream()
+                .filter(one -> !isReplayedBeyond(one))
+                .toList();
         losses.forEach(one -> doubts.add(
                 Remark.Kind.DATA_RISK,
                 "This snapshot may lack data that is in the older snapshot `" + one.fileName() + "` "
@@ -105,6 +165,7 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
                     "The older snapshot `" + one.fileName() + "` has more keys " + describeAgeAndKeys(one) + ".");
         });
         catalog.newerThan(snapshot).stream()
+                .filter(one -> moment.isEmpty() && !one.isReplayed())
                 .findFirst()
                 .ifPresent(newest -> catalog.findFlaw(newest)
                         .map(SnapshotCatalog.Flaw::clause)
@@ -137,17 +198,21 @@ record SnapshotWarnings(Snapshot snapshot, ClusterState seen) {
     }
 
     /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those with
-    /// a flaw, and the last observation of a cluster that still has all of it.
-    private ClusterState keepOnlyAlternatives(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
-        var snapshots = catalog.undamaged()
-                .filter(one -> catalog.findFlaw(one).isEmpty()
-                        && loss.filter(lost -> lost.isBefore(one)).isEmpty())
-                .toList();
+    /// a flaw, and the last observation of a cluster that still has all of it. What the change log has is told
+    /// already.
+    private Remarks warnOfAlternatives(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
         var before =
                 seen.health() instanceof ClusterHealth.Clear health ? new Copies(seen, health).lost() : seen.before();
-        return new ClusterState(seen.name(), seen.at(), seen.endpoints(), seen.hosts(), snapshots)
-                .with(before.filter(then -> !isFromAfterKeyLoss(Copy.of(then, seen.lineage()))))
-                .with(seen.lineage())
-                .beside(seen.aside());
+        var sighting = before.filter(then -> !isFromAfterKeyLoss(Copy.of(then, seen.lineage()))
+                && findSpan()
+                        .filter(span -> span.cluster().equals(then.cluster())
+                                && span.last().revision() >= then.revision())
+                        .isEmpty());
+        return toRemarks(new KeptCopies(seen.with(sighting))
+                .warnings(
+                        restoredData(),
+                        one -> catalog.findFlaw(one).isEmpty()
+                                && !isOfSameSpan(one)
+                                && loss.filter(lost -> lost.isBefore(one)).isEmpty()));
     }
 }

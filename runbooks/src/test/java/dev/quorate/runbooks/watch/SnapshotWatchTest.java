@@ -3,6 +3,7 @@ package dev.quorate.runbooks.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberAgreement;
@@ -76,6 +77,22 @@ final class SnapshotWatchTest {
         looks(2);
         assertThat(told.getLast().text()).startsWith("Resolved.");
         assertThat(begun()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_fault_of_the_change_log_is_told_once_and_calls_nobody(ChangeLogState.Fault fault)
+            throws InterruptedException {
+        looks(5);
+        schedule = SnapshotScheduleState.UNKNOWN.with(new ChangeLogState(
+                true, List.of(), List.of(), Map.of(fault, "the disk is full"), List.of(), Optional.empty()));
+        looks(100);
+
+        assertThat(told).singleElement().satisfies(one -> {
+            assertThat(one.text()).contains("change log of prod", "the disk is full");
+            assertThat(one.calls()).isEmpty();
+        });
+        assertThat(view().state()).isEqualTo(ClusterStatus.State.HEALTHY);
     }
 
     @Test

@@ -35,7 +35,8 @@ final class ClusterMetrics {
         }
 
         Stream<Snapshot> snapshots() {
-            return catalog.stream().flatMap(all -> all.undamaged().filter(one -> !all.isOfAnotherCluster(one)));
+            return catalog.stream()
+                    .flatMap(all -> all.undamaged().filter(one -> !all.isOfAnotherCluster(one) && !one.isReplayed()));
         }
 
         /// A date in the future would silence every alert on the age. So would no sample, so it is 0 if all dates are.
@@ -146,6 +147,12 @@ final class ClusterMetrics {
                         .filter(one -> cluster.catalog().orElseThrow().isOnDisk(one))
                         .flatMap(one -> one.proof().stream())
                         .map(Proof::at));
+        addNewestTimeGauge(
+                "quorate_change_log_end_timestamp_seconds",
+                "The newest moment that the change log can restore. Absent without a change log.",
+                cluster -> cluster.view().seen().stream()
+                        .flatMap(seen -> seen.schedule().changeLog().spans().reversed().stream())
+                        .map(span -> span.last().at()));
         addClusterGauge(
                 "quorate_latest_snapshot_keys",
                 "The keys in the snapshot that `latest` means. Absent until they are counted.",

@@ -42,6 +42,7 @@ record ClusterPage(
         ClusterHistoryView history,
         List<SnapshotRow> snapshots,
         String restored,
+        List<String> changeLog,
         String olderSnapshots,
         List<CertificateRow> certificates,
         boolean usesTls,
@@ -109,6 +110,13 @@ record ClusterPage(
                         .flatMap(Snapshot::proof)
                         .map(testResult -> RichText.formatTimeBetween(testResult.at(), now) + " ago")
                         .orElse(""),
+                view
+                        .seen()
+                        .map(seen -> seen.schedule().changeLog())
+                        .filter(log -> log.isOn() || !log.spans().isEmpty())
+                        .stream()
+                        .flatMap(log -> Stream.concat(log.describeSpans().stream(), Stream.of(log.describeProof(now))))
+                        .toList(),
                 older > 0 ? RichText.formatCount(older, "older snapshot") : "",
                 view.seen().map(CertificateExpiry::listAll).orElse(List.of()).stream()
                         .map(one -> toCertificateRow(one, now))
@@ -197,7 +205,7 @@ record ClusterPage(
                 Amounts.bytes(snapshot.bytes()),
                 String.format(Locale.ROOT, "%,d", snapshot.revision()),
                 testResult.orElse(new Badge(Badge.IDLE, "no restore test")),
-                keys + location,
+                keys + location + (snapshot.isReplayed() ? ", replayed from the change log" : ""),
                 remarks);
     }
 

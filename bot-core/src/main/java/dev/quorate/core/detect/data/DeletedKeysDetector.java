@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -24,7 +25,8 @@ public final class DeletedKeysDetector implements Detector {
             Severity.WARNING,
             "etcd is healthy, but all or most keys are gone.",
             "A client deleted them.",
-            "Read them from etcd's history before it is compacted. Otherwise restore a snapshot from before.");
+            "Read them from etcd's history before it is compacted. Otherwise restore a snapshot or a revision from"
+                    + " before.");
 
     @Override
     public List<Code> codes() {
@@ -72,7 +74,7 @@ public final class DeletedKeysDetector implements Detector {
         }
         if (!loss.isAbrupt()) {
             sentences.add("This may be normal, for example if leases expired or a queue was emptied.");
-        } else if (loss.snapshot().isEmpty()) {
+        } else if (RestoreReach.before(loss).isEmpty()) {
             sentences.add("I have no snapshot from before the deletion that has them.");
         }
         if (loss.isNews()) {
@@ -93,18 +95,28 @@ public final class DeletedKeysDetector implements Detector {
     }
 
     private static Optional<Cure> adviseRestore(KeyLoss loss) {
-        return loss.snapshot().filter(_ -> loss.isAbrupt()).map(snapshot -> {
-            var missed = loss.before().revision() - snapshot.revision();
+        return RestoreReach.before(loss).filter(_ -> loss.isAbrupt()).map(reach -> {
+            var start = loss.isInHistory() ? "Or restore" : "Restore";
+            var doubt = loss.likelyHasLostKeys(reach) ? "" : " I do not know how many of the deleted keys it has.";
+            if (reach.usesLog()) {
+                return new Cure.Command(
+                        start + " from my change log, up to " + reach.describe()
+                                + ". That stops the cluster, and loses all later writes." + doubt,
+                        reach.command(),
+                        Cure.Turn.INSTEAD);
+            }
+            var snapshot = reach.snapshot();
+            var missed = reach.endsAtDeletion() ? 0 : loss.before().revision() - snapshot.revision();
             var ending = missed == 0
                     ? "."
                     : ", including " + Amounts.count(missed, "revision") + " from before the deletion.";
-            var words = (loss.isInHistory() ? "Or restore" : "Restore")
+            var words = start
                     + " the last snapshot from before the deletion ("
                     + snapshot.describeAge(loss.seen().at()) + ", revision " + snapshot.revision()
                     + "). That stops the cluster, and loses all writes since the snapshot"
                     + ending
-                    + (loss.likelyHasLostKeys(snapshot) ? "" : " I do not know how many of the deleted keys it has.");
-            return new Cure.Command(words, BotCommand.restore(snapshot), Cure.Turn.INSTEAD);
+                    + doubt;
+            return new Cure.Command(words, reach.command(), Cure.Turn.INSTEAD);
         });
     }
 }

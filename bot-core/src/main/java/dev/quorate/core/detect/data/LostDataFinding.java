@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.facts.AbsentHostCures;
@@ -84,7 +85,11 @@ record LostDataFinding(Copies copies, Sighting then) {
     }
 
     private String describeCopies() {
-        var snapshots = findSnapshotsAhead().stream().map(snapshot -> "the snapshot " + describe(snapshot));
+        var snapshots = findSnapshotsAhead().stream()
+                .map(snapshot -> RestoreReach.of(snapshot, seen()))
+                .map(reach -> reach.usesLog()
+                        ? "my change log (up to revision " + reach.revision() + ")"
+                        : "the snapshot " + describe(reach.snapshot()));
         var kept = Stream.concat(snapshots, new KeptCopies(seen()).setAside().stream())
                 .toList();
         if (!kept.isEmpty()) {
@@ -125,7 +130,7 @@ record LostDataFinding(Copies copies, Sighting then) {
                 .toList();
         var usual = furthest.map(this::adviseRestore).or(() -> adviseAccepting(away.isEmpty())).stream()
                 .toList();
-        var best = furthest.map(snapshot -> Copy.of(snapshot, seen.lineage()))
+        var best = furthest.map(snapshot -> RestoreReach.of(snapshot, seen).toCopy(seen.lineage()))
                 .orElseGet(() -> Copy.of(copies.cluster(), seen));
         var cures = copies.unique().isEmpty() ? new SetAsideData(seen).adviseIfAhead(best, usual) : usual;
         return away.isEmpty() || cures.isEmpty()
@@ -134,9 +139,12 @@ record LostDataFinding(Copies copies, Sighting then) {
     }
 
     private Cure adviseRestore(Snapshot snapshot) {
+        var reach = RestoreReach.of(snapshot, seen());
         return new Cure.Command(
-                "Unless somebody rolled the cluster back on purpose, restore " + snapshot.fileName()
-                        + ". It lacks the writes after revision " + snapshot.revision()
+                "Unless somebody rolled the cluster back on purpose, restore "
+                        + (reach.usesLog()
+                                ? "from my change log. It lacks the writes after " + reach.describe()
+                                : snapshot.fileName() + ". It lacks the writes after revision " + snapshot.revision())
                         + ". What clients have written since the loss will no longer be in the cluster, but is"
                         + " kept in a backup on the hosts.",
                 new RebuildSource(seen()).restoreCommand(snapshot));

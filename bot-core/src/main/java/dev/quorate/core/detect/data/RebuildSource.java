@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.RestoreReach;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import java.util.List;
@@ -81,9 +82,10 @@ public record RebuildSource(ClusterState seen) {
 
     public BotCommand restoreCommand(Snapshot snapshot) {
         var catalog = seen.catalog();
-        return (catalog.latest().filter(catalog::isOnDisk).equals(Optional.of(snapshot))
-                        ? BotCommand.RESTORE_LATEST
-                        : BotCommand.restore(snapshot))
-                .losing(unreachableHosts());
+        var reach = RestoreReach.of(snapshot, seen);
+        var isLatest = !reach.usesLog()
+                && !reach.endsAtDeletion()
+                && catalog.latest().filter(catalog::isOnDisk).equals(Optional.of(snapshot));
+        return (isLatest ? BotCommand.RESTORE_LATEST : reach.command()).losing(unreachableHosts());
     }
 }

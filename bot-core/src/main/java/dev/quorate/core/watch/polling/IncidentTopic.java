@@ -20,6 +20,7 @@ public record IncidentTopic(String name) {
     public static final IncidentTopic DIFFERENT_DATA = new IncidentTopic("data-differs");
     public static final IncidentTopic LATE_SNAPSHOT = new IncidentTopic("snapshot-late");
 
+    public static final IncidentTopic LATE_CHANGE_LOG = new IncidentTopic("change-log-behind");
     public static final IncidentTopic HOST_DISK = new IncidentTopic("host-disk");
     public static final IncidentTopic HOST_RESTART = new IncidentTopic("host-restart");
     public static final IncidentTopic HOST_UNCHECKED = new IncidentTopic("host-unchecked");
@@ -35,7 +36,7 @@ public record IncidentTopic(String name) {
     }
 
     public boolean isAboutSnapshots() {
-        return name.startsWith("snapshot-");
+        return name.startsWith("snapshot-") || name.startsWith("change-log-");
     }
 
     /// Whether it is about the data as a whole, which any member with a quorum shows.

@@ -1,0 +1,238 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ChangeLogState.Cause;
+import dev.quorate.core.cluster.ChangeLogState.Deletion;
+import dev.quorate.core.cluster.ChangeLogState.Interruption;
+import dev.quorate.core.cluster.ChangeLogState.Position;
+import dev.quorate.core.cluster.ChangeLogState.Span;
+import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.Continuity;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HistoryBreak;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyFall;
+import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.bot.ChangeLogDetector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.notice.RestoreTestRemark;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.question.Questions;
+import dev.quorate.runbooks.stage.Flavor;
+import dev.quorate.runbooks.stage.Golden;
+import dev.quorate.runbooks.stage.PlanText;
+import dev.quorate.runbooks.stage.RunbookCall;
+import dev.quorate.runbooks.stage.SceneFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// The cards, the advice and the findings of a cluster with a change log.
+class RestoreFromLogTest {
+    private static final SceneFactory DRAWING = new SceneFactory(Flavor.ETCD2, "http", "3.5.16");
+    private static final Snapshot BASE = new Snapshot(minutesAgo(90), "prod-eu/base.db", 20_512, "5e".repeat(32), 40)
+            .with(Provenance.by(Provenance.Maker.SCHEDULE).from(Scene.CLUSTER).withKeyCount(new KeyCount(40, 5000)));
+    private static final Deletion WIPE = new Deletion(Scene.CLUSTER, 800, 810, 4900, minutesAgo(10));
+
+    private static Instant minutesAgo(int minutes) {
+        return Scene.AT.minus(Duration.ofMinutes(minutes));
+    }
+
+    private static Snapshot replayed(long revision, int minutes) {
+        return new Snapshot(minutesAgo(minutes), "prod-eu/replayed.db", 20_512, "6f".repeat(32), revision)
+                .with(Provenance.by(Provenance.Maker.REPLAY).from(Scene.CLUSTER));
+    }
+
+    /// From `BASE` up to revision 1000, two minutes ago.
+    private static ChangeLogState log(List<Interruption> interruptions, Deletion... deletions) {
+        var span = new Span(
+                Scene.CLUSTER, new Position(40, BASE.at()), new Position(1000, minutesAgo(2)), List.of(BASE), false);
+        return new ChangeLogState(
+                true, List.of(span), interruptions, Map.of(), List.of(deletions), Optional.of(minutesAgo(80)));
+    }
+
+    private static Scene wiped(Deletion... deletions) {
+        return DRAWING.loneSurvivor(3)
+                .host(1, host -> {
+                    host.wiped();
+                    host.crashLoops();
+                    host.end = Optional.empty();
+                })
+                .snapshot(BASE)
+                .changeLog(log(List.of(), deletions));
+    }
+
+    private static Scene serving(Deletion... deletions) {
+        return DRAWING.of(3).revision(1005).snapshot(BASE).changeLog(log(List.of(), deletions));
+    }
+
+    /// The counts only show that the keys went between the revisions 700 and 900.
+    private static Scene afterDeletion(Deletion... deletions) {
+        var fall = new KeyFall(new KeyCount(700, 5000), new KeyCount(900, 100));
+        var history = new KeyHistory(new KeyCount(1005, 100), 950, Optional.of(fall));
+        var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));
+        return serving(deletions).exam(new Examination(Map.of(), Map.of(Scene.client(2), vitals)));
+    }
+
+    private static String card(String source, Scene scene) {
+        var plan = new RunbookCall(new RestoreCluster(), "restore cluster from " + source, scene).plan();
+        return PlanText.card(new RestoreTestRemark(scene.state()).addTo(plan));
+    }
+
+    private static List<String> advice(Scene scene) {
+        return Findings.detectWithSnapshots(scene.state()).stream()
+                .flatMap(finding -> finding.commands().stream())
+                .toList();
+    }
+
+    @Test
+    void the_card_of_a_replay_says_up_to_when_and_how_much_is_lost() {
+        Golden.matches(
+                "restore-replayed", card("replayed.db", afterDeletion(WIPE).snapshot(replayed(800, 11), BASE)));
+    }
+
+    @Test
+    void at_the_end_of_the_log_only_what_was_never_received_is_lost() {
+        assertThat(card("replayed.db", wiped().snapshot(replayed(1000, 3), BASE)))
+                .contains(
+                        "goes back to 2026-11-22 02:08:40 UTC",
+                        "Only writes after 2026-11-22 02:09:40 UTC, which I never received")
+                .doesNotContain("since the snapshot", "fewer writes");
+    }
+
+    @Test
+    void revisions_jump_beyond_the_end_of_the_log() {
+        assertThat(card("replayed.db", wiped().snapshot(replayed(500, 30), BASE)))
+                .contains("at least 500 revisions are lost", "the highest that I have seen (1000)");
+    }
+
+    @Test
+    void a_snapshot_by_its_name_points_to_the_log() {
+        assertThat(card("base.db", wiped())).contains("`restore cluster from latest` loses fewer writes");
+        assertThat(card("base.db", afterDeletion(WIPE))).contains("`restore cluster from 800` loses fewer writes");
+    }
+
+    @Test
+    void a_moment_that_nobody_has_replayed_has_a_stand_in_or_is_refused() {
+        assertThat(card("02:00", serving()))
+                .contains("goes back to 2026-11-22 02:00:00 UTC", "I have replayed nothing");
+        assertThat(new RunbookCall(new RestoreCluster(), "restore cluster from 39", serving())
+                        .refusal()
+                        .text())
+                .contains("I cannot go back to revision 39", "revisions 40 to 1000");
+        assertThat(new RunbookCall(
+                                new RestoreCluster(),
+                                "restore cluster from 02:00",
+                                serving().changeLog(ChangeLogState.OFF))
+                        .refusal()
+                        .text())
+                .contains("I keep no change log");
+    }
+
+    @Test
+    void latest_is_not_mistaken_for_the_cure_of_a_deletion() {
+        for (var scene : List.of(afterDeletion(WIPE), wiped(WIPE))) {
+            assertThat(card("replayed.db", scene.snapshot(replayed(1000, 3), BASE)))
+                    .contains("includes that deletion. `restore cluster from 800` brings them back");
+        }
+    }
+
+    @Test
+    void after_a_deletion_the_advice_is_the_last_revision_before_it() {
+        var small = new Deletion(Scene.CLUSTER, 720, 721, 30, minutesAgo(20));
+
+        assertThat(advice(afterDeletion(small, WIPE))).containsExactly("restore cluster from 800");
+        assertThat(advice(afterDeletion(small))).containsExactly("restore cluster from 700");
+    }
+
+    @Test
+    void without_disks_the_advice_is_the_end_of_the_log_but_not_across_a_mass_deletion() {
+        assertThat(advice(wiped(new Deletion(Scene.CLUSTER, 720, 721, 900, minutesAgo(20)))))
+                .contains("restore cluster from latest");
+        assertThat(advice(wiped(WIPE)))
+                .contains("restore cluster from 800")
+                .doesNotContain("restore cluster from latest");
+    }
+
+    @Test
+    void after_a_rollback_the_log_has_the_lost_writes_and_nobody_is_told_to_save_a_snapshot() {
+        var lost = new Sighting(Scene.CLUSTER, 1000, 1010, minutesAgo(2));
+        var found = new Sighting(Scene.CLUSTER, 600, 610, minutesAgo(1));
+        var open = new HistoryBreak(
+                lost,
+                found,
+                found.at(),
+                HistoryBreak.Sign.LOWER_REVISION,
+                new HistoryBreak.Fork(0, 601, lost.at()),
+                Set.of(),
+                Set.of(),
+                Map.of(),
+                Map.of());
+        var broken = new Interruption(Cause.BREAK, new Position(1000, lost.at()), found.at(), false);
+        var seen = serving()
+                .revision(600)
+                .changeLog(log(List.of(broken)))
+                .state()
+                .with(Optional.of(lost))
+                .with(Lineage.of(Scene.CLUSTER).with(new Continuity.Broken(open)));
+
+        var findings = Findings.detectWithSnapshots(seen);
+
+        assertThat(findings)
+                .extracting(finding -> finding.code().id())
+                .contains("revision-went-back", "change-log-break");
+        assertThat(findings).flatMap(Finding::commands).containsExactly("restore cluster from latest");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_interruption_is_a_warning_until_it_is_over_and_forgotten_after_a_day(Cause cause) {
+        assertThat(severities(cause, false, 2000)).containsExactly(Severity.WARNING);
+        assertThat(severities(cause, true, 5))
+                .containsExactly(cause == Cause.MISMATCH ? Severity.WARNING : Severity.NOTE);
+        assertThat(severities(cause, true, 2000)).isEmpty();
+    }
+
+    private static List<Severity> severities(Cause cause, boolean isOver, int minutes) {
+        var one = new Interruption(cause, new Position(30, minutesAgo(minutes)), minutesAgo(minutes), isOver);
+        return new ChangeLogDetector()
+                .in(serving().changeLog(log(List.of(one))).state()).stream()
+                        .map(Finding::severity)
+                        .toList();
+    }
+
+    @Test
+    void snapshots_shows_the_span_and_labels_a_replay() {
+        var question = Questions.all().stream()
+                .filter(one -> one.phrase().head().equals("snapshots"))
+                .findFirst()
+                .orElseThrow();
+
+        Golden.matches(
+                "snapshots-with-log",
+                question.answer(
+                                        Optional.empty(),
+                                        serving()
+                                                .snapshot(replayed(800, 11), BASE)
+                                                .state(),
+                                        Planner.NONE)
+                                .text()
+                        + "\n");
+    }
+}
