@@ -53,6 +53,7 @@ final class DoorsTest {
             "rehearsal",
             "observe",
             "watch",
+            "changelog",
             "snapshot",
             "recording",
             "runner",

@@ -66,7 +66,7 @@ final class CommandsPageTest {
                         field -> field.name(),
                         field -> field.kind() == Phrase.Kind.COMMAND
                                 ? "save snapshot"
-                                : field.kind() == Phrase.Kind.TIME
+                                : field.kind() == Phrase.Kind.TIME || field.kind() == Phrase.Kind.PERIOD
                                         ? "2h"
                                         : field.kind() == Phrase.Kind.STEP ? "3" : "7f3a91c2")));
     }

@@ -24,6 +24,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case COMMAND -> "a command, as you would type it";
             case REASON -> "the reason, which is kept in the audit record";
             case VERSION -> "a version of etcd, as in 3.6";
+            case PERIOD -> "as in 30m, 03:00, or 03:00 to 03:10, in UTC; the last hour if left out";
             case STEP -> "the number of a step";
             case TIME -> "how long, as in 2h or 30m; or off";
         };
@@ -36,7 +37,7 @@ public record FormField(String name, Phrase.Kind kind, boolean required, String 
             case COMMAND, REASON -> value.strip();
             case TIME -> value.replaceAll("\\s+", "");
             case MEMBERS -> value.strip().replaceAll("[\\s,]+", ",");
-            case SNAPSHOT -> MomentWords.join(value).replaceAll("[\\s,]+", "_");
+            case SNAPSHOT, PERIOD -> MomentWords.join(value).replaceAll("[\\s,]+", "_");
             case MEMBER, NAME, ADDRESS, CLUSTER, PLAN, RUN, VERSION, STEP ->
                 value.strip().replaceAll("[\\s,]+", "_");
         };

@@ -24,6 +24,8 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
     /// Whoever shouts or asks, or writes a sentence or a script that we do not know, most likely has an incident.
     private static final Pattern URGENCY_SIGNS = Pattern.compile("[!?]|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
 
+    private static final Pattern CHANGES_WITH_TIME = Pattern.compile("(?i)changes (?:(?:since|from|between) )?\\d");
+
     /// A whole phrase in lower case, and the command for it.
     private static final List<Map.Entry<String, String>> SHORTHANDS = List.of(
             Map.entry("(?:re)?start (?:etcd |member )?(?:on )?([\\w.:-]+)( on \\S+)?", "restart member $1$2"),
@@ -73,8 +75,9 @@ public record FreeTextParser(Grammar grammar, KnownNames known) {
             return parsed;
         }
         var text = sanitize(typed);
-        // Any other answer, such as that the cluster is healthy, would pass for a yes.
-        if (grammar.findCommand(text).filter(FreeTextParser::asksAboutReboot).isPresent()) {
+        // Any other answer, such as that the cluster is healthy, would pass for a yes, or for "nothing changed".
+        if (grammar.findCommand(text).filter(FreeTextParser::asksAboutReboot).isPresent()
+                || CHANGES_WITH_TIME.matcher(text).lookingAt()) {
             return parseCorrected(text, parsed).orElse(parsed);
         }
         var sentence = Sentence.of(text, known);

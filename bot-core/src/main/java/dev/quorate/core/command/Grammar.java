@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.Questions;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ public final class Grammar {
         }
         if (named.isEmpty()) {
             return suggestCommand(words);
+        }
+        if (named.get().meaning() instanceof CommandDefinition.ClusterQuestion(ChangesQuestion _)) {
+            return ChangesParser.parse(words.dropFirst(1));
         }
         if (words.lowerCaseText().matches("(preview )?restore cluster from .+")) {
             return parseRestore(named.get(), words);
@@ -352,7 +356,7 @@ public final class Grammar {
         return switch (kind) {
             case ADDRESS -> new Ask.ForAddress(new Address(word));
             case NAME, SNAPSHOT -> new Ask.ForName(word);
-            case MEMBER, MEMBERS, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME, STEP ->
+            case MEMBER, MEMBERS, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME, STEP, PERIOD ->
                 new Ask.ForMember(new Target(word));
         };
     }

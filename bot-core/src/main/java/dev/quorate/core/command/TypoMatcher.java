@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.question.ChangesQuestion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -21,10 +22,12 @@ public final class TypoMatcher {
     }
 
     /// Finds the one command whose leading words are these, but for a typo in each. Every word must fit, so that
-    /// `move leader` is never taken for `move member`. Too many ordinary words are one letter away from `ack`.
+    /// `move leader` is never taken for `move member`. Too many ordinary words are one letter away from `ack`
+    /// and `changes`.
     static Optional<CommandDefinition> findCommand(List<String> typed, List<CommandDefinition> commands) {
         var near = commands.stream()
-                .filter(command -> !(command.meaning() instanceof CommandDefinition.Ack))
+                .filter(command -> !(command.meaning() instanceof CommandDefinition.Ack)
+                        && !(command.meaning() instanceof CommandDefinition.ClusterQuestion(ChangesQuestion _)))
                 .filter(command -> countTypos(typed, command).isPresent())
                 .collect(Collectors.groupingBy(
                         command -> countTypos(typed, command).orElseThrow(), TreeMap::new, Collectors.toList()));

@@ -187,7 +187,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 pastIncidents,
                 new PostmortemHandler(rooms, pastIncidents, notifier));
         var clusterQuestions = new ClusterQuestionHandler(
-                planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, clock);
+                planning, rooms, notifier, people, new Observer(clock), withHistory, recorder, () -> snapshots, clock);
         dispatch = new CommandDispatcher(
                 new CommandGuide(
                         grammar,

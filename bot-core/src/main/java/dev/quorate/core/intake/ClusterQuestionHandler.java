@@ -1,6 +1,7 @@
 package dev.quorate.core.intake;
 
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.command.CommandButton;
@@ -21,15 +22,19 @@ import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.question.ChangesQuestion;
 import dev.quorate.core.question.HealthQuestion;
 import dev.quorate.core.question.MissingSourceQuestion;
 import dev.quorate.core.question.RebootWarning;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.snapshot.SnapshotProvider;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -42,6 +47,7 @@ public record ClusterQuestionHandler(
         Observer observer,
         UnaryOperator<ClusterState> addPast,
         RunRecorder recorder,
+        Supplier<SnapshotProvider> snapshots,
         Clock clock) {
 
     void answer(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) throws InterruptedException {
@@ -54,7 +60,8 @@ public record ClusterQuestionHandler(
         if (command.question().isConfidential()
                 && people.findByAccount(incoming.account()).isEmpty()) {
             var unknown = CommandRefusals.unknownAccount(incoming.account());
-            var why = "I show logs only to people who are listed in my configuration.";
+            var why = "I show " + command.question().phrase().head()
+                    + " only to people who are listed in my configuration.";
             notifier.refuseToAsker(incoming, new Refusal(unknown.code(), "I showed nothing.", why, unknown.instead()));
             return;
         }
@@ -70,6 +77,12 @@ public record ClusterQuestionHandler(
             IncomingMessage incoming, ParsedCommand.ClusterQuestion command, List<Target> named, ClusterReader cluster)
             throws InterruptedException {
         var question = command.question();
+        if (question instanceof ChangesQuestion changes) {
+            var name = cluster.inventory().name();
+            var now = clock.now();
+            sendReport(incoming, question, ChangesReport.of(changes, name, snapshots.get(), now), name, now);
+            return;
+        }
         var seen = observer.observe(cluster, new Purpose.ForAnswer(List.of(), addPast), detailsFor(question, cluster));
         var planner = planning.plannerForAnswer(cluster, clock, question);
         if (question instanceof MissingSourceQuestion source) {
@@ -83,11 +96,16 @@ public record ClusterQuestionHandler(
             return;
         }
         var member = new TargetResolver(cluster.names(), seen).resolveForQuestion(command.member());
-        sendReport(incoming, question, RebootWarning.answer(question, member, named, seen, planner), seen);
+        sendReport(
+                incoming,
+                question,
+                RebootWarning.answer(question, member, named, seen, planner),
+                seen.name(),
+                seen.at());
         if (question.samplesTwice()) {
             var later = observer.observe(cluster, new Purpose.SecondSample(seen));
             question.followUp(member, seen, later, planner)
-                    .ifPresent(report -> sendReport(incoming, question, report, later));
+                    .ifPresent(report -> sendReport(incoming, question, report, later.name(), later.at()));
         }
     }
 
@@ -106,15 +124,16 @@ public record ClusterQuestionHandler(
         return details;
     }
 
-    private void sendReport(IncomingMessage incoming, Question question, Report report, ClusterState seen) {
+    private void sendReport(
+            IncomingMessage incoming, Question question, Report report, ClusterName cluster, Instant at) {
         var allowed = people.findByAccount(incoming.account()).isPresent() ? report : report.withoutLogs();
         var buttons = rooms.clusters(incoming).size() > 1
                 ? allowed.buttons().stream()
-                        .map(button -> button + " on " + seen.name())
+                        .map(button -> button + " on " + cluster)
                         .toList()
                 : allowed.buttons();
         var evidence = report.findings().stream().flatMap(finding -> finding.evidence().stream());
-        var times = Stream.concat(Stream.of(seen.at()), evidence.map(Clue::at));
+        var times = Stream.concat(Stream.of(at), evidence.map(Clue::at));
         var offered = allowed.offering(buttons);
         var notice = question.isConfidential() ? toPrivateNotice(incoming, offered) : new Notice.Reported(offered);
         notifier.tell(incoming.place(), notice, times.toList());
@@ -128,7 +147,8 @@ public record ClusterQuestionHandler(
 
     private List<CommandButton> buttonsPerCluster(IncomingMessage incoming, ParsedCommand.ClusterQuestion command) {
         var words = command.question().phrase().head()
-                + command.member().map(member -> " " + member).orElse("");
-        return rooms.buttonsPerCluster(incoming, words);
+                + command.member().map(member -> " " + member).orElse("")
+                + (command.question() instanceof ChangesQuestion changes ? " " + changes.period() : "");
+        return rooms.buttonsPerCluster(incoming, words.strip());
     }
 }

@@ -24,7 +24,7 @@ public record Phrase(List<Part> parts) {
     public record Clause(String word, Slot slot) implements Part {}
 
     /// The type of a slot's value. MEMBER: an address, host name, member name or hex id; MEMBERS: several of these,
-    /// separated by commas. NAME and SNAPSHOT are plain words.
+    /// separated by commas. NAME and SNAPSHOT are plain words. PERIOD is a span of time in the past.
     public enum Kind {
         MEMBER,
         MEMBERS,
@@ -38,7 +38,8 @@ public record Phrase(List<Part> parts) {
         REASON,
         VERSION,
         TIME,
-        STEP
+        STEP,
+        PERIOD
     }
 
     /// Reads `replace member X:MEMBER`; a `?` after the kind makes the slot optional, and `[lost

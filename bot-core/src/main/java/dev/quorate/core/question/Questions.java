@@ -15,6 +15,7 @@ public final class Questions {
                 new MembersQuestion(),
                 new LogsQuestion(),
                 new SnapshotsQuestion(),
+                ChangesQuestion.LAST_HOUR,
                 new SizeQuestion(),
                 new SpaceQuestion(),
                 new CertificatesQuestion(),

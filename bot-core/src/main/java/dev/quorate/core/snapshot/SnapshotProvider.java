@@ -1,10 +1,13 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.changelog.ChangeSummary;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -18,6 +21,11 @@ public interface SnapshotProvider {
     /// Never waits.
     default SnapshotScheduleState scheduleState(ClusterName cluster) {
         return SnapshotScheduleState.UNKNOWN;
+    }
+
+    /// Reads the change log, which may take long. The message of an IOException is a clause for people.
+    default ChangeSummary summarizeChanges(ClusterName cluster, Instant from, Instant to) throws IOException {
+        throw new IOException("I keep no change log of " + cluster);
     }
 
     sealed interface Result {

@@ -57,6 +57,7 @@ class GrammarTest {
                 .map(usage -> usage.replace("preview COMMAND", "preview replace member X")
                         .replace("[COMMAND]", "approve")
                         .replace("[step N]", "step 3")
+                        .replace("[SINCE]", "30m")
                         .replace("[RUN]", "7f3a91c2")
                         .replace("[PLAN]", "7f3a91c2")
                         .replace("REASON", "I say so")
@@ -81,6 +82,7 @@ class GrammarTest {
                         .map(line -> line.substring(0, line.indexOf(' ') < 0 ? line.length() : line.indexOf(' ')))
                         .distinct())
                 .containsExactlyInAnyOrder(
+                        "changes",
                         "replace",
                         "move",
                         "preview",
