@@ -20,12 +20,22 @@ public final class OneEtcd implements AutoCloseable {
 
     private final Path home;
     private final List<String> flags;
+    private final Optional<Path> snapshot;
     private int port;
     private int peerPort;
     private Process process;
     private int starts;
 
     public OneEtcd(Path home, String... flags) throws IOException {
+        this(home, Optional.empty(), flags);
+    }
+
+    public static OneEtcd restoredFrom(Path snapshot, Path home) throws IOException {
+        return new OneEtcd(home, Optional.of(snapshot));
+    }
+
+    private OneEtcd(Path home, Optional<Path> snapshot, String... flags) throws IOException {
+        this.snapshot = snapshot;
         this.home = Files.createDirectories(home);
         this.flags = List.of(flags);
         process = startOnFreePorts();
@@ -64,9 +74,27 @@ public final class OneEtcd implements AutoCloseable {
 
     private Process start() throws IOException {
         var peer = "http://127.0.0.1:" + peerPort;
+        var data = "--data-dir=" + home.resolve("data-" + starts++);
+        if (snapshot.isPresent()) {
+            var etcdutl = EtcdBinary.path().resolveSibling("etcdutl");
+            var restorer = Files.exists(etcdutl) ? etcdutl : EtcdBinary.etcdctl();
+            var restoring = new ProcessBuilder(
+                            restorer.toString(),
+                            "snapshot",
+                            "restore",
+                            snapshot.get().toString(),
+                            data,
+                            "--initial-advertise-peer-urls=" + peer,
+                            "--initial-cluster=default=" + peer)
+                    .redirectErrorStream(true)
+                    .redirectOutput(home.resolve("restore.log").toFile());
+            assertThat(Await.exitCode("the restore", restoring.start()))
+                    .as(Files.readString(home.resolve("restore.log")))
+                    .isZero();
+        }
         var command = new ArrayList<>(List.of(
                 EtcdBinary.path().toString(),
-                "--data-dir=" + home.resolve("data-" + starts++),
+                data,
                 "--listen-client-urls=" + url(),
                 "--advertise-client-urls=" + url(),
                 "--listen-peer-urls=" + peer,
@@ -82,7 +110,11 @@ public final class OneEtcd implements AutoCloseable {
         try {
             Await.until("etcd answers", () -> {
                 assertThat(started.isAlive()).as("etcd runs").isTrue();
-                return tried("--command-timeout=300ms", "get", "any").isPresent();
+                // A snapshot may bring a password with it.
+                return (snapshot.isPresent()
+                                ? tried("--command-timeout=300ms", "endpoint", "health")
+                                : tried("--command-timeout=300ms", "get", "any"))
+                        .isPresent();
             });
         } catch (AssertionError e) {
             started.destroyForcibly();

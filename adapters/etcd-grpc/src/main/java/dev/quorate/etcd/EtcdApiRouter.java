@@ -12,12 +12,14 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDeadlines;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +150,11 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return clientFor(findGeneration(via, still)).save(call, via, still, transfer);
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return grpc.openChangeWatch(endpoint);
     }
 
     @Override

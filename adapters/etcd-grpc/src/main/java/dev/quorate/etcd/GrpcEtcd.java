@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -23,6 +24,7 @@ import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.etcd.snapshot.SnapshotLoginVerifier;
 import dev.quorate.etcd.snapshot.SnapshotSaver;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -133,6 +135,11 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return calls.execute(call, via, still, transfer);
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return GrpcChangeWatch.open(endpoint, dialer, authTokens);
     }
 
     @Override

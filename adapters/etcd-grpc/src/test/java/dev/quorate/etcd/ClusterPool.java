@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;

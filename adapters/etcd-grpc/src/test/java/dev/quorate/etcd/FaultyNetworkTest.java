@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.contract.FaultyProxy;
 import dev.quorate.contract.FaultyProxy.Condition;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.MemberId;

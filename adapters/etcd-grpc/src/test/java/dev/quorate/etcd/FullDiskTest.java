@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.contract.RealCluster;
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.FaultyProxy;
 import dev.quorate.contract.FaultyProxy.Condition;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdV3Contract;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;

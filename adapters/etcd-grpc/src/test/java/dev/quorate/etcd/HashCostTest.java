@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;

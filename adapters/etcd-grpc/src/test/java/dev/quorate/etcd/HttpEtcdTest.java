@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdV2Contract;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;

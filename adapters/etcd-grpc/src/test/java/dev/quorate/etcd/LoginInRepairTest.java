@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Answered;
 import dev.quorate.core.cluster.EndpointView.Current;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.KeyCount;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ServerVerdict;

@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.Url;

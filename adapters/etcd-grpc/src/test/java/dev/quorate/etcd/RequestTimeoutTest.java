@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.contract.EtcdBinary;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;

@@ -103,7 +103,7 @@ public final class EncryptedStorage implements OffSiteStorage {
         }
     }
 
-    private void encrypt(InputStream plain, FileStorage.Upload upload, Cancellation cancellation) throws IOException {
+    void encrypt(InputStream plain, FileStorage.Upload upload, Cancellation cancellation) throws IOException {
         var encrypting = keys.encryptTo(new OutputStream() {
             @Override
             public void write(int one) throws IOException {

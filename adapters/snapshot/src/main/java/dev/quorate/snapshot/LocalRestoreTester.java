@@ -80,15 +80,15 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
                 return new NoEtcdBinary(EtcdPrograms.describeMissing(version.get()));
             }
             cancellation.throwIfCanceled();
-            return restore(snapshot, hashAt, toolset.get(), limitTimeAndMemory(snapshot, cancellation));
+            return restore(snapshot, hashAt, toolset.get(), limitTimeAndMemory(snapshot.bytes(), cancellation));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Cancellation.Preempted("I am shutting down");
         }
     }
 
-    private Cancellation limitTimeAndMemory(Snapshot snapshot, Cancellation cancellation) {
-        var most = BASE_TIMEOUT.plusSeconds(snapshot.bytes() / MIN_BYTES_PER_SECOND);
+    Cancellation limitTimeAndMemory(long bytes, Cancellation cancellation) {
+        var most = BASE_TIMEOUT.plusSeconds(bytes / MIN_BYTES_PER_SECOND);
         var end = clock.elapsed().plus(most);
         var memory = CgroupMemoryGuard.readLimits(systemRoot);
         return () -> {
@@ -135,10 +135,8 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
             throw new IOException(
                     program.name() + " got signal " + (program.process().exitValue() - SIGNAL_EXIT_BASE));
         }
-        var complaint = program.findErrorLine();
-        var why = program.name() + " failed: "
-                + TextEscaper.truncate(TextEscaper.escapeLine(stripLogPrefix(complaint)), MAX_ERROR_LENGTH);
-        if (RESOURCE_ERROR.matcher(complaint).find()) {
+        var why = describeFailure(program);
+        if (RESOURCE_ERROR.matcher(program.findErrorLine()).find()) {
             throw new IOException(why);
         }
         try (var scratch = new ScratchFolder(home)) {
@@ -148,6 +146,11 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
             }
         }
         return new Rejected(why);
+    }
+
+    static String describeFailure(ScratchFolder.ChildProcess program) throws IOException {
+        var complaint = stripLogPrefix(program.findErrorLine());
+        return program.name() + " failed: " + TextEscaper.truncate(TextEscaper.escapeLine(complaint), MAX_ERROR_LENGTH);
     }
 
     /// Drops level, time and caller from a line of etcd's log.

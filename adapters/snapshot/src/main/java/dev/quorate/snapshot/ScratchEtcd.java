@@ -25,6 +25,9 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
     private static final String PEER_URL = "unix://peer:0";
     private static final long SPARE_QUOTA = 1L << 30;
 
+    /// etcd pauses after each batch for its clients, and this one has none.
+    private static final int COMPACTION_BATCH = 100_000;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// The restore erases the old members, so nothing in the result knows an address of the real cluster as a peer.
@@ -33,10 +36,14 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
         return scratch.start(toolset.restorer(), addIdentityFlags("snapshot", "restore", file));
     }
 
+    Path database() {
+        return scratch.folder().resolve("data/member/snap/db");
+    }
+
     /// Lets the restore test in without a password, which the bot may not have and no program should be handed.
     /// Users and roles stay as they are, and the hash does not cover the switch.
     void disableAuth() throws IOException {
-        var database = scratch.folder().resolve("data/member/snap/db");
+        var database = database();
         try (var bytes = new FileByteSource(database);
                 var file = new RandomAccessFile(database.toFile(), "rw")) {
             var offset = SnapshotInspector.findAuthFlagOffset(bytes);
@@ -55,6 +62,8 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
                         "--advertise-client-urls=" + CLIENT_URL,
                         "--listen-peer-urls=" + PEER_URL,
                         "--quota-backend-bytes=" + (bytes + SPARE_QUOTA),
+                        "--" + (toolset.version().isAtLeast(3, 6, 0) ? "" : "experimental-") + "compaction-batch-limit="
+                                + COMPACTION_BATCH,
                         "--logger=zap",
                         "--log-level=error"));
     }
@@ -82,6 +91,16 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
         return OptionalLong.empty();
     }
 
+    /// Removes the history before this revision, and gives its space back.
+    void compactAndDefragment(long revision) throws IOException, InterruptedException {
+        for (var words : List.of(List.of("compact", "--physical", Long.toString(revision)), List.of("defrag"))) {
+            var call = startEtcdctl("6h", words);
+            if (!call.awaitSuccess(cancellation)) {
+                throw new IOException(LocalRestoreTester.describeFailure(call));
+            }
+        }
+    }
+
     OptionalLong countKeys() throws IOException, InterruptedException {
         return runEtcdctl("1h", "get", "", "--from-key", "--limit=1", "--keys-only").stream()
                 .mapToLong(answer -> answer.path("count").asLong())
@@ -106,9 +125,13 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
     }
 
     private Optional<JsonNode> runEtcdctl(String timeout, String... words) throws IOException, InterruptedException {
-        var flags = Stream.of("--endpoints=" + CLIENT_URL, "--write-out=json", "--command-timeout=" + timeout);
-        var arguments = Stream.concat(flags, Stream.of(words)).toList();
-        var call = scratch.start(toolset.etcdctl(), arguments);
+        var call = startEtcdctl(timeout, List.of(words));
         return call.awaitSuccess(cancellation) ? Optional.of(JSON.readTree(call.readOutput())) : Optional.empty();
+    }
+
+    private ScratchFolder.ChildProcess startEtcdctl(String timeout, List<String> words) throws IOException {
+        var flags = Stream.of("--endpoints=" + CLIENT_URL, "--write-out=json", "--command-timeout=" + timeout);
+        return scratch.start(
+                toolset.etcdctl(), Stream.concat(flags, words.stream()).toList());
     }
 }

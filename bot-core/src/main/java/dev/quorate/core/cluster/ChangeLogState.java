@@ -54,6 +54,14 @@ public record ChangeLogState(
             };
         }
 
+        private boolean has(Snapshot snapshot) {
+            return snapshot.isReplayed()
+                    ? snapshot.provenance().cluster().equals(Optional.of(cluster))
+                            && contains(new RestorePoint.AtRevision(snapshot.revision()))
+                            && !snapshot.at().isBefore(first.at())
+                    : snapshots.stream().anyMatch(one -> one.fileName().equals(snapshot.fileName()));
+        }
+
         /// Returns the newest snapshot that is not known to be later than this point.
         public Snapshot findBase(RestorePoint point) {
             return snapshots.stream()
@@ -103,10 +111,7 @@ public record ChangeLogState(
 
     /// Returns the span that a replay from this snapshot belongs to.
     public Optional<Span> findSpanOf(Snapshot snapshot) {
-        return spans.reversed().stream()
-                .filter(span ->
-                        span.snapshots().stream().anyMatch(one -> one.fileName().equals(snapshot.fileName())))
-                .findFirst();
+        return spans.reversed().stream().filter(span -> span.has(snapshot)).findFirst();
     }
 
     /// Returns the span whose end `latest` means. People have given up the rest of one that a restore has replaced.

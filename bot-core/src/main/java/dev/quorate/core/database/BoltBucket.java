@@ -58,6 +58,17 @@ public final class BoltBucket {
         return found;
     }
 
+    /// Returns the pages from the root to the last leaf.
+    List<BoltPage> readRightEdge() throws IOException {
+        var pages = new ArrayList<BoltPage>();
+        var leaf = descendToLeaf(branch -> {
+            pages.add(branch);
+            return branch.count() - 1;
+        });
+        pages.add(leaf);
+        return pages;
+    }
+
     /// Returns all entries of a small bucket, sorted by key.
     List<BucketEntry> readEntries() throws IOException {
         var found = new ArrayList<BucketEntry>();

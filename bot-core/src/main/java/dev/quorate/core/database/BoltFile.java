@@ -15,6 +15,8 @@ import java.util.Optional;
 public final class BoltFile {
     private static final int MAGIC = 0xed0cdaed;
     private static final int VERSION = 2;
+    private static final short META_FLAG = 4;
+    private static final long NO_FREE_LIST = -1;
     private static final int META_BYTES = 64;
     private static final int CHECKSUM_OFFSET = 56;
     private static final int MIN_PAGE_SIZE = 1024;
@@ -24,6 +26,7 @@ public final class BoltFile {
     private final ByteSource bytes;
     private final int pageSize;
     private final long allocatedPages;
+    private final long transaction;
     private final ByteOrder order;
     private final BoltBucket root;
 
@@ -33,6 +36,7 @@ public final class BoltFile {
         this.bytes = bytes;
         this.pageSize = meta.pageSize();
         this.allocatedPages = meta.pages();
+        this.transaction = meta.transaction();
         this.order = meta.order();
         this.root = new BoltBucket(this, readPage(meta.root()));
     }
@@ -67,6 +71,25 @@ public final class BoltFile {
             all.add(BoltBucket.fromEntry(this, entry));
         }
         return all;
+    }
+
+    List<BucketEntry> readBucketEntries() throws IOException {
+        return root.readEntries();
+    }
+
+    /// Returns the meta page of the next transaction, with these buckets and this number of pages.
+    ByteBuffer toNextMetaPage(long rootPage, long pages) {
+        var page = ByteBuffer.allocate(pageSize).order(order);
+        page.putLong((transaction + 1) % 2).putShort(META_FLAG);
+        var meta = page.slice(BoltPage.HEADER_BYTES, META_BYTES).order(order);
+        meta.putInt(MAGIC).putInt(VERSION).putInt(pageSize).putInt(0);
+        meta.putLong(rootPage).putLong(0).putLong(NO_FREE_LIST).putLong(pages).putLong(transaction + 1);
+        meta.putLong(checksum(meta));
+        return page;
+    }
+
+    ByteOrder order() {
+        return order;
     }
 
     int pageSize() {

@@ -12,8 +12,8 @@ import java.util.Arrays;
 record BoltPage(FileWindow window, long start, boolean leaf, int count) {
     static final int HEADER_BYTES = 16;
     static final int ELEMENT_BYTES = 16;
-    private static final int BRANCH_FLAG = 1;
-    private static final int LEAF_FLAG = 2;
+    static final int BRANCH_FLAG = 1;
+    static final int LEAF_FLAG = 2;
 
     static BoltPage read(FileWindow window, long start) throws IOException {
         var header = window.slice(start, HEADER_BYTES);

@@ -5,6 +5,11 @@ import java.nio.ByteBuffer;
 
 /// A key of a bucket and the position of its value. The value may be long, so it is read on demand.
 public final class BucketEntry {
+    private static final int CHUNK_BYTES = 32 << 10;
+
+    /// Far more than etcd takes in one request. A damaged length must not fill the memory.
+    private static final int MAX_VALUE_BYTES = 64 << 20;
+
     private final byte[] key;
     private final FileWindow window;
     private final long valueOffset;
@@ -29,6 +34,20 @@ public final class BucketEntry {
     /// Up to `atMost` bytes of the value, from `offset` on.
     ByteBuffer readValue(long offset, int atMost) throws IOException {
         return window.slice(valueOffset + Math.min(offset, valueLength), Math.clamp(valueLength - offset, 0, atMost));
+    }
+
+    ByteBuffer readWholeValue() throws IOException {
+        if (valueLength > MAX_VALUE_BYTES) {
+            throw new CorruptFileException("the value at byte " + valueOffset + " is too long");
+        }
+        if (valueLength <= CHUNK_BYTES) {
+            return readValue(CHUNK_BYTES);
+        }
+        var value = ByteBuffer.allocate(Math.toIntExact(valueLength));
+        while (value.hasRemaining()) {
+            value.put(readValue(value.position(), CHUNK_BYTES));
+        }
+        return value.flip();
     }
 
     /// The bytes that it takes in its page.

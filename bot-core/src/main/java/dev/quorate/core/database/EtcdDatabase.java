@@ -63,7 +63,7 @@ public final class EtcdDatabase {
             var last = keys.findLast();
             var newest = last.isPresent() ? readLong(last.get().key()) : 1;
             // If the newest change was a deletion, it may be compacted away. etcd then counts from the compaction.
-            var compacted = Math.max(readNumber(meta, "finishedCompactRev"), readNumber(meta, "scheduledCompactRev"));
+            var compacted = readCompactRevision(meta);
             var index = readNumber(meta, "consistent_index");
             var change = last.isPresent()
                     ? toChange(last.get(), newest, readRecentKeys(keys))
@@ -173,6 +173,10 @@ public final class EtcdDatabase {
         var start = json.indexOf(PEER_URL_JSON) + PEER_URL_JSON.length();
         var end = json.indexOf('"', start);
         return start < PEER_URL_JSON.length() || end < 0 ? "" : json.substring(start, end);
+    }
+
+    static long readCompactRevision(BoltBucket meta) throws IOException {
+        return Math.max(readNumber(meta, "finishedCompactRev"), readNumber(meta, "scheduledCompactRev"));
     }
 
     static long readNumber(BoltBucket bucket, String name) throws IOException {

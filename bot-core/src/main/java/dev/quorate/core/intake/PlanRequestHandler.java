@@ -37,6 +37,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -83,7 +84,8 @@ public record PlanRequestHandler(
             notifier.refuseInRoom(incoming, refusal);
             return;
         }
-        var attempt = plan(planRequest, person.map(Person::name).orElse("nobody"), queue);
+        var attempt = plan(
+                withSnapshotOf(supplied, planRequest), person.map(Person::name).orElse("nobody"), queue);
         var denials = new EarlierDenials(recorder, clock);
         switch (supplied.applyTo(attempt.planned())) {
             case Refusal refusal ->
@@ -111,6 +113,17 @@ public record PlanRequestHandler(
                 notifier.answerInRoom(incoming, text);
             }
         });
+    }
+
+    /// A moment becomes the name of its replayed snapshot, so that the plan and the record name one exact file.
+    private static ParsedCommand.PlanRequest withSnapshotOf(
+            SnapshotProvider.Result supplied, ParsedCommand.PlanRequest asked) {
+        if (!(supplied instanceof SnapshotProvider.Ready(_, var fileName)) || fileName.isEmpty()) {
+            return asked;
+        }
+        var slots = new HashMap<>(asked.slots());
+        slots.put("SNAPSHOT", new Ask.ForName(fileName.get()));
+        return new ParsedCommand.PlanRequest(asked.runbook(), asked.cluster(), slots, asked.reason(), asked.preview());
     }
 
     private synchronized void propose(IncomingMessage incoming, Plan plan, RunQueue queue) {

@@ -53,7 +53,9 @@ public interface SnapshotFolder {
         /// What people have been told is wrong.
         TOLD(".told"),
         /// The snapshots whose restore test is under way, ran out of memory, or ended with the bot.
-        UNFINISHED_TESTS(".unfinished-tests");
+        UNFINISHED_TESTS(".unfinished-tests"),
+        /// The results of the replay tests, and the largest deletions in the change log.
+        CHANGE_LOG(".change-log");
 
         private final String fileName;
 

@@ -24,7 +24,9 @@ record ExpiredSnapshotFinder(RetentionPolicy keep, Predicate<Snapshot> isOwn, Se
         // Damaged or empty snapshots, and those of a stranger, push out no others.
         needed.addAll(keep.select(
                 own.stream().filter(one -> catalog.findFlaw(one).isEmpty()).toList()));
-        var sound = catalog.undamaged().filter(one -> !one.isOfAnotherTool()).toList();
+        var sound = catalog.undamaged()
+                .filter(one -> !one.isOfAnotherTool() && !one.isReplayed())
+                .toList();
         Stream.of(
                         catalog.lastMajorityAgreed(),
                         findFirst(sound, one -> one.is(Proof.Kind.RESTORED)),

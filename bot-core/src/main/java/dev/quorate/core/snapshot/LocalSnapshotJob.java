@@ -36,6 +36,7 @@ final class LocalSnapshotJob {
     private final Supplier<Set<String>> snapshotsInUse;
     private final SnapshotNotifier notifier;
     private final ScheduledSnapshotTaker taker;
+    private final Optional<ChangeLogJob> changeLog;
     private volatile Duration nextPassAt;
     private volatile Duration snapshotDueAt;
     private Optional<Duration> failingSince = Optional.empty();
@@ -47,8 +48,10 @@ final class LocalSnapshotJob {
             SnapshotIndex index,
             SnapshotSchedule schedule,
             Supplier<Set<String>> snapshotsInUse,
-            SnapshotNotifier notifier) {
+            SnapshotNotifier notifier,
+            Optional<ChangeLogJob> changeLog) {
         this.index = index;
+        this.changeLog = changeLog;
         this.schedule = schedule;
         this.snapshotsInUse = snapshotsInUse;
         this.notifier = notifier;
@@ -59,8 +62,14 @@ final class LocalSnapshotJob {
         snapshotDueAt = clock.elapsed();
     }
 
+    /// A snapshot that is taken before the change log has begun is no start for a replay.
     boolean isDue() {
-        return clock.elapsed().compareTo(nextPassAt) >= 0;
+        return changeLog.filter(ChangeLogJob::isStarting).isEmpty()
+                && (clock.elapsed().compareTo(nextPassAt) >= 0 || isWantedByChangeLog());
+    }
+
+    private boolean isWantedByChangeLog() {
+        return changeLog.filter(ChangeLogJob::wantsSnapshot).isPresent();
     }
 
     /// For another thread, since the one that takes snapshots may be stuck.
@@ -74,7 +83,7 @@ final class LocalSnapshotJob {
     /// Takes and tests one snapshot at most, so that no cluster's backlog delays the others.
     void runPass(Cancellation cancel) {
         nextPassAt = clock.elapsed().plus(schedule.retryDelay());
-        var isNew = !untilDue().isPositive() && takeSnapshot(cancel);
+        var isNew = (!untilDue().isPositive() || isWantedByChangeLog()) && takeSnapshot(cancel);
         snapshotDueAt = clock.elapsed().plus(untilDue());
         var pause = schedule.pollInterval();
         try {
@@ -87,6 +96,9 @@ final class LocalSnapshotJob {
                 recheckNextOlder(cancel);
             }
             recordRetentionHolds();
+            if (changeLog.isPresent()) {
+                changeLog.get().testReplay(cancel);
+            }
             prune(cancel);
             notifier.reportRecovery(Fault.FOLDER, notifier.text().folderWorks());
         } catch (Cancellation.Preempted e) {
@@ -114,6 +126,7 @@ final class LocalSnapshotJob {
         var began = clock.elapsed();
         try {
             cancel.throwIfCanceled();
+            changeLog.ifPresent(ChangeLogJob::noteSnapshotAttempt);
             if (!isSwept) {
                 ports.folder().deleteLeftovers(ports.scheduledPrefix());
                 isSwept = true;

@@ -171,7 +171,7 @@ final class OffSiteCopier {
     /// Those that guard against a loss come first, then the newest.
     private List<Snapshot> listUncopied(SnapshotCatalog catalog) {
         return catalog.undamaged()
-                .filter(one -> one.proof().isPresent() && !one.isOfAnotherTool() && !isCopied(one))
+                .filter(one -> one.proof().isPresent() && !one.isOfAnotherTool() && !one.isReplayed() && !isCopied(one))
                 .sorted(Comparator.comparing(one -> !catalog.guardsAgainstLoss(one)))
                 .toList();
     }

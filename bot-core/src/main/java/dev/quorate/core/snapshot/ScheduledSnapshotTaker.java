@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /// Takes one cluster's scheduled snapshots.
 final class ScheduledSnapshotTaker {
-    private static final DateTimeFormatter TIMESTAMP =
+    static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 

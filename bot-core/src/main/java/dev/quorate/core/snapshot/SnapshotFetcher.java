@@ -23,7 +23,7 @@ final class SnapshotFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
     private static final int MAX_NAMED_COPIES = 5;
     /// How long a restore waits for a listing or a count that it can do without.
-    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
     private static final SnapshotProvider.Result READY = new SnapshotProvider.Ready(List.of());
 
     private final SnapshotIndex index;
@@ -127,7 +127,7 @@ final class SnapshotFetcher {
                 .collect(Collectors.joining(", ", "The newest off-site copies are ", "."));
     }
 
-    private void fetch(Snapshot copy, Consumer<String> progress) throws IOException {
+    void fetch(Snapshot copy, Consumer<String> progress) throws IOException {
         var storage = ports.storage();
         var name = copy.fileName();
         if (!storage.canDecrypt()) {
@@ -164,7 +164,7 @@ final class SnapshotFetcher {
     }
 
     /// Millions of keys take minutes to count, and a restore does not wait for that.
-    private Cancellation withShortDeadline() {
+    Cancellation withShortDeadline() {
         var end = index.clock().elapsed().plus(SHORT_TIMEOUT);
         return () -> {
             cancel.throwIfCanceled();
@@ -174,7 +174,7 @@ final class SnapshotFetcher {
         };
     }
 
-    private SnapshotProvider.Result refusal(String why, String instead) {
+    SnapshotProvider.Result refusal(String why, String instead) {
         return new SnapshotProvider.Failed(new Refusal(
                 RefusalCode.SNAPSHOT_UNUSABLE, "I did not plan to restore " + ports.cluster() + ".", why, instead));
     }

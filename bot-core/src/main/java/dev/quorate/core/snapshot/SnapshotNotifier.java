@@ -74,6 +74,10 @@ final class SnapshotNotifier {
         }
     }
 
+    boolean isWatched() {
+        return isWatched;
+    }
+
     private void tellUnlessWatched(String words) {
         if (isWatched) {
             LOG.warn("{}", words.replace('\n', ' '));

@@ -1,9 +1,12 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.changelog.ChangeLogFolder;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.ChangeLogStorage;
+import dev.quorate.core.port.ChangeReplayer;
 import dev.quorate.core.port.OffSiteStorage;
 import dev.quorate.core.port.RestoreTester;
 import dev.quorate.core.port.SnapshotFolder;
@@ -17,7 +20,26 @@ public record SnapshotPorts(
         SnapshotSource source,
         SnapshotFolder folder,
         RestoreTester tester,
-        Optional<OffSiteStorage> offSiteStorage) {
+        Optional<OffSiteStorage> offSiteStorage,
+        Optional<ChangeLogPorts> changeLog) {
+
+    /// `folder` has the bot's own log, and `fetched` the off-site copies that it is reading.
+    public record ChangeLogPorts(
+            ChangeLogFolder folder,
+            ChangeLogFolder fetched,
+            ChangeReplayer replayer,
+            Optional<ChangeLogStorage> offSiteStorage) {}
+
+    /// For a cluster without a change log.
+    public SnapshotPorts(
+            ClusterName cluster,
+            Optional<SnapshotSchedule> schedule,
+            SnapshotSource source,
+            SnapshotFolder folder,
+            RestoreTester tester,
+            Optional<OffSiteStorage> offSiteStorage) {
+        this(cluster, schedule, source, folder, tester, offSiteStorage, Optional.empty());
+    }
 
     /// Begins the names of scheduled snapshots.
     String scheduledPrefix() {

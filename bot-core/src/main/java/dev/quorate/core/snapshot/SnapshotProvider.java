@@ -9,13 +9,14 @@ import dev.quorate.core.plan.Refusal;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Brings the snapshot that somebody names into the bot's folder, before a plan is made from it.
 public interface SnapshotProvider {
     SnapshotProvider NONE = (_, _, _) -> new Ready(List.of());
 
-    /// `word` is a file name or `latest`. `progress` is told if this may take long.
+    /// `word` is a file name, `latest`, or a moment in the change log. `progress` is told if this may take long.
     Result obtain(ClusterName cluster, String word, Consumer<String> progress) throws InterruptedException;
 
     /// Never waits.
@@ -33,8 +34,14 @@ public interface SnapshotProvider {
         Planned applyTo(Planned planned);
     }
 
-    /// Planning may go on, also if there is no such snapshot. `remarks` belong on the card.
-    record Ready(List<String> remarks) implements Result {
+    /// Planning may go on, also if there is no such snapshot. `remarks` belong on the card. `fileName` is the
+    /// snapshot that the change log has made of the word.
+    record Ready(List<String> remarks, Optional<String> fileName) implements Result {
+
+        public Ready(List<String> remarks) {
+            this(remarks, Optional.empty());
+        }
+
         @Override
         public Planned applyTo(Planned planned) {
             return switch (planned) {

@@ -1,5 +1,7 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.SnapshotScheduleState;
@@ -13,6 +15,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,10 +67,18 @@ public final class SnapshotScheduler implements SnapshotProvider {
             Predicate<ClusterName> isWatched,
             BiConsumer<ClusterName, String> rooms) {}
 
-    private record Cluster(SnapshotIndex known, SnapshotFetcher fetcher, Optional<ScheduledJobs> scheduled) {}
+    private record Cluster(SnapshotIndex known, SnapshotFetcher fetcher, Optional<ScheduledJobs> scheduled) {
+
+        Optional<ChangeLogJob> changeLog() {
+            return scheduled.flatMap(ScheduledJobs::changeLog);
+        }
+    }
 
     private record ScheduledJobs(
-            LocalSnapshotJob localJob, SnapshotNotifier notifier, Optional<OffSiteCopier> copier) {}
+            LocalSnapshotJob localJob,
+            SnapshotNotifier notifier,
+            Optional<OffSiteCopier> copier,
+            Optional<ChangeLogJob> changeLog) {}
 
     /// The bot is shutting down, or another one leads. Nothing is missed by that.
     static final class ShuttingDown extends Cancellation.Preempted {
@@ -89,22 +100,31 @@ public final class SnapshotScheduler implements SnapshotProvider {
         for (var ports : all) {
             var known = new SnapshotIndex(ports, clock, () -> context.lineage().apply(ports.cluster()));
             var fetcher = new SnapshotFetcher(known, threads, this::requireLeadingBot);
-            var jobs = ports.schedule().map(schedule -> createScheduled(known, schedule));
+            var jobs = ports.schedule().map(schedule -> createScheduled(known, schedule, fetcher));
             clusters.put(ports.cluster(), new Cluster(known, fetcher, jobs));
         }
     }
 
-    private ScheduledJobs createScheduled(SnapshotIndex known, SnapshotSchedule schedule) {
+    private ScheduledJobs createScheduled(SnapshotIndex known, SnapshotSchedule schedule, SnapshotFetcher fetcher) {
         var name = known.ports().cluster();
         var notifier = new SnapshotNotifier(
                 known,
                 schedule,
                 context.isWatched().test(name),
                 text -> context.rooms().accept(name, text));
-        var localJob = new LocalSnapshotJob(known, schedule, this::snapshotsInUse, notifier);
+        var host = new ChangeLogJob.Host(threads, this::requireLeadingBot, this::snapshotsInUse, () -> isRunning(name));
+        var changeLog =
+                schedule.changeLog().map(settings -> new ChangeLogJob(known, settings, fetcher, notifier, host));
+        var localJob = new LocalSnapshotJob(known, schedule, this::snapshotsInUse, notifier, changeLog);
         var storage = known.ports().offSiteStorage();
         var copier = storage.map(_ -> new OffSiteCopier(known, schedule, localJob, notifier, threads));
-        return new ScheduledJobs(localJob, notifier, copier);
+        return new ScheduledJobs(localJob, notifier, copier, changeLog);
+    }
+
+    private boolean isRunning(ClusterName cluster) {
+        return context.open().get().stream()
+                .anyMatch(run -> run.state() == RunState.RUNNING
+                        && run.plan().ask().cluster().equals(cluster));
     }
 
     /// Starts what is due, and waits for none of it. Call it about once a second, on one thread.
@@ -112,6 +132,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
         if (!isLeadingBot.getAsBoolean()) {
             return;
         }
+        schedules().forEach(one -> one.changeLog().ifPresent(ChangeLogJob::keepRunning));
         var since = busySince;
         if (since.isPresent()) {
             schedules().forEach(one -> runCatching(() -> one.localJob().tellIfOverdue(since.get()), () -> {}));
@@ -230,14 +251,28 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     @Override
     public SnapshotScheduleState scheduleState(ClusterName cluster) {
-        return Objects.requireNonNull(clusters.get(cluster)).known().scheduleState();
+        var found = Objects.requireNonNull(clusters.get(cluster));
+        return found.known()
+                .scheduleState()
+                .with(found.changeLog().map(ChangeLogJob::state).orElse(ChangeLogState.OFF));
+    }
+
+    @Override
+    public ChangeSummary summarizeChanges(ClusterName cluster, Instant from, Instant to) throws IOException {
+        var changeLog = Objects.requireNonNull(clusters.get(cluster)).changeLog();
+        return changeLog.isPresent()
+                ? changeLog.get().summarize(from, to)
+                : SnapshotProvider.super.summarizeChanges(cluster, from, to);
     }
 
     @Override
     public Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) {
         activeRestores.incrementAndGet();
         try {
-            return Objects.requireNonNull(clusters.get(cluster)).fetcher().obtain(word, meanwhile);
+            var found = Objects.requireNonNull(clusters.get(cluster));
+            return found.changeLog()
+                    .map(changeLog -> changeLog.obtain(word, meanwhile))
+                    .orElseGet(() -> found.fetcher().obtain(word, meanwhile));
         } finally {
             activeRestores.decrementAndGet();
         }

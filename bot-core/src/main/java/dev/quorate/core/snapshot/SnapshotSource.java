@@ -8,11 +8,13 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.ForwardingEtcdReader;
 import dev.quorate.core.port.SnapshotReader;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +71,14 @@ public final class SnapshotSource {
 
     boolean lacksChange(StoredChange change, Url endpoint) {
         return etcd.hasChange(change, endpoint, READ_TIMEOUT) == Shared.NO;
+    }
+
+    List<Url> endpoints() {
+        return endpoints;
+    }
+
+    ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return etcd.openChangeWatch(endpoint);
     }
 
     CallOutcome save(String fileName, Url endpoint, SnapshotReader.TransferListener transfer) {

@@ -17,7 +17,7 @@ import java.util.Set;
 /// Runs the restore test of a snapshot, and judges its result.
 record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     /// A restored member also has a log, in files of 64 MB.
-    private static final long WAL_BYTES = 192L << 20;
+    static final long WAL_BYTES = 192L << 20;
 
     /// So many tests in a row may run out of memory, or end with the bot, before no more are tried.
     private static final int MAX_UNFINISHED_TESTS = 3;

@@ -10,9 +10,11 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.redaction.Redactor;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -120,5 +122,11 @@ public record RedactingEtcd(EtcdPort etcd, Redactor redaction) implements EtcdPo
             case EndpointView.NotCurrent(var why, var members) ->
                 new EndpointView.NotCurrent(redaction.redactLine(why), members);
         };
+    }
+
+    /// Its requests have no key and no secret that an error could quote.
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return etcd.openChangeWatch(endpoint);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.wiring;
 
+import dev.quorate.core.changelog.ChangeLogFolder;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.OffSiteStorage;
@@ -12,10 +13,12 @@ import dev.quorate.etcd.snapshot.SnapshotDirectory;
 import dev.quorate.snapshot.AgeKeys;
 import dev.quorate.snapshot.AwsEnvironment;
 import dev.quorate.snapshot.CredentialSource;
+import dev.quorate.snapshot.EncryptedChangeLogStorage;
 import dev.quorate.snapshot.EncryptedStorage;
 import dev.quorate.snapshot.EtcdPrograms;
 import dev.quorate.snapshot.FileStorage;
 import dev.quorate.snapshot.FolderFileStorage;
+import dev.quorate.snapshot.LocalChangeReplayer;
 import dev.quorate.snapshot.LocalRestoreTester;
 import dev.quorate.snapshot.S3AccessKey;
 import dev.quorate.snapshot.S3Bucket;
@@ -30,18 +33,34 @@ import java.util.Optional;
 /// Makes the ports for one cluster's snapshots, without using them. `store` is the bot's own folder.
 public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
 
+    private static final String CHANGES_FOLDER = "changes";
+
     public static Path snapshotFolder(Path store, ClusterSettings cluster) {
         return store.resolve("snapshots").resolve(cluster.inventory().name().value());
     }
 
     public SnapshotPorts createPorts(SnapshotReader etcd) throws IOException {
+        var tester = new LocalRestoreTester(restoreTestFolder(), etcdPrograms(), clock);
+        var changes = snapshotFolder(store, cluster).resolve(CHANGES_FOLDER);
+        var hasChangeLog = cluster.snapshots()
+                .flatMap(settings -> settings.schedule().changeLog())
+                .isPresent();
+        var changeLog = new SnapshotPorts.ChangeLogPorts(
+                new ChangeLogFolder(changes),
+                new ChangeLogFolder(changes.resolveSibling(".fetched-changes")),
+                new LocalChangeReplayer(tester),
+                hasChangeLog
+                        ? createOffSiteStorage(cluster.inventory().name() + "/" + CHANGES_FOLDER)
+                                .map(EncryptedChangeLogStorage::new)
+                        : Optional.empty());
         return new SnapshotPorts(
                 cluster.inventory().name(),
                 cluster.snapshots().map(SnapshotSettings::schedule),
                 new SnapshotSource(etcd, cluster.inventory().endpoints()),
                 new SnapshotDirectory(snapshotFolder(store, cluster)),
-                new LocalRestoreTester(restoreTestFolder(), etcdPrograms(), clock),
-                createOffSiteStorage().map(OffSiteStorage.class::cast));
+                tester,
+                createOffSiteStorage().map(OffSiteStorage.class::cast),
+                hasChangeLog ? Optional.of(changeLog) : Optional.empty());
     }
 
     /// Beside the snapshots, so that it is on the disk whose space is watched.
@@ -57,6 +76,10 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
     }
 
     public Optional<EncryptedStorage> createOffSiteStorage() throws IOException {
+        return createOffSiteStorage(cluster.inventory().name().value());
+    }
+
+    private Optional<EncryptedStorage> createOffSiteStorage(String folder) throws IOException {
         var to = cluster.snapshots().flatMap(SnapshotSettings::copyTo);
         if (to.isEmpty()) {
             return Optional.empty();
@@ -66,11 +89,10 @@ public record SnapshotWiring(Path store, ClusterSettings cluster, Clock clock) {
         var keys = keyFile.isPresent()
                 ? keyFile.get().readAs(text -> AgeKeys.of(text, recipients))
                 : AgeKeys.of("", recipients);
-        return Optional.of(new EncryptedStorage(createTarget(to.get().target()), keys));
+        return Optional.of(new EncryptedStorage(createTarget(to.get().target(), folder), keys));
     }
 
-    private FileStorage createTarget(SnapshotSettings.Target target) {
-        var name = cluster.inventory().name().value();
+    private FileStorage createTarget(SnapshotSettings.Target target, String name) {
         return switch (target) {
             case SnapshotSettings.Folder(var path) -> new FolderFileStorage(path, name);
             case SnapshotSettings.S3 s3 -> new S3FileStorage(createBucket(s3), name);

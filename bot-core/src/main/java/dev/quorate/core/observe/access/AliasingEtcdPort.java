@@ -10,8 +10,10 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.SnapshotReader;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -87,5 +89,10 @@ public record AliasingEtcdPort(SnapshotReader etcd, HostNames names) implements 
     @Override
     public List<Snapshot> listSnapshots() {
         return etcd.listSnapshots();
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return etcd.openChangeWatch(names.urlToDial(endpoint));
     }
 }

@@ -7,10 +7,12 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcdReader;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Function;
@@ -82,5 +84,10 @@ public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return etcd.save(call, via, still, transfer);
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return etcd.openChangeWatch(endpoint);
     }
 }

@@ -1,6 +1,5 @@
-package dev.quorate.etcd;
+package dev.quorate.contract;
 
-import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Url;
 import java.io.IOException;
@@ -23,7 +22,7 @@ import java.util.stream.IntStream;
 
 /// etcd processes on this machine's loopback, with their data in a temporary directory. Each is ended by its
 /// own id.
-final class RealCluster implements AutoCloseable {
+public final class RealCluster implements AutoCloseable {
     /// Below the kernel's ephemeral port range, so that no connection takes one of our ports.
     private static final int LOWEST_PORT = 20_000;
 
@@ -48,21 +47,21 @@ final class RealCluster implements AutoCloseable {
         peerPorts = IntStream.range(0, size).map(_ -> freePort()).boxed().toList();
     }
 
-    static RealCluster start(int size) {
+    public static RealCluster start(int size) {
         return start(EtcdBinary.path(), size);
     }
 
-    static RealCluster start(Path binary, int size) {
+    public static RealCluster start(Path binary, int size) {
         return start(binary, "http", size, List.of());
     }
 
     /// With more flags.
-    static RealCluster start(Path binary, int size, List<String> more) {
+    public static RealCluster start(Path binary, int size, List<String> more) {
         return start(binary, "http", size, more);
     }
 
     /// With TLS flags for clients in `more`; peers speak plain HTTP.
-    static RealCluster start(String scheme, int size, List<String> more) {
+    public static RealCluster start(String scheme, int size, List<String> more) {
         return start(EtcdBinary.path(), scheme, size, more);
     }
 
@@ -76,7 +75,7 @@ final class RealCluster implements AutoCloseable {
         }
     }
 
-    static int freePort() {
+    public static int freePort() {
         var random = new Random();
         while (true) {
             var port = random.nextInt(LOWEST_PORT, HIGHEST_PORT);
@@ -86,46 +85,46 @@ final class RealCluster implements AutoCloseable {
         }
     }
 
-    List<Url> endpoints() {
+    public List<Url> endpoints() {
         return clientPorts.stream()
                 .map(port -> new Url(scheme, "127.0.0.1", port))
                 .toList();
     }
 
     /// What `--initial-cluster` tells each member.
-    List<Genesis.Founder> founders() {
+    public List<Genesis.Founder> founders() {
         return IntStream.range(0, peerPorts.size())
                 .mapToObj(index -> new Genesis.Founder(
                         name(index), List.of(Url.parse(peerUrl(index)).orElseThrow())))
                 .toList();
     }
 
-    String token() {
+    public String token() {
         return directory.getFileName().toString();
     }
 
     /// A directory of this cluster, for what belongs beside it.
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
-    void startMember(int index) {
+    public void startMember(int index) {
         start(name(index), endpoints().get(index), peerUrl(index), "new");
     }
 
-    Path data(int index) {
+    public Path data(int index) {
         return directory.resolve(name(index));
     }
 
     /// Starts the member that was added to the running cluster at this peer URL. Returns its client URL.
-    Url join(Url peerUrl) {
+    public Url join(Url peerUrl) {
         var client = new Url(scheme, "127.0.0.1", freePort());
         start(JOINED, client, peerUrl.toString(), "existing");
         return client;
     }
 
     /// A v2 proxy of this cluster, as `--proxy on` makes one.
-    Url proxy() {
+    public Url proxy() {
         var client = new Url("http", "127.0.0.1", freePort());
         var command = List.of(
                 binary.toString(),
@@ -144,7 +143,7 @@ final class RealCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    void killJoined() {
+    public void killJoined() {
         end(processes.get(JOINED));
     }
 
@@ -165,20 +164,20 @@ final class RealCluster implements AutoCloseable {
         processes.put(name, run(command, directory.resolve(name + ".log")));
     }
 
-    void killMember(int index) {
+    public void killMember(int index) {
         end(processes.get(name(index)));
     }
 
-    void stopMember(int index) {
+    public void stopMember(int index) {
         signal("-TERM", index);
         waitFor(processes.get(name(index)));
     }
 
-    void freezeMember(int index) {
+    public void freezeMember(int index) {
         signal("-STOP", index);
     }
 
-    void thawMember(int index) {
+    public void thawMember(int index) {
         signal("-CONT", index);
     }
 

@@ -1,0 +1,225 @@
+package dev.quorate.core.changelog;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Snapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/// What the files of a log and the snapshots can restore together, and which files are needed for that. Pure.
+public final class ChangeLogCatalog {
+
+    /// A busy cluster makes a file every 30 seconds, and a listing must stay quick.
+    public static final Duration MAX_AGE = Duration.ofDays(7);
+
+    /// Hashing and logging in come between the choice of a snapshot's time and its revision.
+    private static final Duration SNAPSHOT_DELAY = Duration.ofMinutes(1);
+
+    private final NavigableMap<ChangeLogFile, Long> sizes;
+    private final List<Snapshot> snapshots;
+    private final List<Stretch> stretches = new ArrayList<>();
+
+    /// A replay of the changes after `from`, up to the revision `to`, did not give the data that the cluster had.
+    public record Mismatch(long timeline, ChangeLogState.Position from, long to, Instant noticed) {}
+
+    /// Revisions that follow each other without a gap.
+    ///
+    /// - `start`: where the log stood before its first change
+    /// - `cause`: why it does not continue the stretch before it
+    /// - `bases`: the snapshots that it can be replayed onto, the newest first. A replay must still compare the two
+    public record Stretch(
+            LogTimeline timeline,
+            List<ChangeLogFile> files,
+            ChangeLogState.Position start,
+            ChangeLogState.Position end,
+            ChangeLogState.Cause cause,
+            List<Snapshot> bases) {
+
+        /// Returns the files that have a revision from `first` to `last`, and those between them.
+        public List<ChangeLogFile> listFiles(long first, long last) {
+            return files.stream()
+                    .filter(file -> file.last() >= first && file.first() <= last)
+                    .toList();
+        }
+
+        public Optional<ChangeLogState.Span> toSpan(boolean isGrowing) {
+            return bases.reversed().stream().findFirst().map(oldest -> {
+                var first = new ChangeLogState.Position(oldest.revision(), oldest.at());
+                var last = new ChangeLogState.Position(
+                        end.revision(),
+                        Collections.max(List.of(end.at(), bases.getFirst().at())));
+                return new ChangeLogState.Span(timeline.cluster(), first, last, bases, isGrowing);
+            });
+        }
+    }
+
+    /// `sizes` has the oldest file first, and `snapshots` the newest.
+    public ChangeLogCatalog(
+            NavigableMap<ChangeLogFile, Long> sizes, List<Snapshot> snapshots, List<Mismatch> mismatches) {
+        this.sizes = sizes;
+        this.snapshots = snapshots.stream().filter(ChangeLogCatalog::canBeBase).toList();
+        var files = new ArrayList<ChangeLogFile>();
+        var last = 0L;
+        for (var file : sizes.keySet()) {
+            if (!files.isEmpty() && (!file.timeline().equals(files.getFirst().timeline()) || file.first() > last + 1)) {
+                addStretches(List.copyOf(files), mismatches);
+                files.clear();
+            }
+            last = files.isEmpty() ? file.last() : Math.max(last, file.last());
+            files.add(file);
+        }
+        if (!files.isEmpty()) {
+            addStretches(List.copyOf(files), mismatches);
+        }
+    }
+
+    /// etcd does not compact under a CORRUPT alarm, and such data may be wrong anyway.
+    private static boolean canBeBase(Snapshot one) {
+        return !one.is(Proof.Kind.DAMAGED)
+                && !one.isReplayed()
+                && one.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT);
+    }
+
+    private void addStretches(List<ChangeLogFile> files, List<Mismatch> mismatches) {
+        var timeline = files.getFirst().timeline();
+        var last = Collections.max(
+                files, Comparator.comparingLong(ChangeLogFile::last).thenComparing(ChangeLogFile::to));
+        var end = new ChangeLogState.Position(last.last(), last.to());
+        var start = new ChangeLogState.Position(
+                files.getFirst().first() - 1, files.getFirst().from());
+        var cause = !stretches.isEmpty() && stretches.getLast().timeline().equals(timeline)
+                ? ChangeLogState.Cause.DAMAGE
+                : timeline.reason() == LogTimeline.StartReason.BREAK
+                        ? ChangeLogState.Cause.BREAK
+                        : ChangeLogState.Cause.GAP;
+        for (var wrong : mismatches.stream()
+                .sorted(Comparator.comparingLong(Mismatch::to))
+                .toList()) {
+            if (wrong.timeline() == timeline.number()
+                    && wrong.to() > start.revision()
+                    && wrong.from().revision() < end.revision()) {
+                if (wrong.from().revision() >= start.revision()) {
+                    addStretch(files, start, wrong.from(), cause);
+                }
+                start = new ChangeLogState.Position(wrong.to(), wrong.noticed());
+                cause = ChangeLogState.Cause.MISMATCH;
+            }
+        }
+        if (start.revision() <= end.revision()) {
+            addStretch(files, start, end, cause);
+        }
+    }
+
+    /// After a rollback the revisions repeat, so a snapshot must also be from the time of the timeline.
+    private void addStretch(
+            List<ChangeLogFile> files,
+            ChangeLogState.Position start,
+            ChangeLogState.Position end,
+            ChangeLogState.Cause cause) {
+        var timeline = files.getFirst().timeline();
+        var bases = snapshots.stream()
+                .filter(one -> one.provenance().cluster().equals(Optional.of(timeline.cluster()))
+                        && start.revision() <= one.revision()
+                        && one.revision() <= end.revision()
+                        && !one.at().isBefore(timeline.startedAt())
+                        && !one.at().isAfter(end.at().plus(SNAPSHOT_DELAY)))
+                .toList();
+        if (timeline.reason() == LogTimeline.StartReason.BREAK) {
+            stretches.replaceAll(
+                    earlier -> earlier.timeline().equals(timeline) ? earlier : withoutBases(earlier, bases));
+        }
+        stretches.add(new Stretch(timeline, files, start, end, cause, bases));
+    }
+
+    private static Stretch withoutBases(Stretch stretch, List<Snapshot> foreign) {
+        var own = stretch.bases().stream().filter(one -> !foreign.contains(one)).toList();
+        return new Stretch(stretch.timeline(), stretch.files(), stretch.start(), stretch.end(), stretch.cause(), own);
+    }
+
+    /// The oldest first.
+    public List<Stretch> stretches() {
+        return Collections.unmodifiableList(stretches);
+    }
+
+    public long sizeOf(Collection<ChangeLogFile> files) {
+        return files.stream().mapToLong(file -> sizes.getOrDefault(file, 0L)).sum();
+    }
+
+    /// `isOwnRestore` tells whether the bot has replaced the first cluster by the second.
+    public List<ChangeLogState.Interruption> listInterruptions(BiPredicate<ClusterId, ClusterId> isOwnRestore) {
+        var found = new ArrayList<ChangeLogState.Interruption>();
+        for (var at = 1; at < stretches.size(); at++) {
+            var before = stretches.get(at - 1);
+            var after = stretches.get(at);
+            // Another bot may have begun its log before this one ended.
+            var overlaps = after.cause() == ChangeLogState.Cause.GAP
+                    && after.start().revision() <= before.end().revision();
+            if (!overlaps
+                    && !isOwnRestore.test(
+                            before.timeline().cluster(), after.timeline().cluster())) {
+                var isOver = stretches.stream()
+                        .skip(at)
+                        .anyMatch(later -> !later.bases().isEmpty());
+                found.add(new ChangeLogState.Interruption(
+                        after.cause(), before.end(), after.start().at(), isOver));
+            }
+        }
+        return found;
+    }
+
+    /// Returns the files that `latest` needs: those since the newest snapshot, unless a later one has all of them.
+    public List<ChangeLogFile> listFilesSinceSnapshot() {
+        return stretches.reversed().stream()
+                .filter(stretch -> !stretch.bases().isEmpty())
+                .findFirst()
+                .filter(stretch -> snapshots.stream().noneMatch(one -> isPastEnd(one, stretch)))
+                .map(stretch -> stretch.listFiles(stretch.bases().getFirst().revision(), Long.MAX_VALUE))
+                .orElse(List.of());
+    }
+
+    private static boolean isPastEnd(Snapshot one, Stretch stretch) {
+        return one.revision() > stretch.end().revision()
+                && one.at().isAfter(stretch.bases().getFirst().at())
+                && one.provenance()
+                        .cluster()
+                        .equals(Optional.of(stretch.timeline().cluster()));
+    }
+
+    /// Returns the files that are older than every snapshot, too old, or too many for `maxBytes`. The recorder needs
+    /// the last changes to continue, so they stay.
+    public List<ChangeLogFile> findExpired(long maxBytes, Instant now) {
+        var needed = new HashSet<>(listFilesSinceSnapshot());
+        stretches.reversed().stream()
+                .findFirst()
+                .ifPresent(newest -> needed.addAll(newest.listFiles(newest.end().revision(), Long.MAX_VALUE)));
+        var oldestBases = new HashMap<LogTimeline, Long>();
+        stretches.forEach(stretch ->
+                stretch.bases().forEach(base -> oldestBases.merge(stretch.timeline(), base.revision(), Math::min)));
+        var oldestTime =
+                snapshots.stream().map(Snapshot::at).min(Instant::compareTo).orElse(Instant.MIN);
+        var expired = new ArrayList<ChangeLogFile>();
+        var bytes = sizeOf(sizes.keySet());
+        for (var file : sizes.keySet()) {
+            var base = oldestBases.get(file.timeline());
+            var isUseless = base == null ? file.to().isBefore(oldestTime) : file.last() < base;
+            if (!needed.contains(file)
+                    && (isUseless || bytes > maxBytes || file.to().isBefore(now.minus(MAX_AGE)))) {
+                expired.add(file);
+                bytes -= sizeOf(List.of(file));
+            }
+        }
+        return expired;
+    }
+}

@@ -1,0 +1,193 @@
+package dev.quorate.core.changelog;
+
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.OffSiteStorage;
+import java.io.BufferedInputStream;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// A folder with files of a change log, which only the bot's user may read. A file grows under the suffix `.open`.
+/// Sealing it, also after a crash, cuts it off after its last whole revision, and gives it its name.
+public record ChangeLogFolder(Path path) {
+    private static final String OPEN_SUFFIX = ".open";
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    /// Returns the size of each sealed file.
+    public NavigableMap<ChangeLogFile, Long> list() throws IOException {
+        var files = new TreeMap<ChangeLogFile, Long>(ChangeLogFile.OLDEST_FIRST);
+        for (var one : listPaths()) {
+            ChangeLogFile.parse(one.getFileName().toString())
+                    .ifPresent(file -> files.put(file, one.toFile().length()));
+        }
+        return files;
+    }
+
+    private List<Path> listPaths() throws IOException {
+        try (var paths = Files.list(path)) {
+            return paths.toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
+    }
+
+    public Path pathOf(ChangeLogFile file) {
+        return path.resolve(file.name());
+    }
+
+    public boolean has(ChangeLogFile file) {
+        return Files.exists(pathOf(file));
+    }
+
+    private Path openPathOf(ChangeLogFile file) {
+        return path.resolve(file.name() + OPEN_SUFFIX);
+    }
+
+    public void delete(ChangeLogFile file) throws IOException {
+        Files.deleteIfExists(pathOf(file));
+    }
+
+    public void deleteAll() throws IOException {
+        for (var one : listPaths()) {
+            Files.deleteIfExists(one);
+        }
+    }
+
+    /// Creates an empty file that continues the log at this marker. Unlike a channel, an interrupt does not close it.
+    FileOutputStream create(ChangeLogFile marker) throws IOException {
+        createFolder();
+        var open = openPathOf(marker);
+        Files.deleteIfExists(open);
+        Files.createFile(open, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        syncFolder();
+        return new FileOutputStream(open.toFile());
+    }
+
+    private void createFolder() throws IOException {
+        Files.createDirectories(
+                path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    void writeMarker(ChangeLogFile marker) throws IOException {
+        if (!Files.exists(pathOf(marker))) {
+            create(marker).close();
+            seal(marker);
+        }
+    }
+
+    /// Keeps as much of a copy as can be read. Returns whether that is all of it.
+    public boolean receive(ChangeLogFile file, InputStream bytes, Cancellation cancel) throws IOException {
+        createFolder();
+        // Only its owner can read a temporary file. Another request may be fetching the same copy.
+        var part = Files.createTempFile(path, "fetch-", ".part");
+        try (var out = Files.newOutputStream(part)) {
+            var buffer = new byte[BUFFER_BYTES];
+            for (var count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {
+                cancel.throwIfCanceled();
+                out.write(buffer, 0, count);
+            }
+        } catch (OffSiteStorage.DamagedCopy _) {
+            // What came before the damage is authentic.
+        }
+        Files.move(part, pathOf(file), StandardCopyOption.ATOMIC_MOVE);
+        return verify(file);
+    }
+
+    /// Seals what a crash has left.
+    void sealLeftovers() throws IOException {
+        for (var one : listPaths()) {
+            var name = one.getFileName().toString();
+            var marker = name.endsWith(OPEN_SUFFIX)
+                    ? ChangeLogFile.parse(name.substring(0, name.length() - OPEN_SUFFIX.length()))
+                    : Optional.<ChangeLogFile>empty();
+            if (marker.isPresent()) {
+                seal(marker.get());
+            }
+        }
+    }
+
+    void seal(ChangeLogFile marker) throws IOException {
+        keepWholePart(openPathOf(marker), readWholePart(openPathOf(marker), marker));
+    }
+
+    /// Returns whether a sealed file has all that its name says. If not, it is renamed for what it has, and a marker
+    /// at its former end shows that something is missing.
+    public boolean verify(ChangeLogFile file) throws IOException {
+        var part = readWholePart(pathOf(file), ChangeLogFile.marker(file.timeline(), file.first() - 1, file.from()));
+        if (part.file().last() == file.last()) {
+            return true;
+        }
+        keepWholePart(pathOf(file), part);
+        writeMarker(ChangeLogFile.marker(file.timeline(), file.last(), file.to()));
+        return false;
+    }
+
+    private record WholePart(ChangeLogFile file, long bytes) {}
+
+    private static WholePart readWholePart(Path file, ChangeLogFile marker) throws IOException {
+        var whole = new WholePart(marker, 0);
+        long bytes = Integer.BYTES;
+        var isAmidRevision = false;
+        try (var in = openRecords(file)) {
+            for (var next = ChangeRecordCodec.read(in); next.isPresent(); next = ChangeRecordCodec.read(in)) {
+                bytes += ChangeRecordCodec.sizeOf(next.get());
+                var reached = whole.file();
+                if (next.get() instanceof ChangeRecord.Received(var change, var at, _)) {
+                    if (change.revision() != reached.last() + 1) {
+                        break;
+                    }
+                    isAmidRevision = !change.endsRevision();
+                    reached = reached.plus(change.revision(), at);
+                }
+                whole = isAmidRevision ? whole : new WholePart(reached, bytes);
+            }
+        }
+        return whole;
+    }
+
+    private void keepWholePart(Path from, WholePart part) throws IOException {
+        try (var file = new RandomAccessFile(from.toFile(), "rw")) {
+            file.setLength(part.bytes());
+            file.getFD().sync();
+        }
+        Files.move(from, pathOf(part.file()), StandardCopyOption.ATOMIC_MOVE);
+        syncFolder();
+    }
+
+    /// A file of another format has no records.
+    static InputStream openRecords(Path file) throws IOException {
+        var in = new BufferedInputStream(new FileInputStream(file.toFile()), BUFFER_BYTES);
+        var magic = ByteBuffer.wrap(in.readNBytes(Integer.BYTES));
+        if (magic.limit() == Integer.BYTES && magic.getInt() == ChangeRecordCodec.MAGIC) {
+            return in;
+        }
+        in.close();
+        return InputStream.nullInputStream();
+    }
+
+    /// The last file is sealed at shutdown, when the thread is interrupted already.
+    private void syncFolder() throws IOException {
+        var wasInterrupted = Thread.interrupted();
+        try (var folder = FileChannel.open(path, StandardOpenOption.READ)) {
+            folder.force(true);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,395 @@
+package dev.quorate.core.changelog;
+
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.ChangeWatch;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.KeyChange;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Follows one cluster's changes, and writes them to the log. One thread calls `runPass` again and again.
+///
+/// Every revision changes a key, so a watch on all keys has missed nothing as long as the revisions count up by one.
+/// After a pause the watch begins with the last logged revision, and not with the next. If that comes again as it was
+/// logged, the member has the same history, and no compaction has touched what follows. If no member continues the
+/// log, a new timeline begins.
+public final class ChangeRecorder {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeRecorder.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration RETRY_STEP = Duration.ofMillis(200);
+
+    /// Each try may cost etcd a login.
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(5);
+
+    /// A member that has later revisions, and sends none for this long, is given up.
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+
+    /// With more lag than this, the time of a change says little about when it was made.
+    private static final Duration MAX_TIMELY_LAG = Duration.ofSeconds(3);
+
+    private final Surroundings surroundings;
+    private final ChangeLogFolder folder;
+    private final Clock clock;
+
+    /// The members that were seen not to continue the log.
+    private final Map<Url, LogTimeline.StartReason> verdicts = new HashMap<>();
+
+    private Optional<Tail> tail = Optional.empty();
+    private Optional<Session> session = Optional.empty();
+    private LeaseResolver leases = new LeaseResolver();
+    private MassDeletionFinder deletions = new MassDeletionFinder();
+    private int failures;
+    private int nextEndpoint;
+
+    /// When the log last had every change of the cluster.
+    private Optional<Completeness> completeness = Optional.empty();
+
+    private volatile Progress progress;
+
+    /// - `isExpected`: whether a timeline may begin for a cluster with this id
+    /// - `spaceGuard`: throws unless there is room for one more file of `fileBytes`
+    public record Surroundings(
+            List<Url> endpoints,
+            WatchOpener etcd,
+            Predicate<ClusterId> isExpected,
+            long fileBytes,
+            Cancellation spaceGuard) {}
+
+    public interface WatchOpener {
+        ChangeWatch open(Url endpoint) throws IOException;
+    }
+
+    /// - `unsealed`: the end of the log, as a file. Empty until the first pass
+    /// - `completeAt`: when the log last had every change, or else when the recorder began, as elapsed time
+    /// - `failure`: why it is not recording
+    public record Progress(
+            Optional<ChangeLogFile> unsealed,
+            Duration completeAt,
+            Optional<IOException> failure,
+            List<ChangeLogState.Deletion> deletions) {}
+
+    private record Completeness(long revision, Instant at, Duration elapsed) {}
+
+    /// The end of the sealed files. `witness` is a change of its last revision: a write if there is one, because a
+    /// compaction may remove a deletion.
+    private record Tail(ChangeLogFile file, Optional<KeyChange> witness) {}
+
+    public ChangeRecorder(Surroundings surroundings, ChangeLogFolder folder, Clock clock) {
+        this.surroundings = surroundings;
+        this.folder = folder;
+        this.clock = clock;
+        progress = new Progress(Optional.empty(), clock.elapsed(), Optional.empty(), List.of());
+    }
+
+    /// Never waits.
+    public Progress progress() {
+        return progress;
+    }
+
+    /// Returns how long to pause before the next pass.
+    public Duration runPass() {
+        try {
+            if (session.isEmpty()) {
+                var opened = connect();
+                synchronized (this) {
+                    session = Optional.of(opened);
+                }
+            }
+            synchronized (this) {
+                session.orElseThrow().receive();
+                publishProgress(Optional.empty());
+            }
+            return POLL_INTERVAL;
+        } catch (IOException e) {
+            LOG.debug("the change log in {} pauses", folder.path(), e);
+            stop();
+            publishProgress(Optional.of(e));
+            return Collections.min(List.of(RETRY_STEP.multipliedBy(failures++), MAX_RETRY_DELAY));
+        }
+    }
+
+    /// Makes all that has arrived readable. Any thread may call it.
+    public synchronized void seal() {
+        try {
+            if (session.isPresent()) {
+                session.get().writer.seal();
+            }
+        } catch (IOException e) {
+            // The next pass must not append as if nothing were lost.
+            session.get().writeFailure = Optional.of(e);
+        }
+    }
+
+    /// For the thread that runs the passes. The next pass goes on from the files.
+    public synchronized void stop() {
+        if (session.isPresent()) {
+            var ending = session.get();
+            session = Optional.empty();
+            tail = Optional.empty();
+            ending.watch.close();
+            deletions.forgetPartialRevision();
+            try {
+                ending.writer.close();
+            } catch (IOException e) {
+                LOG.warn("the last file of the change log in {} is incomplete", folder.path(), e);
+            }
+        }
+    }
+
+    private void publishProgress(Optional<IOException> failure) {
+        var end = session.map(Session::describeUnsealed)
+                .or(() -> tail.map(known -> describeEnd(
+                        known.file().timeline(),
+                        known.file().last(),
+                        known.file().to())));
+        var found = end.stream()
+                .flatMap(file -> deletions.listLargest().stream()
+                        .map(one -> new ChangeLogState.Deletion(
+                                file.timeline().cluster(), one.before(), one.last(), one.keys(), one.at())));
+        var completeAt = completeness.map(Completeness::elapsed).orElse(progress.completeAt());
+        progress = new Progress(end, completeAt, failure, found.toList());
+    }
+
+    /// The cluster was still at this revision when the log was last complete, which may be long after the change.
+    private ChangeLogFile describeEnd(LogTimeline timeline, long last, Instant lastChangeAt) {
+        var at = completeness
+                .filter(known -> known.revision() == last)
+                .map(Completeness::at)
+                .filter(lastChangeAt::isBefore);
+        return ChangeLogFile.marker(timeline, last, at.orElse(lastChangeAt));
+    }
+
+    /// One member that has lost its data proves nothing, so all are tried before a new timeline begins.
+    private Session connect() throws IOException {
+        tail = tail.isPresent() ? tail : readTail();
+        surroundings.spaceGuard().throwIfCanceled();
+        var endpoints = surroundings.endpoints();
+        var failure = new IOException("I know no endpoint");
+        var others = new ArrayList<Url>();
+        for (var tried = 0; tried < endpoints.size(); tried++) {
+            var endpoint = endpoints.get(Math.floorMod(nextEndpoint++, endpoints.size()));
+            try {
+                var watch = surroundings.etcd().open(endpoint);
+                if (tail.isPresent() && findReasonToStart(endpoint, watch).isEmpty()) {
+                    return new Session(endpoint, watch, tail.get());
+                }
+                watch.close();
+                others.add(endpoint);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        for (var endpoint : others) {
+            try {
+                return startTimeline(endpoint);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw failure;
+    }
+
+    private Optional<LogTimeline.StartReason> findReasonToStart(Url endpoint, ChangeWatch watch) {
+        if (tail.isEmpty()) {
+            return Optional.of(LogTimeline.StartReason.FIRST);
+        }
+        var end = tail.get().file();
+        return !watch.cluster().equals(end.timeline().cluster()) || watch.revision() < end.last()
+                ? Optional.of(LogTimeline.StartReason.BREAK)
+                : Optional.ofNullable(verdicts.get(endpoint));
+    }
+
+    private Session startTimeline(Url endpoint) throws IOException {
+        var watch = surroundings.etcd().open(endpoint);
+        try {
+            if (!surroundings.isExpected().test(watch.cluster())) {
+                throw new IOException(
+                        endpoint + " answers with the cluster id " + watch.cluster() + ", which I do not expect");
+            }
+            var reason = findReasonToStart(endpoint, watch).orElse(LogTimeline.StartReason.BREAK);
+            var now = clock.now().truncatedTo(ChronoUnit.MILLIS);
+            var number = now.toEpochMilli();
+            if (tail.isPresent()) {
+                var end = tail.get().file();
+                folder.writeMarker(describeEnd(end.timeline(), end.last(), end.to()));
+                number = Math.max(number, end.timeline().number() + 1);
+            }
+            var start =
+                    ChangeLogFile.marker(new LogTimeline(number, now, watch.cluster(), reason), watch.revision(), now);
+            folder.writeMarker(start);
+            LOG.info("the change log in {} begins after revision {} ({})", folder.path(), start.last(), reason);
+            verdicts.clear();
+            leases = new LeaseResolver();
+            deletions = new MassDeletionFinder();
+            return new Session(endpoint, watch, new Tail(start, Optional.empty()));
+        } catch (IOException | RuntimeException e) {
+            watch.close();
+            throw e;
+        }
+    }
+
+    private Optional<Tail> readTail() throws IOException {
+        folder.sealLeftovers();
+        var files = folder.list().descendingKeySet();
+        if (files.isEmpty()) {
+            return Optional.empty();
+        }
+        var end = files.first();
+        var withLast = files.stream()
+                .takeWhile(file -> file.timeline().equals(end.timeline()) && file.last() == end.last())
+                .filter(ChangeLogFile::hasChanges)
+                .findFirst();
+        Optional<KeyChange> witness = Optional.empty();
+        if (withLast.isPresent() && folder.verify(withLast.get())) {
+            try (var reader =
+                    new ChangeLogReader(List.of(folder.pathOf(withLast.get())), end.last(), Cancellation.NEVER)) {
+                for (var next = reader.nextChange(); next.isPresent(); next = reader.nextChange()) {
+                    witness = witness.filter(known -> !known.isDeletion()).isPresent()
+                            ? witness
+                            : Optional.of(next.get().change());
+                }
+            }
+        }
+        return Optional.of(new Tail(end, witness));
+    }
+
+    /// One watch on one member.
+    private final class Session {
+        private final Url endpoint;
+        private final ChangeWatch watch;
+        private final ChangeLogWriter writer;
+        private final ChangeLogFile start;
+
+        /// Empty once the member has sent it again.
+        private Optional<KeyChange> witness;
+
+        private Optional<Completeness> awaited;
+        private Optional<IOException> writeFailure = Optional.empty();
+        private Instant lastChangeAt;
+        private Duration heardAt = clock.elapsed();
+
+        Session(Url endpoint, ChangeWatch watch, Tail from) {
+            this.endpoint = endpoint;
+            this.watch = watch;
+            start = from.file();
+            witness = from.witness();
+            lastChangeAt = start.to();
+            writer = new ChangeLogWriter(
+                    folder, start.timeline(), start.last(), surroundings.fileBytes(), surroundings.spaceGuard(), clock);
+            awaited = Optional.of(new Completeness(watch.revision(), clock.now(), clock.elapsed()));
+            watch.start(start.last());
+        }
+
+        void receive() throws IOException {
+            if (writeFailure.isPresent()) {
+                throw writeFailure.get();
+            }
+            noteCompleteness();
+            var now = clock.now().truncatedTo(ChronoUnit.MILLIS);
+            var isLate = completeness
+                    .filter(known -> clock.elapsed().minus(known.elapsed()).compareTo(MAX_TIMELY_LAG) <= 0)
+                    .isEmpty();
+            for (var change : poll()) {
+                heardAt = clock.elapsed();
+                if (change.revision() == start.last()) {
+                    compareWithWitness(change);
+                } else {
+                    append(new ChangeRecord.Received(change, now, isLate));
+                }
+            }
+            for (var answer : leases.poll(watch, clock.elapsed())) {
+                writer.append(answer);
+            }
+            writer.flush();
+            noteCompleteness();
+            var revision = watch.pollRevision();
+            if (revision.isPresent() && revision.getAsLong() < start.last()) {
+                throw new IOException("the revision of " + endpoint + " went back");
+            }
+            if (awaited.isEmpty() && revision.isPresent()) {
+                awaited = Optional.of(new Completeness(revision.getAsLong(), clock.now(), clock.elapsed()));
+                heardAt = clock.elapsed();
+                failures = 0;
+                if (witness.isEmpty()) {
+                    verdicts.clear();
+                }
+            }
+            if (awaited.isPresent() && clock.elapsed().minus(heardAt).compareTo(MAX_SILENCE) > 0) {
+                throw new IOException(endpoint + " has later changes, and does not send them");
+            }
+        }
+
+        private List<KeyChange> poll() throws IOException {
+            try {
+                return watch.poll();
+            } catch (ChangeWatch.Compacted e) {
+                throw giveVerdict(LogTimeline.StartReason.GAP, e);
+            }
+        }
+
+        private void compareWithWitness(KeyChange change) throws IOException {
+            witness = witness.filter(known -> !known.stored().equals(change.stored()));
+            if (change.endsRevision() && witness.isPresent()) {
+                throw otherHistory();
+            }
+        }
+
+        private void append(ChangeRecord.Received received) throws IOException {
+            var change = received.change();
+            if (witness.filter(known -> !known.isDeletion()).isPresent() || change.revision() <= writer.last()) {
+                throw otherHistory();
+            }
+            if (change.revision() != writer.last() + 1) {
+                throw giveVerdict(
+                        LogTimeline.StartReason.GAP,
+                        new IOException(endpoint + " has left out revision " + (writer.last() + 1)));
+            }
+            verdicts.clear();
+            writer.append(received);
+            lastChangeAt = received.at();
+            var fields = KeyValueFields.of(change.stored());
+            leases.note(fields.lease());
+            deletions.add(change, fields, received.at());
+        }
+
+        private IOException otherHistory() {
+            return giveVerdict(
+                    LogTimeline.StartReason.BREAK,
+                    new IOException(
+                            endpoint + " has other changes at revision " + start.last() + " than I have logged"));
+        }
+
+        private IOException giveVerdict(LogTimeline.StartReason reason, IOException why) {
+            verdicts.put(endpoint, reason);
+            failures = 0;
+            return why;
+        }
+
+        private void noteCompleteness() {
+            if (awaited.filter(known -> known.revision() <= writer.last()).isPresent()) {
+                completeness = awaited;
+                awaited = Optional.empty();
+            }
+        }
+
+        ChangeLogFile describeUnsealed() {
+            var end = describeEnd(start.timeline(), writer.last(), lastChangeAt);
+            return new ChangeLogFile(end.timeline(), writer.firstUnsealed(), end.last(), end.from(), end.to());
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.core.changelog;
+
+import dev.quorate.core.database.KeyValueFields;
+import dev.quorate.core.port.KeyChange;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds where the number of keys fell quickly, in one pass over the changes of one timeline. Clients that delete
+/// about as many keys as they create are no such fall. Where the beginning is in doubt, the earlier one is named,
+/// because a restore to that revision has all the keys.
+final class MassDeletionFinder {
+    private static final long MIN_KEYS = 20;
+    private static final int MAX_FOUND = 16;
+
+    /// Keys that go more slowly than one in this time are ordinary life.
+    private static final double MILLIS_PER_KEY = 1000;
+
+    /// For this long, a deletion that new keys have made up for may still be the first of many.
+    private static final Duration START_GRACE = Duration.ofSeconds(2);
+
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+
+    /// `key` is one of those in the revision that deleted the most.
+    record Found(long before, long last, long keys, Instant at, ByteBuffer key) {}
+
+    private final List<Found> ended = new ArrayList<>();
+    private Optional<Fall> current = Optional.empty();
+    private long fallInRevision;
+    private ByteBuffer deletedKey = ByteBuffer.allocate(0);
+
+    private static final class Fall {
+        private Found deepest;
+        private Instant deepestAt;
+        private Instant latestAt;
+        private long keys;
+        private long largestStep;
+        private double excess;
+
+        Fall(Found start) {
+            deepest = start;
+            deepestAt = start.at();
+            latestAt = start.at();
+        }
+
+        /// Many keys at once after a few single ones are a deletion of their own.
+        boolean endsBefore(long step, Instant at) {
+            excess =
+                    Math.max(0, excess - Math.abs(Duration.between(latestAt, at).toMillis()) / MILLIS_PER_KEY);
+            latestAt = at;
+            return (excess == 0 && at.isAfter(deepest.at().plus(START_GRACE)))
+                    || at.isAfter(deepestAt.plus(MAX_PAUSE))
+                    || (step >= MIN_KEYS && largestStep == 1 && deepest.keys() < MIN_KEYS);
+        }
+
+        void add(long step, long revision, ByteBuffer key) {
+            excess = Math.max(0, excess + step);
+            keys = Math.max(0, keys + step);
+            if (keys > deepest.keys()) {
+                var sample = step >= largestStep ? key : deepest.key();
+                deepest = new Found(deepest.before(), revision, keys, deepest.at(), sample);
+                deepestAt = latestAt;
+            }
+            largestStep = Math.max(largestStep, step);
+        }
+    }
+
+    void add(KeyChange change, KeyValueFields fields, Instant at) {
+        if (change.isDeletion()) {
+            fallInRevision++;
+            deletedKey = fields.key();
+        } else if (fields.version() == 1) {
+            fallInRevision--;
+        }
+        if (!change.endsRevision()) {
+            return;
+        }
+        var step = fallInRevision;
+        fallInRevision = 0;
+        if (current.isPresent() && current.get().endsBefore(step, at)) {
+            var largest = listLargest();
+            ended.clear();
+            ended.addAll(largest);
+            current = Optional.empty();
+        }
+        if (current.isEmpty() && step > 0) {
+            current = Optional.of(new Fall(new Found(change.revision() - 1, change.revision(), 0, at, deletedKey)));
+        }
+        current.ifPresent(fall -> fall.add(step, change.revision(), deletedKey));
+    }
+
+    /// The revision that was cut off comes again from its start.
+    void forgetPartialRevision() {
+        fallInRevision = 0;
+    }
+
+    /// The largest comes first, and of equals the latest.
+    List<Found> listLargest() {
+        return Stream.concat(ended.stream(), current.stream().map(fall -> fall.deepest))
+                .filter(found -> found.keys() >= MIN_KEYS)
+                .sorted(Comparator.comparingLong(Found::keys)
+                        .thenComparingLong(Found::last)
+                        .reversed())
+                .limit(MAX_FOUND)
+                .toList();
+    }
+}

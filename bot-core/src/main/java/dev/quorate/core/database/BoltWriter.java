@@ -1,0 +1,176 @@
+package dev.quorate.core.database;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Rewrites buckets of a bolt file that no program has open. As bolt does, it only adds pages, and then points to
+/// them from a meta page. It stores no list of free pages, so that bolt finds them itself, as it does for etcd.
+final class BoltWriter {
+    private static final int BUCKET_ELEMENT_FLAG = 1;
+    private static final int MAX_BUCKET_VALUE_BYTES = 64 << 10;
+
+    private final RandomAccessFile file;
+    private final BoltFile before;
+    private final Map<ByteBuffer, Long> newRoots = new HashMap<>();
+    private long nextPage;
+
+    /// `child` is a page for an element of a branch, and 0 in a leaf.
+    private record Element(byte[] key, ByteBuffer value, long child) {
+        int bytes() {
+            return BoltPage.ELEMENT_BYTES + key.length + value.remaining();
+        }
+    }
+
+    BoltWriter(RandomAccessFile file, BoltFile before) {
+        this.file = file;
+        this.before = before;
+        nextPage = before.allocatedBytes() / before.pageSize();
+    }
+
+    /// Begins a tree that has no entries.
+    TreeWriter beginTree() {
+        return new TreeWriter(0);
+    }
+
+    /// Begins a tree that has all entries of this bucket. Only the pages at its right edge are written again.
+    TreeWriter extendTree(BoltBucket bucket) throws IOException {
+        var tree = new TreeWriter(0);
+        var edge = bucket.readRightEdge().reversed();
+        for (var level = 0; level < edge.size(); level++) {
+            var page = edge.get(level);
+            var elements = tree.level(level);
+            for (var number = 0; number < page.count() - (page.leaf() ? 0 : 1); number++) {
+                elements.add(
+                        page.leaf()
+                                ? new Element(
+                                        page.readKey(number),
+                                        page.readEntry(number).readWholeValue(),
+                                        0)
+                                : new Element(page.readKey(number), ByteBuffer.allocate(0), page.childPageId(number)));
+            }
+        }
+        return tree;
+    }
+
+    /// Gives an existing bucket this tree, from the commit on.
+    void replaceBucket(String name, TreeWriter tree) throws IOException {
+        newRoots.put(StandardCharsets.UTF_8.encode(name), tree.finish());
+    }
+
+    void commit() throws IOException {
+        var buckets = new TreeWriter(BUCKET_ELEMENT_FLAG);
+        for (var entry : before.readBucketEntries()) {
+            var root = newRoots.remove(entry.key());
+            var key = new byte[entry.key().remaining()];
+            entry.key().get(key);
+            buckets.add(
+                    key,
+                    root == null
+                            ? entry.readValue(MAX_BUCKET_VALUE_BYTES)
+                            : ByteBuffer.allocate(2 * Long.BYTES)
+                                    .order(before.order())
+                                    .putLong(0, root));
+        }
+        if (!newRoots.isEmpty()) {
+            throw new CorruptFileException("it lacks one of etcd's buckets");
+        }
+        var root = buckets.finish();
+        var meta = before.toNextMetaPage(root, nextPage);
+        file.setLength(nextPage * before.pageSize());
+        file.seek(meta.getLong(0) * before.pageSize());
+        file.write(meta.array());
+    }
+
+    /// Takes entries in the order of their keys, and holds one unfinished page for each level of the tree.
+    final class TreeWriter {
+        private final int elementFlags;
+        private final List<List<Element>> levels = new ArrayList<>();
+
+        private TreeWriter(int elementFlags) {
+            this.elementFlags = elementFlags;
+        }
+
+        void add(byte[] key, ByteBuffer value) throws IOException {
+            add(0, new Element(key, value, 0));
+        }
+
+        private List<Element> level(int level) {
+            while (levels.size() <= level) {
+                levels.add(new ArrayList<>());
+            }
+            return levels.get(level);
+        }
+
+        /// bolt panics at a branch with one child. So a branch is written only once two elements are left for the
+        /// next.
+        private void add(int level, Element element) throws IOException {
+            var elements = level(level);
+            elements.add(element);
+            var left = level == 0 ? 1 : 2;
+            var count = elements.size() - left;
+            if (count >= left && sizeOf(elements.subList(0, count + 1)) > before.pageSize()) {
+                var full = elements.subList(0, count);
+                var parent = writePage(level, full);
+                full.clear();
+                add(level + 1, parent);
+            }
+        }
+
+        /// Returns the root page.
+        private long finish() throws IOException {
+            for (var level = 0; ; level++) {
+                var parent = writePage(level, level(level));
+                if (level == levels.size() - 1) {
+                    return parent.child();
+                }
+                add(level + 1, parent);
+            }
+        }
+
+        private static int sizeOf(List<Element> elements) {
+            var bytes = BoltPage.HEADER_BYTES;
+            for (var element : elements) {
+                bytes += element.bytes();
+            }
+            return bytes;
+        }
+
+        /// Returns the element that points to the new page. [BoltPage] describes the format.
+        private Element writePage(int level, List<Element> elements) throws IOException {
+            var pages = Math.ceilDiv(sizeOf(elements), before.pageSize());
+            var page = ByteBuffer.allocate(pages * before.pageSize()).order(before.order());
+            page.putLong(nextPage)
+                    .putShort((short) (level == 0 ? BoltPage.LEAF_FLAG : BoltPage.BRANCH_FLAG))
+                    .putShort((short) elements.size())
+                    .putInt(pages - 1);
+            var data = BoltPage.HEADER_BYTES + elements.size() * BoltPage.ELEMENT_BYTES;
+            for (var element : elements) {
+                var position = data - page.position();
+                var value = element.value();
+                if (level == 0) {
+                    page.putInt(elementFlags)
+                            .putInt(position)
+                            .putInt(element.key().length)
+                            .putInt(value.remaining());
+                } else {
+                    page.putInt(position).putInt(element.key().length).putLong(element.child());
+                }
+                page.put(data, element.key())
+                        .put(data + element.key().length, value, value.position(), value.remaining());
+                data += element.key().length + value.remaining();
+            }
+            file.seek(nextPage * before.pageSize());
+            file.write(page.array());
+            var firstKey =
+                    elements.isEmpty() ? new byte[0] : elements.getFirst().key();
+            nextPage += pages;
+            return new Element(firstKey, ByteBuffer.allocate(0), nextPage - pages);
+        }
+    }
+}

@@ -1,0 +1,348 @@
+package dev.quorate.core.snapshot;
+
+import dev.quorate.core.changelog.ChangeCounter;
+import dev.quorate.core.changelog.ChangeLogCatalog;
+import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeSummary;
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps one cluster's change log. Recording, housekeeping and copying each have a thread, so that neither a slow
+/// storage nor a long snapshot delays a change on its way to the disk.
+final class ChangeLogJob {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeLogJob.class);
+    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration CRASH_DELAY = Duration.ofSeconds(10);
+
+    /// An election or a restart of a member is no news.
+    private static final Duration MAX_LAG = Duration.ofSeconds(30);
+
+    /// So long the first snapshot waits for the log to begin.
+    private static final Duration MAX_START_TIME = Duration.ofSeconds(15);
+
+    /// If a snapshot did not help, the next one is not taken early for this long.
+    private static final Duration EARLY_SNAPSHOT_DELAY = Duration.ofMinutes(5);
+
+    private final ChangeLogIndex log;
+    private final SnapshotIndex index;
+    private final ChangeLogSettings settings;
+    private final SnapshotFetcher fetcher;
+    private final SnapshotNotifier notifier;
+    private final Host host;
+    private final Clock clock;
+    private final OffSiteCaller calls;
+    private final PointInTimeRestorer restorer;
+    private final ChangeLogNoticeText text;
+    private final List<Loop> loops = new ArrayList<>();
+    private volatile Duration startedAt;
+    private Duration nextCleanupAt;
+
+    /// What the log needs a snapshot for, and the need that the last snapshot was taken for.
+    private volatile Optional<String> need = Optional.empty();
+
+    private volatile Optional<Attempt> lastAttempt = Optional.empty();
+
+    private record Attempt(Optional<String> need, Duration at) {}
+
+    /// - `isLeading`: throws once the work must end
+    /// - `isRunning`: whether a plan is changing this cluster
+    record Host(
+            Executor threads,
+            Cancellation isLeading,
+            Supplier<Set<String>> snapshotsInUse,
+            BooleanSupplier isRunning) {}
+
+    private interface Pass {
+        Duration run() throws IOException;
+    }
+
+    private record Loop(Pass pass, Runnable atEnd, AtomicBoolean isAlive) {}
+
+    ChangeLogJob(
+            SnapshotIndex index,
+            ChangeLogSettings settings,
+            SnapshotFetcher fetcher,
+            SnapshotNotifier notifier,
+            Host host) {
+        this.index = index;
+        this.settings = settings;
+        this.fetcher = fetcher;
+        this.notifier = notifier;
+        this.host = host;
+        clock = index.clock();
+        log = new ChangeLogIndex(index, settings);
+        calls = new OffSiteCaller(host.threads(), clock);
+        restorer = new PointInTimeRestorer(log, fetcher, host.snapshotsInUse(), host.isLeading());
+        text = new ChangeLogNoticeText(index.ports().cluster());
+        startedAt = clock.elapsed();
+        nextCleanupAt = clock.elapsed();
+        loops.add(new Loop(log.recorder()::runPass, log.recorder()::stop, new AtomicBoolean()));
+        loops.add(new Loop(this::keepHouse, () -> {}, new AtomicBoolean()));
+        log.ports().offSiteStorage().ifPresent(storage -> {
+            var copier = new ChangeLogCopier(log, storage, host.threads());
+            loops.add(new Loop(() -> copier.runPass(host.isLeading()), () -> {}, new AtomicBoolean()));
+        });
+    }
+
+    /// Starts the threads that do not run, as after this bot has become the leading one.
+    void keepRunning() {
+        for (var loop : loops) {
+            if (loop.isAlive().compareAndSet(false, true)) {
+                startedAt = clock.elapsed();
+                host.threads().execute(() -> run(loop));
+            }
+        }
+    }
+
+    private void run(Loop loop) {
+        try {
+            while (true) {
+                host.isLeading().throwIfCanceled();
+                clock.pause(runCatching(loop));
+            }
+        } catch (IOException | InterruptedException e) {
+            LOG.debug("the work on the change log of {} ends", index.ports().cluster(), e);
+        } finally {
+            loop.atEnd().run();
+            loop.isAlive().set(false);
+        }
+    }
+
+    private Duration runCatching(Loop loop) throws Cancellation.Preempted {
+        try {
+            return loop.pass().run();
+        } catch (Cancellation.Preempted e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            LOG.error(
+                    "the work on the change log of {} broke off", index.ports().cluster(), e);
+            loop.atEnd().run();
+            return CRASH_DELAY;
+        }
+    }
+
+    ChangeLogState state() {
+        return log.state();
+    }
+
+    boolean isStarting() {
+        var progress = log.recorder().progress();
+        return progress.unsealed().isEmpty()
+                && progress.failure().isEmpty()
+                && clock.elapsed().minus(startedAt).compareTo(MAX_START_TIME) < 0;
+    }
+
+    /// Snapshots are named after their second, so two cannot be taken in one.
+    boolean wantsSnapshot() {
+        var wanted = need;
+        return wanted.isPresent()
+                && lastAttempt
+                        .filter(last -> clock.elapsed()
+                                        .minus(last.at())
+                                        .compareTo(
+                                                last.need().equals(wanted)
+                                                        ? EARLY_SNAPSHOT_DELAY
+                                                        : Duration.ofSeconds(2))
+                                < 0)
+                        .isEmpty();
+    }
+
+    /// Any snapshot that is taken now meets the need of now, also one that housekeeping has not noticed yet.
+    void noteSnapshotAttempt() {
+        try {
+            need = findNeed(log.refresh());
+        } catch (IOException e) {
+            LOG.debug("the change log of {} cannot be listed", index.ports().cluster(), e);
+        }
+        lastAttempt = Optional.of(new Attempt(need, clock.elapsed()));
+    }
+
+    void testReplay(Cancellation cancel) throws IOException {
+        new ChangeLogReplayTester(log, calls).testNewest(cancel);
+    }
+
+    private Duration keepHouse() throws IOException {
+        var progress = log.recorder().progress();
+        var lag = clock.elapsed().minus(Collections.max(List.of(progress.completeAt(), startedAt)));
+        log.setFault(
+                ChangeLogState.Fault.BEHIND,
+                lag.compareTo(MAX_LAG) <= 0
+                        ? Optional.empty()
+                        : Optional.of(progress.failure()
+                                .map(IoErrorText::describe)
+                                .orElse("I receive the changes more slowly than clients write them")));
+        need = findNeed(log.refresh());
+        tellRooms(log.state(), progress.completeAt().compareTo(startedAt) > 0);
+        prune(progress.unsealed());
+        return HOUSEKEEPING_INTERVAL;
+    }
+
+    /// After a break, the cluster may have lost its data, and a snapshot of that would become `latest`.
+    private Optional<String> findNeed(ChangeLogCatalog catalog) {
+        var timeline = log.recorder().progress().unsealed().map(ChangeLogFile::timeline);
+        var current = catalog.stretches().reversed().stream()
+                .filter(stretch -> timeline.equals(Optional.of(stretch.timeline())))
+                .findFirst();
+        var isBroken = log.state().interruptions().stream()
+                .anyMatch(one -> one.cause() == ChangeLogState.Cause.BREAK && !one.isOver());
+        if (current.isEmpty() || isBroken) {
+            return Optional.empty();
+        }
+        var stretch = current.get();
+        if (stretch.bases().isEmpty()) {
+            return Optional.of("start " + stretch.timeline().number() + " "
+                    + stretch.start().revision());
+        }
+        return catalog.sizeOf(catalog.listFilesSinceSnapshot()) > settings.maxBytes() / 2
+                ? Optional.of("size " + stretch.bases().getFirst().fileName())
+                : Optional.empty();
+    }
+
+    /// The watch reports what lasts. A gap ends with the next snapshot, before the watch has seen it.
+    private void tellRooms(ChangeLogState state, boolean hasCaughtUp) {
+        for (var fault :
+                notifier.isWatched() ? List.<ChangeLogState.Fault>of() : List.of(ChangeLogState.Fault.values())) {
+            var why = state.faults().get(fault);
+            if (why != null) {
+                notifier.tellOnce("LOG " + fault, text.describeFault(fault, why));
+            } else if (hasRecovered(fault, state, hasCaughtUp)) {
+                notifier.tellResolved("LOG " + fault, text.describeRecovery(fault));
+            }
+        }
+        for (var found : state.interruptions()) {
+            var age = Duration.between(found.noticed(), clock.now());
+            var key = "LOG " + found.cause() + " " + found.before().revision();
+            var isNews = switch (found.cause()) {
+                case GAP, DAMAGE -> true;
+                case MISMATCH -> !notifier.isWatched();
+                // The record may not show yet that it is the bot's own restore.
+                case BREAK -> !notifier.isWatched() && age.compareTo(MAX_LAG) > 0;
+            };
+            if (isNews
+                    && age.toDays() == 0
+                    && !notifier.hasTold(key)
+                    && !host.isRunning().getAsBoolean()) {
+                notifier.tellOnce(key, text.describeInterruption(found));
+            }
+        }
+    }
+
+    /// A restart forgets the faults, and ends none.
+    private boolean hasRecovered(ChangeLogState.Fault fault, ChangeLogState state, boolean hasCaughtUp) {
+        var uptime = clock.elapsed().minus(startedAt);
+        return switch (fault) {
+            case BEHIND -> hasCaughtUp;
+            case COPY -> uptime.compareTo(CLEANUP_INTERVAL) > 0;
+            case REPLAY_TEST ->
+                state.lastProven().filter(clock.now().minus(uptime)::isBefore).isPresent();
+        };
+    }
+
+    private void prune(Optional<ChangeLogFile> unsealed) throws IOException {
+        var lock = log.filesLock().writeLock();
+        if (!lock.tryLock()) {
+            return;
+        }
+        try {
+            var expired = log.findExpiredOnDisk(unsealed);
+            for (var file : expired) {
+                log.ports().folder().delete(file);
+            }
+            if (!expired.isEmpty()) {
+                log.forgetListing();
+            }
+            if (clock.elapsed().compareTo(nextCleanupAt) >= 0) {
+                nextCleanupAt = clock.elapsed().plus(CLEANUP_INTERVAL);
+                log.ports().fetched().deleteAll();
+                restorer.deleteUnused();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// A file that is named like a moment is still that file.
+    SnapshotProvider.Result obtain(String word, Consumer<String> progress) {
+        var isLatest = word.equalsIgnoreCase("latest");
+        var point = RestorePoint.parse(word, clock.now())
+                .filter(_ -> !Files.exists(index.ports().folder().path().resolve(word)));
+        var plain = point.isPresent() ? new SnapshotProvider.Ready(List.of()) : fetcher.obtain(word, progress);
+        if (!(plain instanceof SnapshotProvider.Ready ready)) {
+            return plain;
+        }
+        if (!isLatest && point.isEmpty()) {
+            return new SnapshotProvider.Ready(Stream.concat(ready.remarks().stream(), restorer.remarksOn(word).stream())
+                    .toList());
+        }
+        try (var reading = startReading(point.isPresent())) {
+            var result = point.isPresent()
+                    ? restorer.obtain(reading, point.get(), progress)
+                    : restorer.obtainLatest(reading, ready, progress);
+            log.forgetListing();
+            var _ = log.refresh();
+            return result;
+        } catch (IOException e) {
+            return fetcher.refusal(
+                    "I cannot read the change log: " + IoErrorText.describe(e) + ".",
+                    "Fix that and ask again, or name one of the snapshots that `snapshots` lists.");
+        }
+    }
+
+    /// A bot that has a log of its own waits only briefly for a storage that may be down with the cluster.
+    private ChangeLogReading startReading(boolean withSnapshots) {
+        var problem = Optional.<String>empty();
+        if (log.ports().offSiteStorage().isPresent()) {
+            var within = log.state().spans().isEmpty() ? OffSiteCaller.CALL_TIMEOUT : SnapshotFetcher.SHORT_TIMEOUT;
+            try {
+                if (withSnapshots) {
+                    index.listOffSite(calls, within, host.isLeading());
+                }
+                log.listOffSite(calls, within, host.isLeading());
+            } catch (IOException e) {
+                problem = Optional.of("I cannot list its off-site copies: " + IoErrorText.describe(e));
+            }
+        }
+        var reading = new ChangeLogReading(log, calls, host.isLeading());
+        problem.ifPresent(reading::addProblem);
+        return reading;
+    }
+
+    ChangeSummary summarize(Instant from, Instant to) throws IOException {
+        try (var reading = new ChangeLogReading(log, calls, host.isLeading())) {
+            return reading.run(catalog -> {
+                var counter = new ChangeCounter(from, to);
+                for (var stretch : catalog.stretches()) {
+                    var files = stretch
+                            .listFiles(
+                                    stretch.start().revision() + 1,
+                                    stretch.end().revision())
+                            .stream()
+                            .filter(file ->
+                                    !file.to().isBefore(from) && !file.from().isAfter(to));
+                    counter.count(reading.open(files.toList(), stretch.start().revision() + 1));
+                }
+                return counter.toSummary(reading.problems().isEmpty());
+            });
+        }
+    }
+}

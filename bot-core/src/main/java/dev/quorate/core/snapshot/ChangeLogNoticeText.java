@@ -1,0 +1,59 @@
+package dev.quorate.core.snapshot;
+
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Utc;
+
+/// What a cluster's rooms are told about its change log. `why` is always a clause.
+record ChangeLogNoticeText(ClusterName cluster) {
+
+    String describeFault(ChangeLogState.Fault fault, String why) {
+        return withQuestion(
+                switch (fault) {
+                    case BEHIND ->
+                        "The change log of " + cluster + " is behind: " + why + ".\nA restore would lose the writes"
+                                + " since then. I keep trying, and will tell you when it works.";
+                    case COPY ->
+                        "I cannot copy the change log of " + cluster + " to " + why
+                                + ".\nNew changes are only on my own disk. I keep trying.";
+                    case REPLAY_TEST ->
+                        "The replay test of the change log of " + cluster + " did not finish: " + why + ".";
+                });
+    }
+
+    String describeRecovery(ChangeLogState.Fault fault) {
+        return switch (fault) {
+            case BEHIND -> "The change log of " + cluster + " has caught up.";
+            case COPY -> "The change log of " + cluster + " reaches its off-site storage again.";
+            case REPLAY_TEST -> "Replay tests of the change log of " + cluster + " work again.";
+        };
+    }
+
+    String describeInterruption(ChangeLogState.Interruption found) {
+        var where = " after revision " + found.before().revision() + " ("
+                + Utc.day(found.before().at()) + ")";
+        var untilSnapshot = "\nI cannot restore the moments between then and the next snapshot.";
+        return withQuestion(
+                switch (found.cause()) {
+                    case GAP ->
+                        "The change log of " + cluster + " has a gap" + where
+                                + ": I was not connected, and cannot get those changes any more." + untilSnapshot;
+                    case DAMAGE ->
+                        "A file of the change log of " + cluster + " is damaged or missing" + where + "."
+                                + untilSnapshot;
+                    case MISMATCH ->
+                        "A replay of the change log of " + cluster + where + " gave other data than the cluster had."
+                                + untilSnapshot;
+                    case BREAK ->
+                        cluster + " no longer has the history that I logged up to revision "
+                                + found.before().revision() + " ("
+                                + Utc.day(found.before().at())
+                                + "), so it may have lost data.\nI can still restore that history. I can restore"
+                                + " later moments only from the next snapshot on.";
+                });
+    }
+
+    private String withQuestion(String text) {
+        return text + "\nAsk `diagnose on " + cluster + "`.";
+    }
+}

@@ -1,0 +1,125 @@
+package dev.quorate.core.snapshot;
+
+import dev.quorate.core.changelog.ChangeLogCatalog;
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.database.DatabaseEditor;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.ChangeReplayer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Replays the log from one snapshot up to the next, and compares the hash with the one that a member gave then.
+record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeLogReplayTester.class);
+
+    /// A replay needs a copy, a second one to defragment or to keep it, and room for the changes.
+    static Cancellation requireSpace(
+            SnapshotPorts ports, Snapshot base, ChangeReplayer.ChangeSupply changes, Cancellation cancel)
+            throws IOException {
+        ports.requireSpace(2 * (base.bytes() + Math.min(ChangeReplayer.ROUND_BYTES, changes.bytes()))
+                + SnapshotVerifier.WAL_BYTES);
+        return ports.cancelIfDiskLow(0, cancel);
+    }
+
+    /// Tests the newest scheduled snapshot once. The attempt is noted first, because the kernel may kill the bot.
+    void testNewest(Cancellation cancel) throws IOException {
+        var index = log.snapshots();
+        var newest = index.diskCatalog().all().stream()
+                .filter(Snapshot::isScheduled)
+                .findFirst()
+                .filter(one -> one.proof().isPresent() && !one.is(Proof.Kind.DAMAGED));
+        var hash = newest.flatMap(one -> one.provenance().hash());
+        var before = log.notes().lastTested();
+        if (hash.isEmpty() || before.equals(newest.get().fileName()) || !hasReached(newest.get())) {
+            return;
+        }
+        log.notes().noteTested(newest.get().fileName());
+        try (var reading = new ChangeLogReading(log, calls, cancel)) {
+            if (reading.run(catalog -> test(reading, catalog, newest.get(), hash.get(), cancel))) {
+                log.setFault(ChangeLogState.Fault.REPLAY_TEST, Optional.empty());
+            }
+        } catch (Cancellation.Preempted e) {
+            forgetAttempt(before);
+            throw e;
+        } catch (IOException e) {
+            LOG.warn("the replay up to {} did not finish", newest.get().path(), e);
+            log.setFault(ChangeLogState.Fault.REPLAY_TEST, Optional.of(IoErrorText.describe(e)));
+        }
+    }
+
+    /// Returns whether the log has got as far as this snapshot. If it never does, the next one is tested.
+    private boolean hasReached(Snapshot snapshot) {
+        return log.recorder()
+                .progress()
+                .unsealed()
+                .filter(end -> end.last() >= snapshot.revision())
+                .isPresent();
+    }
+
+    /// An orderly shutdown interrupts this thread, which would fail the write.
+    private void forgetAttempt(String before) throws IOException {
+        var wasInterrupted = Thread.interrupted();
+        try {
+            log.notes().noteTested(before);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /// Returns whether there was something to replay.
+    private boolean test(
+            ChangeLogReading reading,
+            ChangeLogCatalog catalog,
+            Snapshot next,
+            DataHash.Hashed theirs,
+            Cancellation cancel)
+            throws IOException {
+        var index = log.snapshots();
+        var onDisk = index.diskCatalog();
+        var stretch = catalog.stretches().reversed().stream()
+                .filter(one ->
+                        one.bases().stream().anyMatch(base -> base.fileName().equals(next.fileName())))
+                .findFirst();
+        var base = stretch.stream()
+                .flatMap(one -> one.bases().stream())
+                .filter(one -> onDisk.isOnDisk(one) && one.revision() < theirs.revision())
+                .findFirst();
+        if (base.isEmpty()) {
+            return false;
+        }
+        var ending = DatabaseEditor.readEnding(Path.of(base.get().path()));
+        if (ending.revision() >= theirs.revision()) {
+            return false;
+        }
+        if (reading.continues(stretch.orElseThrow(), ending)) {
+            var changes = reading.supply(stretch.get(), ending.revision(), theirs.revision());
+            var guarded = requireSpace(index.ports(), base.get(), changes, cancel);
+            var ours = log.ports().replayer().hash(base.get(), changes, theirs.compactRevision(), guarded);
+            if (ours.equals(theirs)) {
+                LOG.info("a replay from {} has the same hash as {}", base.get().fileName(), next.fileName());
+                log.notes().noteProven(index.clock().now());
+                return true;
+            }
+            if (ours.compactRevision() != theirs.compactRevision()) {
+                throw new IOException("the hashes cannot be compared, because the compactions differ");
+            }
+        }
+        LOG.warn("a replay from {} differs from {}", base.get().fileName(), next.fileName());
+        log.notes()
+                .noteMismatch(new ChangeLogCatalog.Mismatch(
+                        stretch.get().timeline().number(),
+                        new ChangeLogState.Position(
+                                base.get().revision(), base.get().at()),
+                        next.revision(),
+                        index.clock().now()));
+        return true;
+    }
+}

@@ -1,0 +1,359 @@
+package dev.quorate.core.snapshot;
+
+import dev.quorate.core.changelog.ChangeLogCatalog;
+import dev.quorate.core.changelog.ChangeLogFile;
+import dev.quorate.core.changelog.ChangeRecord;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.RestorePoint;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.database.DatabaseEditor;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.ChangeReplayer;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes an ordinary snapshot of the moment that a restore names, by replaying the change log onto an earlier one.
+final class PointInTimeRestorer {
+    private static final Logger LOG = LoggerFactory.getLogger(PointInTimeRestorer.class);
+
+    /// The person who asked may need to ask again, as for a host that is lost.
+    private static final Duration UNUSED_LIFETIME = Duration.ofHours(1);
+
+    private final ChangeLogIndex log;
+    private final SnapshotIndex index;
+    private final SnapshotPorts ports;
+    private final SnapshotFetcher fetcher;
+    private final Supplier<Set<String>> snapshotsInUse;
+    private final Cancellation cancel;
+
+    /// One replay at a time, since each needs the disk space and the memory of an etcd.
+    private final ReentrantLock replaying = new ReentrantLock();
+
+    private volatile Optional<Made> lastMade = Optional.empty();
+
+    private record Made(String fileName, Duration at, List<String> remarks) {}
+
+    /// `remarks` belong on the card.
+    private record Target(ChangeLogCatalog.Stretch stretch, long revision, List<String> remarks) {}
+
+    PointInTimeRestorer(
+            ChangeLogIndex log, SnapshotFetcher fetcher, Supplier<Set<String>> snapshotsInUse, Cancellation cancel) {
+        this.log = log;
+        this.fetcher = fetcher;
+        this.snapshotsInUse = snapshotsInUse;
+        this.cancel = cancel;
+        index = log.snapshots();
+        ports = index.ports();
+    }
+
+    /// `latest` never fails for the log's sake: the snapshot alone is better than no restore.
+    SnapshotProvider.Result obtainLatest(
+            ChangeLogReading reading, SnapshotProvider.Ready plain, Consumer<String> progress) {
+        try {
+            return reading.run(catalog -> {
+                var spans = catalog.stretches().stream()
+                        .flatMap(one -> one.toSpan(false).stream())
+                        .toList();
+                var state = new ChangeLogState(true, spans, List.of(), Map.of(), List.of(), Optional.empty());
+                var latest = state.findLatestSpan(index.catalog(), index.lineage());
+                var stretch = catalog.stretches().stream()
+                        .filter(one -> latest.isPresent() && one.toSpan(false).equals(latest))
+                        .findFirst();
+                return stretch.isEmpty()
+                        ? new SnapshotProvider.Ready(withProblems(plain.remarks(), reading))
+                        : replay(
+                                reading,
+                                new Target(stretch.get(), stretch.get().end().revision(), plain.remarks()),
+                                progress);
+            });
+        } catch (IOException e) {
+            var warning = "WARNING: I cannot replay the change log, so this restores only the snapshot: "
+                    + IoErrorText.describe(e) + ". If you can fix that, ask again to lose less.";
+            return new SnapshotProvider.Ready(
+                    Stream.concat(Stream.of(warning), plain.remarks().stream()).toList(),
+                    index.catalog().latestOnDisk().map(Snapshot::fileName));
+        }
+    }
+
+    SnapshotProvider.Result obtain(ChangeLogReading reading, RestorePoint point, Consumer<String> progress) {
+        var now = index.clock().now();
+        if (point instanceof RestorePoint.AtTime(var time) && time.isAfter(now)) {
+            return fetcher.refusal(
+                    Utc.day(time) + " is in the future. I read times in UTC, and it is now " + Utc.clock(now) + ".",
+                    "Ask again with the time in UTC. For an earlier day add the date, as in `"
+                            + time.minus(Duration.ofDays(1)) + "`.");
+        }
+        try {
+            return reading.run(catalog -> {
+                var stretches = findStretches(catalog, point);
+                if (stretches.isEmpty() || (stretches.size() > 1 && point instanceof RestorePoint.AtRevision)) {
+                    return refuseUnrestorable(reading, catalog, point, stretches);
+                }
+                return replay(reading, findTarget(reading, stretches.getLast(), point), progress);
+            });
+        } catch (IOException e) {
+            return fetcher.refusal(
+                    "I cannot replay the change log up to " + point.describe() + ": " + IoErrorText.describe(e) + ".",
+                    "Fix that and ask again, or name one of the snapshots that `snapshots` lists.");
+        }
+    }
+
+    /// A time after the very end of the log means that end, as when the cluster has been down since.
+    private static List<ChangeLogCatalog.Stretch> findStretches(ChangeLogCatalog catalog, RestorePoint point) {
+        var all = catalog.stretches();
+        return all.stream()
+                .filter(one -> one.toSpan(false)
+                        .filter(span -> span.contains(point)
+                                || (point instanceof RestorePoint.AtTime(var time)
+                                        && one.equals(all.getLast())
+                                        && time.isAfter(span.last().at())))
+                        .isPresent())
+                .toList();
+    }
+
+    private SnapshotProvider.Result refuseUnrestorable(
+            ChangeLogReading reading,
+            ChangeLogCatalog catalog,
+            RestorePoint point,
+            List<ChangeLogCatalog.Stretch> found)
+            throws IOException {
+        if (point instanceof RestorePoint.AtRevision(var revision) && found.size() > 1) {
+            var times = new ArrayList<String>();
+            for (var stretch : found) {
+                var at = reading.readFirstChange(stretch, revision).map(ChangeRecord.Received::at);
+                times.add("`"
+                        + Collections.max(List.of(
+                                at.orElse(Instant.MIN),
+                                stretch.bases().getLast().at())) + "`");
+            }
+            return fetcher.refusal(
+                    "The change log has revision " + revision + " more than once, as after a rollback.",
+                    "Ask again with the time that you mean: " + String.join(" or ", times) + ".");
+        }
+        var spans = catalog.stretches().reversed().stream()
+                .flatMap(one -> one.toSpan(false).stream())
+                .limit(3)
+                .map(span -> "from " + describe(span.first()) + " to " + describe(span.last()))
+                .toList();
+        return fetcher.refusal(
+                "I cannot restore " + point.describe() + ", because the change log does not reach it from a snapshot."
+                        + reading.problems().stream()
+                                .map(why -> " Also, " + why + ".")
+                                .collect(Collectors.joining()),
+                spans.isEmpty()
+                        ? "Name one of the snapshots that `snapshots` lists."
+                        : "I can restore any moment " + String.join(", or ", spans)
+                                + ". Ask again with one of these, or with `latest`.");
+    }
+
+    private static String describe(ChangeLogState.Position position) {
+        return Utc.day(position.at()) + " (revision " + position.revision() + ")";
+    }
+
+    private static Target findTarget(ChangeLogReading reading, ChangeLogCatalog.Stretch stretch, RestorePoint point)
+            throws IOException {
+        return switch (point) {
+            case RestorePoint.AtRevision(var revision) -> new Target(stretch, revision, List.of());
+            case RestorePoint.AtTime(var time) -> findTarget(reading, stretch, time);
+        };
+    }
+
+    private static Target findTarget(ChangeLogReading reading, ChangeLogCatalog.Stretch stretch, Instant time)
+            throws IOException {
+        var first = stretch.files().reversed().stream()
+                .filter(file -> file.hasChanges() && !file.from().isAfter(time))
+                .findFirst()
+                .map(ChangeLogFile::first)
+                .orElse(stretch.files().getFirst().first());
+        var files = stretch.listFiles(first, Long.MAX_VALUE).stream()
+                .filter(ChangeLogFile::hasChanges)
+                .limit(2);
+        var changes = reading.open(files.toList(), first);
+        var revision = first - 1;
+        var next = changes.nextChange();
+        for (; next.isPresent() && !next.get().at().isAfter(time); next = changes.nextChange()) {
+            revision = next.get().change().endsRevision() ? next.get().change().revision() : revision;
+        }
+        var remarks = new ArrayList<String>();
+        if (next.filter(ChangeRecord.Received::isLate).isPresent()) {
+            remarks.add("WARNING: I received the changes after revision " + revision + " late, from "
+                    + Utc.day(next.get().at()) + " on. Some may be from before " + Utc.clock(time)
+                    + ", and this restore loses them. To keep them, name a revision; `changes` lists them.");
+        }
+        if (time.isAfter(stretch.end().at().plusSeconds(5))) {
+            remarks.add("WARNING: You asked for " + Utc.day(time) + ", but the change log ends at "
+                    + Utc.day(stretch.end().at()) + ".");
+        }
+        return new Target(stretch, Math.min(revision, stretch.end().revision()), remarks);
+    }
+
+    /// A snapshot's note names a revision that it has at least, so only its file tells whether it is early enough.
+    private SnapshotProvider.Result replay(ChangeLogReading reading, Target target, Consumer<String> progress)
+            throws IOException {
+        var failure = new IOException("my oldest snapshot for it is later than revision " + target.revision());
+        var bases = target.stretch().bases().stream()
+                .filter(one -> one.revision() <= target.revision())
+                .limit(3)
+                .toList();
+        for (var listed : bases) {
+            try {
+                var base = bringToDisk(listed, progress);
+                var ending = DatabaseEditor.readEnding(Path.of(base.path()));
+                if (ending.revision() > target.revision()) {
+                    continue;
+                }
+                if (!reading.continues(target.stretch(), ending)) {
+                    throw new IOException("the log does not continue the snapshot " + base.fileName());
+                }
+                var made = ending.revision() == target.revision()
+                        ? new Made(base.fileName(), Duration.ZERO, List.of(describeUnchanged(target)))
+                        : make(reading, target, base, ending.revision(), progress);
+                var remarks = Stream.concat(target.remarks().stream(), made.remarks().stream());
+                return new SnapshotProvider.Ready(
+                        withProblems(remarks.toList(), reading), Optional.of(made.fileName()));
+            } catch (ChangeLogReading.FileUnusable | Cancellation.Preempted e) {
+                throw e;
+            } catch (IOException e) {
+                LOG.warn("no replay from {}: {}", listed.fileName(), IoErrorText.describe(e));
+                failure = e;
+            }
+        }
+        throw failure;
+    }
+
+    private static String describeUnchanged(Target target) {
+        var end = target.stretch().end();
+        return target.revision() == end.revision()
+                ? "The change log ends at " + Utc.day(end.at()) + ", and has no change after this snapshot."
+                : "This snapshot has exactly the data of the moment that you asked for.";
+    }
+
+    private static List<String> withProblems(List<String> remarks, ChangeLogReading reading) {
+        var warnings = reading.problems().stream()
+                .limit(3)
+                .map(why -> "WARNING: A part of the change log may be missing: " + why + ".");
+        return Stream.concat(warnings, remarks.stream()).toList();
+    }
+
+    private Snapshot bringToDisk(Snapshot listed, Consumer<String> progress) throws IOException {
+        if (!index.catalogWithoutRecord().isOnDisk(listed)) {
+            fetcher.fetch(listed, progress);
+        }
+        return ports.findSnapshot(listed.fileName()).orElseThrow(() -> new NoSuchFileException(listed.fileName()));
+    }
+
+    private Made make(
+            ChangeLogReading reading, Target target, Snapshot base, long baseRevision, Consumer<String> progress)
+            throws IOException {
+        var received = reading.readFirstChange(target.stretch(), target.revision())
+                .orElseThrow(() -> new IOException("the log lacks revision " + target.revision()))
+                .at();
+        var at = Collections.max(List.of(received, base.at().plusMillis(1)));
+        var name = ports.cluster() + "-replayed-" + ScheduledSnapshotTaker.TIMESTAMP.format(at) + "-r"
+                + target.revision() + ".db";
+        var changes = reading.supply(target.stretch(), baseRevision, target.revision());
+        replaying.lock();
+        try {
+            var earlier = lastMade.filter(made -> made.fileName().equals(name));
+            var remarks = earlier.map(Made::remarks).orElse(List.of());
+            if (ports.findSnapshot(name)
+                    .filter(one -> !one.is(Proof.Kind.DAMAGED))
+                    .isEmpty()) {
+                progress.accept("I am replaying " + Amounts.count(target.revision() - baseRevision, "change")
+                        + " onto `" + base.fileName() + "`. I will post the plan afterwards.");
+                deleteUnused();
+                var origin = Provenance.by(Provenance.Maker.REPLAY)
+                        .from(target.stretch().timeline().cluster());
+                var guarded = ChangeLogReplayTester.requireSpace(ports, base, changes, cancel);
+                var unknown = log.ports()
+                        .replayer()
+                        .replay(
+                                base,
+                                changes,
+                                (bytes, sha256, content) -> ports.folder()
+                                        .receive(
+                                                new Snapshot(at, name, bytes, sha256, target.revision()).with(origin),
+                                                content,
+                                                guarded),
+                                guarded);
+                remarks = unknown == 0 ? List.of() : List.of(describeUnknownLeases(unknown));
+            }
+            lastMade = Optional.of(new Made(name, index.clock().elapsed(), remarks));
+            countKeys(name);
+            return lastMade.orElseThrow();
+        } finally {
+            replaying.unlock();
+        }
+    }
+
+    private static String describeUnknownLeases(int count) {
+        return "I do not know the time to live of " + Amounts.count(count, "lease") + ". After the restore, the keys"
+                + " of such a lease expire in " + ChangeReplayer.DEFAULT_LEASE_SECONDS
+                + " s unless a client renews it.";
+    }
+
+    /// The card warns if an earlier snapshot has many more keys.
+    private void countKeys(String name) {
+        try {
+            for (var file : ports
+                    .findSnapshot(name)
+                    .filter(one -> one.keyCount().isEmpty())
+                    .stream()
+                    .toList()) {
+                index.countKeys(file, fetcher.withShortDeadline());
+            }
+        } catch (IOException e) {
+            LOG.info("the keys of {} were not counted: {}", name, IoErrorText.describe(e));
+        }
+    }
+
+    /// What the card of a request by name must say too.
+    List<String> remarksOn(String fileName) {
+        return lastMade.filter(made -> made.fileName().equals(fileName))
+                .map(Made::remarks)
+                .orElse(List.of());
+    }
+
+    /// Deletes the replayed snapshots that no plan uses or has restored, except for the last one while it is new.
+    void deleteUnused() throws IOException {
+        if (!replaying.tryLock()) {
+            return;
+        }
+        try {
+            ports.folder().deleteLeftovers(ports.cluster() + "-replayed-");
+            var recent = lastMade.filter(
+                    made -> index.clock().elapsed().minus(made.at()).compareTo(UNUSED_LIFETIME) < 0);
+            for (var file : index.files()) {
+                var name = Optional.of(file.fileName());
+                if (file.isReplayed()
+                        && !recent.map(Made::fileName).equals(name)
+                        && !snapshotsInUse.get().contains(file.path())
+                        && !index.lineage().snapshots().restored().equals(name)) {
+                    index.delete(file);
+                }
+            }
+        } finally {
+            replaying.unlock();
+        }
+    }
+}
