@@ -110,9 +110,9 @@ public final class OneEtcd implements AutoCloseable {
         try {
             Await.until("etcd answers", () -> {
                 assertThat(started.isAlive()).as("etcd runs").isTrue();
-                // A snapshot may bring a password with it.
+                // A snapshot may bring a password with it, and the member list needs none.
                 return (snapshot.isPresent()
-                                ? tried("--command-timeout=300ms", "endpoint", "health")
+                                ? tried("--command-timeout=300ms", "member", "list")
                                 : tried("--command-timeout=300ms", "get", "any"))
                         .isPresent();
             });

@@ -8,6 +8,7 @@ import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Cancellation;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +56,10 @@ record ScratchEtcd(ScratchFolder scratch, EtcdPrograms.Toolset toolset, Cancella
     }
 
     ScratchFolder.ChildProcess start(long bytes) throws IOException {
+        // An etcd that was killed has left its sockets.
+        for (var url : List.of(CLIENT_URL, PEER_URL)) {
+            Files.deleteIfExists(scratch.folder().resolve(url.substring("unix://".length())));
+        }
         return scratch.start(
                 toolset.etcd(),
                 addIdentityFlags(

@@ -135,8 +135,11 @@ public final class SnapshotCatalog {
         return latest(_ -> true);
     }
 
-    /// An empty snapshot, or one with an unknown id, counts only where there is no other.
-    private Optional<Snapshot> latest(Predicate<Snapshot> among) {
+    /// An empty snapshot, or one with an unknown id, counts only where there is no other. A replayed one counts only
+    /// once it has been restored, because a mere preview makes one.
+    private Optional<Snapshot> latest(Predicate<Snapshot> wanted) {
+        var among = wanted.and(
+                one -> !one.isReplayed() || lineage.snapshots().restored().equals(Optional.of(one.fileName())));
         return Stream.of(Optional.<Flaw>empty(), Optional.of(Flaw.OTHER_CLUSTER), Optional.of(Flaw.EMPTY))
                 .flatMap(tolerated ->
                         all.stream().filter(among).filter(one -> findFlaw(one).equals(tolerated)))

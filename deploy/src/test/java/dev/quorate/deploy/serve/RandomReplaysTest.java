@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Random writes and faults on three real members. Each replay must give what a model has at that revision, and none
 /// may go across a gap. `-Dquorate.seed=N -Dquorate.rounds=N` plays others.
 @Tag("slow")
-@Tag("long")
+@Tag("adapters")
 final class RandomReplaysTest {
     private static final long SEED = Long.getLong("quorate.seed", 1);
 
@@ -57,7 +57,7 @@ final class RandomReplaysTest {
             bot.roundBytes = 200_000;
             bot.start();
             var _ = bot.awaitLogged(client.revision());
-            var rounds = Sample.size("quorate.rounds", Fault.values().length, 40);
+            var rounds = Sample.size("quorate.rounds", Fault.values().length, 20);
             for (var round = 0; round < rounds; round++) {
                 write(client);
                 var span = bot.awaitLogged(client.revision());

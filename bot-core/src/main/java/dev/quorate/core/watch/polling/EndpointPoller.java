@@ -1,6 +1,7 @@
 package dev.quorate.core.watch.polling;
 
 import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -11,6 +12,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
@@ -111,6 +113,7 @@ public final class EndpointPoller {
         var known = lastPoll.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
         var closedBefore = newClients.closed();
         var vitals = newClients.probe(polled, sample.orElse(known));
+        var schedule = environment.schedules().apply(polled.name());
         PollResult result;
         if (sample.isPresent()) {
             result = evaluateAnew(polled, runs, signature, vitals, true);
@@ -124,10 +127,11 @@ public final class EndpointPoller {
                 // A certificate can expire while the vitals stay the same.
                 || !newClients.closed().equals(closedBefore)
                 || isHistoryCheckDue(polled, now)
-                || hasNewSnapshotState(lastPoll.get().seen())) {
+                || !withoutGrowth(schedule)
+                        .equals(withoutGrowth(lastPoll.get().seen().schedule()))) {
             result = evaluateAnew(polled, runs, signature, vitals, false);
         } else {
-            result = reuseFindings(polled, lastPoll.get());
+            result = reuseFindings(polled, lastPoll.get(), schedule);
         }
         lastPoll = Optional.of(result);
         return result;
@@ -143,8 +147,16 @@ public final class EndpointPoller {
         return environment.clock().elapsed().minus(sampleDue).compareTo(LOAD_SAMPLE_INTERVAL) > 0;
     }
 
-    private boolean hasNewSnapshotState(ClusterState known) {
-        return !environment.schedules().apply(known.name()).equals(known.schedule());
+    /// The end of a change log moves all the time, and no finding depends on it.
+    private static SnapshotScheduleState withoutGrowth(SnapshotScheduleState schedule) {
+        var log = schedule.changeLog();
+        var spans = log.spans().stream()
+                .map(span -> span.isGrowing()
+                        ? new ChangeLogState.Span(span.cluster(), span.first(), span.first(), span.snapshots(), true)
+                        : span)
+                .toList();
+        return schedule.with(new ChangeLogState(
+                log.isOn(), spans, log.interruptions(), log.faults(), log.deletions(), log.lastProven()));
     }
 
     /// A loss shows only if it reaches back to the mark, so the mark follows the writes. That is at every poll,
@@ -240,12 +252,12 @@ public final class EndpointPoller {
         return gained.flatMap(gain -> gain.of(Metric.DEFRAGS)).orElse(0L) > 0;
     }
 
-    private PollResult reuseFindings(ClusterState polled, PollResult before) {
+    private PollResult reuseFindings(ClusterState polled, PollResult before, SnapshotScheduleState schedule) {
         var known = before.seen();
         var seen = new ClusterState(known.name(), polled.at(), polled.endpoints(), List.of(), known.snapshots())
                 .with(known.before())
                 .with(known.lineage())
-                .with(known.schedule())
+                .with(schedule)
                 .with(known.exam());
         history.addObservation(seen, false);
         return toResult(seen, before.findings(), before.signs(), before.defragmenting());
