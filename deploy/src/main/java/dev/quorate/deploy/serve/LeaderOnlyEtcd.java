@@ -2,9 +2,11 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcdReader;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -24,5 +26,10 @@ record LeaderOnlyEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort
         return mayAct.getAsBoolean()
                 ? etcd.save(call, via, still, bytes -> mayAct.getAsBoolean() && transfer.shouldContinue(bytes))
                 : NOT_LEADING_BOT;
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return etcd.openChangeWatch(endpoint);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
@@ -8,9 +9,13 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +55,19 @@ final class LeaderOnlyTest {
                         .outcome())
                 .isInstanceOf(CallOutcome.Done.class);
         assertThat(cluster.acts()).hasSize(3);
+    }
+
+    @Test
+    void the_watch_of_the_change_log_reaches_etcd() {
+        record Reached(EtcdPort etcd) implements ForwardingEtcd {
+            @Override
+            public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+                throw new IOException("reached " + endpoint);
+            }
+        }
+
+        assertThatThrownBy(() -> new LeaderOnlyEtcd(new Reached(cluster), leads::get).openChangeWatch(ENDPOINT))
+                .hasMessage("reached " + ENDPOINT);
     }
 
     @Test
