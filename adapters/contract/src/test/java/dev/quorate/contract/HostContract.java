@@ -287,7 +287,7 @@ public abstract class HostContract {
             assertThat(after.wal()).isEqualTo(before.wal());
             assertThat(after.entries())
                     .containsAll(before.entries())
-                    .contains("member." + COPY, "member." + COPY + ".sha256")
+                    .contains("member." + COPY, "member." + COPY + ".cksum")
                     .doesNotContain("member.contract-running");
         }
     }

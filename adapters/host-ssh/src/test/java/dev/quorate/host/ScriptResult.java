@@ -36,6 +36,11 @@ public record ScriptResult(int status, String out, String err) {
         });
     }
 
+    /// Runs a changed form of the command's line.
+    public static ScriptResult ofLine(String line, ScriptCommand command) throws IOException, InterruptedException {
+        return ofLine(line, process -> feed(process, command));
+    }
+
     private static ScriptResult ofLine(String line, Consumer<Process> feeding)
             throws IOException, InterruptedException {
         var process = new ProcessBuilder("sh", "-c", line).start();

@@ -95,7 +95,8 @@ public record KeptCopies(ClusterState seen) {
     public static List<String> pathsOn(HostView host) {
         return host.data().stream()
                 .flatMap(data -> data.entries().stream()
-                        .filter(name -> name.startsWith("member.") && !name.endsWith(".sha256"))
+                        .filter(name ->
+                                name.startsWith("member.") && !name.endsWith(".cksum") && !name.endsWith(".sha256"))
                         .map(name -> data.path() + "/" + name))
                 .toList();
     }

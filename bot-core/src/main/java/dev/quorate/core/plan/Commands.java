@@ -213,7 +213,7 @@ public final class Commands {
                 asRoot(
                         at,
                         "cp -aT " + directory + "/member " + directory + "/member." + suffix,
-                        "find " + directory + "/member." + suffix + " -type f -exec sha256sum {} +");
+                        "find " + directory + "/member." + suffix + " -type f -exec cksum {} +");
             case Action.CommitLog(_, var directory) ->
                 List.of("# no tool of etcd does this: append one HardState record, with the last index as its commit,"
                         + " to the last file in "

@@ -332,14 +332,23 @@ public sealed interface HostCheck extends Check {
             return VerdictFactory.checkDataDir(
                     seen,
                     host,
-                    data -> data.entries().contains(name)
+                    data -> data.entries().stream().anyMatch(this::isEntry)
                             ? Verdict.holds(describeEntry())
                             : Verdict.not(dataDirectory + " on " + host + " does not contain " + name));
         }
 
+        /// The checksums of a copy were in `.sha256` up to 0.4.0, which may have made the plan or the copy.
+        private boolean isEntry(String entry) {
+            return withTodaysEnding(entry).equals(withTodaysEnding(name));
+        }
+
+        private static String withTodaysEnding(String entry) {
+            return entry.replaceFirst("\\.sha256$", ".cksum");
+        }
+
         /// The file of checksums is the last part of a backup to be written.
         private String describeEntry() {
-            var backup = name.replaceFirst("\\.sha256$", "");
+            var backup = name.replaceFirst("\\.(cksum|sha256)$", "");
             return backup.equals(name)
                     ? words()
                     : "the backup " + dataDirectory + "/" + backup + " on " + host + " is complete";

@@ -151,7 +151,7 @@ final class SimulatedHost {
 
     void copyData(String suffix, Instant now) {
         data.ifPresent(own -> dataSetAside.putIfAbsent(suffix, own.copy(now)));
-        dataDirEntries.add("member." + suffix + ".sha256");
+        dataDirEntries.add("member." + suffix + ".cksum");
     }
 
     void putBack(String suffix) {

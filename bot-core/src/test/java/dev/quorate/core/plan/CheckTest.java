@@ -718,6 +718,18 @@ class CheckTest {
                         host(host -> {}),
                         "not",
                         "does not contain copy"),
+                row(
+                        "a released plan's copy",
+                        new HostCheck.DataEntry(HOST, DATA, "member.x.sha256"),
+                        host(host -> host.entries.add("member.x.cksum")),
+                        "holds",
+                        "member.x on 10.0.1.2 is complete"),
+                row(
+                        "a copy without checksums",
+                        new HostCheck.DataEntry(HOST, DATA, "member.x.cksum"),
+                        host(host -> host.entries.add("member.x")),
+                        "not",
+                        "does not contain"),
                 row("its log", holdsLog(2), host(host -> {}), "holds", "has the data of the expected member"),
                 row("another's log", holdsLog(3), host(host -> {}), "not", "has the data of member " + TWO),
                 row("no log", holdsLog(2), host(SceneHost::wiped), "not", "has no write-ahead log"),

@@ -66,7 +66,7 @@ list_leftovers() {
   manifest=/etc/kubernetes/manifests/etcd.yaml
   [ ! -d "$manifest" ] || tell "kept the directory $manifest, which keeps etcd's pod from starting. The manifest is /etc/kubernetes/etcd.yaml."
   # Search where etcd's files usually are.
-  find /var/lib /etc /opt /srv -maxdepth 4 -name '*.quorate-[0-9]*' ! -name '*.sha256' -prune -print 2>/dev/null |
+  find /var/lib /etc /opt /srv -maxdepth 4 -name '*.quorate-[0-9]*' ! -name '*.cksum' ! -name '*.sha256' -prune -print 2>/dev/null |
     while read -r backup; do tell "kept the backup $backup."; done
 }
 

@@ -94,7 +94,7 @@ enum KillStory {
         for (var host : HOSTS) {
             assertThat(Lab.on(host, "sudo ls /var/lib/etcd2").out())
                     .as("set aside on host %s", host)
-                    .filteredOn(name -> name.startsWith("member.quorate-") && !name.endsWith(".sha256"))
+                    .filteredOn(name -> name.startsWith("member.quorate-") && !name.endsWith(".cksum"))
                     .hasSizeLessThanOrEqualTo(1);
         }
     }

@@ -149,7 +149,7 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
     }
 
     private Check copyExistsCheck() {
-        return new HostCheck.DataEntry(address(), place().dataDirectory(), "member." + copySuffix() + ".sha256");
+        return HostSteps.copyExists(place(), copySuffix());
     }
 
     /// This differs from the suffix of data that is set aside later.

@@ -190,9 +190,14 @@ public final class HostSteps {
                 at.value(),
                 new HostCheck.Fenced(at, place.unit().name()),
                 new Action.CopyData(at, data, suffix),
-                new HostCheck.DataEntry(at, data, "member." + suffix + ".sha256"),
+                copyExists(place, suffix),
                 new Undo.NotNeeded(),
                 1800);
+    }
+
+    /// The file of checksums gets its name last, when the copy is verified and on disk.
+    public static Check copyExists(EtcdHost place, String suffix) {
+        return new HostCheck.DataEntry(place.address(), place.dataDirectory(), "member." + suffix + ".cksum");
     }
 
     /// Makes an etcd 2 backup. Like a copy, it changes no existing data.

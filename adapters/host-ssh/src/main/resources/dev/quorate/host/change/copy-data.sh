@@ -1,21 +1,46 @@
 # copy-data.sh DIRECTORY SUFFIX: copies DIRECTORY/member to DIRECTORY/member.SUFFIX and puts the checksums of its files
-# into DIRECTORY/member.SUFFIX.sha256, which gets its name last: where it is, the copy is whole. Exit 3: no, and nothing
+# into DIRECTORY/member.SUFFIX.cksum, which gets its name last: where it is, the copy is whole. Exit 3: no, and nothing
 # was changed; 4: the copy has its name and its checksums do not yet, saying it again gives it to them.
 suffix=$2
+# A CRC finds accidental damage at a small part of SHA-256's cost. No hash beside the copy would stop a forger.
 # 0.tmp or 1.tmp is 64 MB of space for etcd's next log file, and holds no data.
-checksums() { as_owner sh -c 'cd -- "$0" && find . -type f ! -name "[01].tmp" -print0 | sort -z | xargs -0r sha256sum -- > "$1"' "$1" "$2"; }
-fits() { as_owner sh -c 'cd -- "$0" && sha256sum --check --status -- "$1"' "$1" "$2"; }
-# Byte by byte, which is as sure as a second round of checksums and takes a fifth of its time; diff is not on every host.
+checksums() { as_owner sh -c 'cd -- "$0" && find . -type f ! -name "[01].tmp" -print0 | sort -z | xargs -0r cksum --' "$1"; }
+fits() {
+  case $2 in
+    *.sha256) as_owner sh -c 'cd -- "$0" && sha256sum --check --status -- "$1"' "$1" "$2" ;;
+    *) found=$(checksums "$1") && [ -n "$found" ] && [ "$found" = "$(as_owner cat -- "$2")" ] ;;
+  esac
+}
+# Byte by byte; diff is not on every host.
 has_diff() { command -v diff > /dev/null; }
-same() { as_owner diff -rq --no-dereference -- "$from" "$part" > /dev/null; }
+same() { as_owner diff -rq --no-dereference --exclude='[01].tmp' -- "$from" "$part" > /dev/null; }
+
+# Makes $part and its checksums, verified and on disk. A subshell, whose end comes before our traps.
+make_part() (
+  trap wait EXIT
+  { found=$(checksums "$from") && printf '%s\n' "$found" | as_owner tee -- "$draft" > /dev/null; } &
+  summing=$!
+  # A log segment is 64 MB from its first entry on, nearly all of it zeros: as holes they cost neither space nor the sync.
+  { as_owner cp -a --sparse=always -- "$from" "$part" || exit 1; ! has_diff || same || exit 3; } &
+  # The disk takes longest, and by itself the kernel would begin to write late. It reports an error to one sync only.
+  while sleep 0.05 && kill -0 $! 2> /dev/null; do as_owner sync -f -- "$directory" || exit 4; done
+  wait $! || exit
+  wait $summing || exit 2
+  has_diff || fits "$part" "$draft" || exit 3
+  as_owner sync -f -- "$part" || exit 4
+)
 
 copy() { # FOLDER UNUSED-FOLDER
-  from=$1 directory=${1%/*} to=$1.$suffix sums=$1.$suffix.sha256 part=${1%/*}/.${1##*/}.$suffix.part
+  from=$1 directory=${1%/*} to=$1.$suffix part=${1%/*}/.${1##*/}.$suffix.part
   [ -d "$from" ] || no "$from does not exist"
   [ -n "$(find "$from" -type f -print -quit)" ] || no "$from holds no files"
   # Another of ours may still be at work here, even one for the same whose connection broke: what it makes is waited for.
   exec 9< "$directory"
   flock 9 || no "$directory could not be locked"
+  # Up to 0.4.0, the checksums were those of sha256sum.
+  kind=cksum
+  if [ -e "$to.sha256" ] || { [ -e "$to" ] && [ -e "$part.sha256" ]; }; then kind=sha256; fi
+  sums=$to.$kind draft=$part.$kind
   if [ -e "$to" ] && [ -e "$sums" ]; then
     fits "$to" "$sums" || no "$to does not match its checksums; inspect it, then move it and its checksum file elsewhere"
     echo "$to is there already"
@@ -23,7 +48,7 @@ copy() { # FOLDER UNUSED-FOLDER
   fi
   [ ! -e "$sums" ] || no "$sums exists without a copy; inspect it, then move it elsewhere"
   if [ -e "$to" ]; then
-    [ -e "$part.sha256" ] && fits "$to" "$part.sha256" || no "$to exists without checksums; inspect it, then move it elsewhere"
+    [ -e "$draft" ] && fits "$to" "$draft" || no "$to exists without checksums; inspect it, then move it elsewhere"
   else
     # A process that holds the directory: by its open files, and, where it sees another path, by its locks on the log.
     real=$(readlink -f -- "$2") || no "$directory cannot be resolved"
@@ -41,20 +66,10 @@ copy() { # FOLDER UNUSED-FOLDER
     free=$(df -Pk -- "$directory" | awk 'END { print $4 }')
     [ "$free" -gt $((needed + 16384)) ] || no "a copy needs $((needed / 1024 + 16)) MiB in $directory, $((free / 1024)) are free"
 
-    trap 'as_owner rm -rf -- "$part" "$part.sha256"' EXIT
+    trap 'as_owner rm -rf -- "$part" "$draft"' EXIT
     trap 'exit 3' HUP INT TERM
-    as_owner rm -rf -- "$part" "$part.sha256"
-    # A log segment is 64 MB from its first entry on, nearly all of it zeros: as holes they cost neither space nor the sync.
-    # The checksums take longest and only read the original, so they are made meanwhile. In a subshell, whose end comes before our traps.
-    (
-      checksums "$from" "$part.sha256" &
-      as_owner cp -a --sparse=always -- "$from" "$part" || { wait; exit 1; }
-      ! has_diff || same || { wait; exit 3; }
-      as_owner sync -f -- "$part" || { wait; exit 4; }
-      wait $! || exit 2
-      has_diff || fits "$part" "$part.sha256" || exit 3
-      as_owner sync -f -- "$part.sha256" || exit 4
-    )
+    as_owner rm -rf -- "$part" "$draft" "$part.sha256"
+    make_part
     case $? in
       0) ;;
       2) no "the checksums of $from could not be written; nothing was kept" ;;
@@ -66,7 +81,7 @@ copy() { # FOLDER UNUSED-FOLDER
     as_owner mv -T -- "$part" "$to" || no "$part could not be renamed to $to; the partial result was discarded"
     trap - EXIT
   fi
-  as_owner mv -T -- "$part.sha256" "$sums" || { echo "$to is complete, but its checksum file could not be renamed" >&2; exit 4; }
+  as_owner mv -T -- "$draft" "$sums" || { echo "$to is complete, but its checksum file could not be renamed" >&2; exit 4; }
   sync -- "$directory"
   echo "$to: $(as_owner cat -- "$sums" | wc -l) files, $(du -sk -- "$to" | cut -f1) KiB, sha256 of its checksums $(
     as_owner sha256sum -- "$sums" | cut -c1-16)"

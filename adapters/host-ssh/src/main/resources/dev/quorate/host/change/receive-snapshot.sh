@@ -21,9 +21,13 @@ trap 'as_owner rm -f -- "$part"' EXIT
 trap 'exit 3' HUP INT TERM
 exec 9< "$part"
 flock 9
-as_owner sh -c 'cat > "$0"' "$part" || no "$path could not be written; is the disk full?"
-# A connection that breaks in the middle looks like an end of file.
-echo "$sha256  $part" | as_owner sha256sum --check --status || no "the content for $path was damaged in transfer; nothing was written"
+# A connection that breaks in the middle looks like an end of file. The content is hashed while it arrives; the restore
+# reads the file, and compares it with the checksum at its end.
+case $({ { as_owner tee --output-error=exit -- "$part" || echo unwritten >&3; } | sha256sum; } 3>&1) in
+  "$sha256  -") ;;
+  unwritten*) no "$path could not be written; is the disk full?" ;;
+  *) no "the content for $path was damaged in transfer; nothing was written" ;;
+esac
 as_owner sync -- "$part" || no "$path could not be synced to disk; nothing was written"
 as_owner ln -T -- "$part" "$path" || { end_if_there; exit 3; }
 sync -- "$directory"

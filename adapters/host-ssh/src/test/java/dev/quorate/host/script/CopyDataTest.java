@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.testing.Await;
 import dev.quorate.host.DirectoryLock;
 import dev.quorate.host.ScriptResult;
 import java.io.IOException;
@@ -21,6 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the real script: it leaves a complete copy with its checksums, or no copy.
 final class CopyDataTest {
     private static final String NO_SPACE_LEFT = "the partial result was discarded";
+
+    private static final String CHECKSUMS = """
+        60001973 8 ./snap/db
+        1552117008 3 ./wal/0.wal
+        3300357957 8 ./wal/1.wal
+        """;
 
     @TempDir
     private Path temporary;
@@ -41,8 +48,8 @@ final class CopyDataTest {
         assertThat(ran.out()).startsWith("begun\n" + data + "/member.x1: 3 files, ");
         assertThat(contents(data.resolve("member"))).isEqualTo(before);
         assertThat(contents(data.resolve("member.x1"))).isEqualTo(before);
-        assertThat(manifest()).isEqualTo(before);
-        assertThat(names()).containsExactly("member", "member.x1", "member.x1.sha256");
+        assertThat(manifest()).isEqualTo(CHECKSUMS);
+        assertThat(names()).containsExactly("member", "member.x1", "member.x1.cksum");
     }
 
     @Test
@@ -54,7 +61,7 @@ final class CopyDataTest {
         assertThat(Files.getPosixFilePermissions(copied)).isEqualTo(Files.getPosixFilePermissions(log));
         assertThat(Files.getLastModifiedTime(copied)).isEqualTo(Files.getLastModifiedTime(log));
         assertThat(Files.getOwner(copied)).isEqualTo(Files.getOwner(log));
-        assertThat(Files.getPosixFilePermissions(data.resolve("member.x1.sha256")))
+        assertThat(Files.getPosixFilePermissions(data.resolve("member.x1.cksum")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
@@ -76,10 +83,50 @@ final class CopyDataTest {
     @Test
     void a_copy_whose_checksums_have_no_name_yet_gets_them_when_it_is_asked_for_again() throws Exception {
         assertThat(copy().status()).isZero();
-        Files.move(data.resolve("member.x1.sha256"), data.resolve(".member.x1.part.sha256"));
+        Files.move(data.resolve("member.x1.cksum"), data.resolve(".member.x1.part.cksum"));
+        assertThat(copy().status()).isZero();
+        assertThat(names()).containsExactly("member", "member.x1", "member.x1.cksum");
+        assertThat(manifest()).isEqualTo(CHECKSUMS);
+    }
+
+    @Test
+    void a_copy_of_a_released_version_is_verified_by_its_sha256_checksums() throws Exception {
+        copyAsReleased("member.x1.sha256");
+        assertThat(copy().out()).contains("is there already");
+
+        Files.writeString(data.resolve("member.x1/wal/0.wal"), "lag");
+        assertNo(copy(), "does not match its checksums");
+    }
+
+    @Test
+    void a_copy_that_a_released_version_left_without_the_name_of_its_checksums_is_finished() throws Exception {
+        copyAsReleased(".member.x1.part.sha256");
+
         assertThat(copy().status()).isZero();
         assertThat(names()).containsExactly("member", "member.x1", "member.x1.sha256");
-        assertThat(manifest()).isEqualTo(contents(data.resolve("member.x1")));
+    }
+
+    @Test
+    void a_copy_that_differs_from_the_original_is_discarded() throws Exception {
+        assertNo(copyWith("cp", "cp \"$@\" && printf lag > \"$5/wal/0.wal\""), "differs from it");
+        assertThat(names()).containsExactly("member");
+    }
+
+    /// The kernel reports a failed write once, so the last sync succeeds.
+    @Test
+    void a_write_error_that_only_the_first_sync_reports_discards_the_copy() throws Exception {
+        try (var large = new RandomAccessFile(data.resolve("member/snap/db").toFile(), "rw")) {
+            large.setLength(256L << 20);
+        }
+
+        assertNo(copyWith("sync", "! mkdir \"$0.failed\""), "could not be synced to disk");
+        assertThat(names()).containsExactly("member");
+    }
+
+    @Test
+    void a_copy_whose_checksums_fail_is_discarded() throws Exception {
+        assertNo(copyWith("cksum", "cksum \"$@\"; exit 1"), "could not be written");
+        assertThat(names()).containsExactly("member");
     }
 
     @Test
@@ -87,17 +134,19 @@ final class CopyDataTest {
         Files.createDirectory(data.resolve("member.x1"));
         assertNo(copy(), "member.x1 exists without checksums");
         Files.delete(data.resolve("member.x1"));
-        Files.createFile(data.resolve("member.x1.sha256"));
+        Files.createFile(data.resolve("member.x1.cksum"));
         assertNo(copy(), "exists without a copy");
-        assertThat(data.resolve("member.x1.sha256")).isEmptyFile();
+        assertThat(data.resolve("member.x1.cksum")).isEmptyFile();
     }
 
     @Test
     void what_a_lost_power_left_of_an_earlier_copy_is_no_part_of_the_next() throws Exception {
         Files.createDirectories(data.resolve(".member.x1.part/wal"));
         Files.writeString(data.resolve(".member.x1.part/wal/stray"), "stray");
+        Files.writeString(data.resolve(".member.x1.part.sha256"), "of a released version");
         assertThat(copy().status()).isZero();
         assertThat(contents(data.resolve("member.x1"))).isEqualTo(contents(data.resolve("member")));
+        assertThat(names()).containsExactly("member", "member.x1", "member.x1.cksum");
     }
 
     @Test
@@ -175,7 +224,7 @@ final class CopyDataTest {
         Files.writeString(data.resolve("member/wal/0.tmp"), "");
         assertThat(copy().status()).isZero();
         assertThat(data.resolve("member.x1/wal/0.tmp")).exists();
-        assertThat(manifest()).containsOnlyKeys("snap/db", "wal/0.wal", "wal/1.wal");
+        assertThat(manifest()).isEqualTo(CHECKSUMS);
     }
 
     @Test
@@ -207,12 +256,25 @@ final class CopyDataTest {
         return ScriptResult.of(HostScript.COPY_DATA, data.toString(), "x1");
     }
 
-    private Map<String, String> manifest() throws IOException {
-        var sums = new TreeMap<String, String>();
-        for (var line : Files.readAllLines(data.resolve("member.x1.sha256"))) {
-            sums.put(line.substring("  ./".length() + 64), line.substring(0, 64));
-        }
-        return sums;
+    private String manifest() throws IOException {
+        return Files.readString(data.resolve("member.x1.cksum"));
+    }
+
+    private void copyAsReleased(String checksumFile) throws Exception {
+        assertThat(copy().status()).isZero();
+        Files.delete(data.resolve("member.x1.cksum"));
+        var lines = contents(data.resolve("member.x1")).entrySet().stream()
+                .map(file -> file.getValue() + "  ./" + file.getKey());
+        Files.write(data.resolve(checksumFile), lines.toList());
+    }
+
+    /// Copies on a host where this program has been replaced with a script.
+    private ScriptResult copyWith(String program, String body) throws IOException, InterruptedException {
+        var line = command().toShellLine("root", Await.DEADLINE);
+        var tools = Files.createDirectory(temporary.resolve("tools"));
+        Files.writeString(tools.resolve(program), "#!/bin/sh\nPATH=/usr/bin:/bin\n" + body + "\n");
+        Files.setPosixFilePermissions(tools.resolve(program), PosixFilePermissions.fromString("rwxr-xr-x"));
+        return ScriptResult.ofLine(line.replace("\nPATH=", "\nPATH=" + tools + ":"), command());
     }
 
     private List<String> names() throws IOException {

@@ -53,7 +53,7 @@ final class IntruderTest {
         assertThat(ran.status()).as(ran.err()).isZero();
         assertThat(ran.out()).contains("member.x1: 10 files, ");
         assertThat(owner("member.x1/wal/7.wal")).isEqualTo(INTRUDER);
-        assertThat(owner("member.x1.sha256")).isEqualTo(INTRUDER);
+        assertThat(owner("member.x1.cksum")).isEqualTo(INTRUDER);
         assertThat(ScriptResult.of(HostScript.COPY_DATA, data.toString(), "x1").out())
                 .contains("is there already");
     }
