@@ -7,6 +7,7 @@ import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,17 +111,24 @@ public final class OneEtcd implements AutoCloseable {
         try {
             Await.until("etcd answers", () -> {
                 assertThat(started.isAlive()).as("etcd runs").isTrue();
-                // A snapshot may bring a password with it, and the member list needs none.
-                return (snapshot.isPresent()
-                                ? tried("--command-timeout=300ms", "member", "list")
-                                : tried("--command-timeout=300ms", "get", "any"))
-                        .isPresent();
+                return snapshot.isPresent()
+                        ? isHealthy()
+                        : tried("--command-timeout=300ms", "get", "any").isPresent();
             });
         } catch (AssertionError e) {
             started.destroyForcibly();
             throw new IOException("etcd did not start: " + Files.readString(home.resolve("etcd.log")), e);
         }
         return started;
+    }
+
+    /// Needs no password, which a snapshot may bring with it.
+    private boolean isHealthy() {
+        try (var answer = URI.create(url() + "/health").toURL().openStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8).contains("\"true\"");
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// Starts again with an empty disk, under the same ids.

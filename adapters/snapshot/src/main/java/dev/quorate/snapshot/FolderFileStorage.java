@@ -16,6 +16,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A folder, usually on another disk. `root` is never created: if it is missing, that disk may not be mounted.
 public record FolderFileStorage(Path root, String cluster) implements FileStorage {
@@ -67,7 +68,10 @@ public record FolderFileStorage(Path root, String cluster) implements FileStorag
 
             @Override
             public Upload write(String name) throws IOException {
-                if (!Files.isWritable(Files.isDirectory(folder()) ? folder() : root)) {
+                var existing = Stream.of(folder(), folder().getParent())
+                        .filter(Files::isDirectory)
+                        .findFirst();
+                if (!Files.isWritable(existing.orElse(root))) {
                     throw new IOException(
                             "the user " + System.getProperty("user.name") + " cannot write there. Check the"
                                     + " owner, and give the service `ReadWritePaths=" + root + "`");

@@ -140,7 +140,19 @@ public final class ChangeLogCatalog {
             stretches.replaceAll(
                     earlier -> earlier.timeline().equals(timeline) ? earlier : withoutBases(earlier, bases));
         }
-        stretches.add(new Stretch(timeline, files, start, end, cause, bases));
+        var stretch = new Stretch(timeline, files, start, end, cause, bases);
+        if (stretches.stream().noneMatch(earlier -> isCaughtUpBy(stretch, earlier))) {
+            stretches.add(stretch);
+        }
+    }
+
+    /// A bot that leads again continues its own timeline, which then has all that another bot logged meanwhile.
+    private static boolean isCaughtUpBy(Stretch stretch, Stretch earlier) {
+        return stretch.timeline().reason() != LogTimeline.StartReason.BREAK
+                && earlier.timeline().cluster().equals(stretch.timeline().cluster())
+                && earlier.start().revision() <= stretch.start().revision()
+                && earlier.end().revision() >= stretch.end().revision()
+                && earlier.end().at().isAfter(stretch.end().at());
     }
 
     private static Stretch withoutBases(Stretch stretch, List<Snapshot> foreign) {

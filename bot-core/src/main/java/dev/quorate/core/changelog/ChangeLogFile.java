@@ -19,7 +19,7 @@ public record ChangeLogFile(LogTimeline timeline, long first, long last, Instant
             .thenComparingLong(ChangeLogFile::first)
             .thenComparingLong(ChangeLogFile::last)
             .thenComparing(ChangeLogFile::to)
-            .thenComparing(ChangeLogFile::name);
+            .thenComparing(ChangeLogFile::from);
 
     static final String SUFFIX = ".log";
 

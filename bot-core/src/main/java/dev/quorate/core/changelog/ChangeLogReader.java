@@ -16,6 +16,7 @@ public final class ChangeLogReader implements Closeable {
     private final Cancellation cancel;
     private InputStream in = InputStream.nullInputStream();
     private long nextRevision;
+    private boolean isAmidRevision;
 
     /// The files must be verified, so that each ends with a whole revision. Changes before `firstRevision` are
     /// skipped.
@@ -34,6 +35,9 @@ public final class ChangeLogReader implements Closeable {
         while (true) {
             var next = ChangeRecordCodec.read(in);
             if (next.isEmpty()) {
+                if (isAmidRevision) {
+                    throw new IOException("a file of the log ends in the middle of revision " + nextRevision);
+                }
                 if (!files.hasNext()) {
                     return next;
                 }
@@ -43,7 +47,8 @@ public final class ChangeLogReader implements Closeable {
             } else if (!(next.get() instanceof ChangeRecord.Received(var change, _, _))) {
                 return next;
             } else if (change.revision() >= nextRevision) {
-                nextRevision = change.revision() + (change.endsRevision() ? 1 : 0);
+                isAmidRevision = !change.endsRevision();
+                nextRevision = change.revision() + (isAmidRevision ? 0 : 1);
                 return next;
             }
         }

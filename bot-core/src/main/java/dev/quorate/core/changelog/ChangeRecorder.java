@@ -196,6 +196,7 @@ public final class ChangeRecorder {
         }
         for (var endpoint : others) {
             try {
+                nextEndpoint = endpoints.indexOf(endpoint) + 1;
                 return startTimeline(endpoint);
             } catch (IOException e) {
                 failure = e;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,6 @@ import org.slf4j.LoggerFactory;
 /// so it does not yield to runs.
 final class ChangeLogCopier {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLogCopier.class);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     /// A week has up to 20,000 files, and a bucket charges for listing them.
@@ -56,16 +56,17 @@ final class ChangeLogCopier {
 
     /// Returns how long to pause before the next pass.
     Duration runPass(Cancellation cancel) throws Cancellation.Preempted {
-        var pause = POLL_INTERVAL;
+        var pause = log.pollInterval();
         try {
             listIfDue(cancel);
             var unsealed = log.recorder().progress().unsealed();
             var own = log.listFiles(unsealed);
-            var all = new TreeMap<>(log.offSite());
-            all.putAll(own);
-            var waiting = own.keySet().stream().filter(this::needsCopy).toList();
+            var waiting = own.entrySet().stream()
+                    .filter(one -> needsCopy(one.getKey(), one.getValue()))
+                    .map(Map.Entry::getKey)
+                    .toList();
             var isDeletionDue = isListed && clock.elapsed().compareTo(nextDeletionAt) >= 0;
-            var expired = waiting.isEmpty() && !isDeletionDue ? List.<ChangeLogFile>of() : findExpired(all);
+            var expired = waiting.isEmpty() && !isDeletionDue ? List.<ChangeLogFile>of() : findExpired(own);
             var skipped = Set.copyOf(expired);
             copy(waiting.stream().filter(file -> !skipped.contains(file)).toList(), cancel);
             if (isDeletionDue) {
@@ -108,12 +109,16 @@ final class ChangeLogCopier {
         }
     }
 
-    private boolean needsCopy(ChangeLogFile file) {
-        return !log.offSite().containsKey(file) && (isListed || file.to().isAfter(startedAt.minus(MAX_WAIT)));
+    /// Encryption adds to a file, so a smaller copy is torn.
+    private boolean needsCopy(ChangeLogFile file, long bytes) {
+        return log.offSite().getOrDefault(file, -1L) < bytes
+                && (isListed || file.to().isAfter(startedAt.minus(MAX_WAIT)));
     }
 
     /// The storage must do without the bot's disk, so only its own snapshots make a file needless.
-    private List<ChangeLogFile> findExpired(NavigableMap<ChangeLogFile, Long> files) {
+    private List<ChangeLogFile> findExpired(NavigableMap<ChangeLogFile, Long> own) {
+        var files = new TreeMap<>(log.offSite());
+        files.putAll(own);
         var known = log.snapshots();
         var copies = known.scheduleState().offSite();
         return copies.isEmpty()

@@ -29,6 +29,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 /// on its own thread, and no lock is held while the off-site storage is called.
 final class ChangeLogIndex {
     private static final long MAX_FILE_BYTES = 16L << 20;
+    private static final int FILES_PER_SECOND = 5000;
 
     /// The folders are listed again after this time, even if the bot has changed nothing in them.
     private static final Duration LISTING_LIFETIME = Duration.ofSeconds(15);
@@ -111,6 +112,11 @@ final class ChangeLogIndex {
         if (used + fileBytes() > settings.maxBytes()) {
             throw new IOException("the log has reached its `max-size` of " + Amounts.bytes(settings.maxBytes()));
         }
+    }
+
+    /// Each look goes through the names of all files, so a long log gets fewer: every five seconds after a week.
+    synchronized Duration pollInterval() {
+        return Duration.ofSeconds(1 + listing.map(last -> last.files().size()).orElse(0) / FILES_PER_SECOND);
     }
 
     void setFault(ChangeLogState.Fault fault, Optional<String> why) {

@@ -30,7 +30,6 @@ import org.slf4j.LoggerFactory;
 /// storage nor a long snapshot delays a change on its way to the disk.
 final class ChangeLogJob {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLogJob.class);
-    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(5);
     private static final Duration CRASH_DELAY = Duration.ofSeconds(10);
 
@@ -194,7 +193,7 @@ final class ChangeLogJob {
         need = findNeed(log.refresh());
         tellRooms(log.state(), progress.completeAt().compareTo(startedAt) > 0);
         prune(progress.unsealed());
-        return HOUSEKEEPING_INTERVAL;
+        return log.pollInterval();
     }
 
     /// After a break, the cluster may have lost its data, and a snapshot of that would become `latest`.

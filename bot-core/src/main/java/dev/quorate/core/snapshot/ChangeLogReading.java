@@ -151,7 +151,9 @@ final class ChangeLogReading implements AutoCloseable {
 
     Optional<ChangeRecord.Received> readFirstChange(ChangeLogCatalog.Stretch stretch, long revision)
             throws IOException {
-        return open(stretch.listFiles(revision, revision), revision).nextChange();
+        return open(stretch.listFiles(revision, revision), revision)
+                .nextChange()
+                .filter(first -> first.change().revision() == revision);
     }
 
     /// Returns whether the log continues this database: whether it has the same last change, if it has that revision.

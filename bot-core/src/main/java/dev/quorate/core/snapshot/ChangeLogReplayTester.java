@@ -39,11 +39,15 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
         if (hash.isEmpty() || before.equals(newest.get().fileName()) || !hasReached(newest.get())) {
             return;
         }
+        // What kept etcd from the snapshot alone, such as a lack of memory, would stop a replay too.
+        if (!newest.get().is(Proof.Kind.RESTORED)) {
+            log.setFault(ChangeLogState.Fault.REPLAY_TEST, newest.get().proof().map(Proof::detail));
+            return;
+        }
+        log.setFault(ChangeLogState.Fault.REPLAY_TEST, Optional.empty());
         log.notes().noteTested(newest.get().fileName());
         try (var reading = new ChangeLogReading(log, calls, cancel)) {
-            if (reading.run(catalog -> test(reading, catalog, newest.get(), hash.get(), cancel))) {
-                log.setFault(ChangeLogState.Fault.REPLAY_TEST, Optional.empty());
-            }
+            var _ = reading.run(catalog -> test(reading, catalog, newest.get(), hash.get(), cancel));
         } catch (Cancellation.Preempted e) {
             forgetAttempt(before);
             throw e;

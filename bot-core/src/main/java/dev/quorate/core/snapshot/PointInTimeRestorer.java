@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.ChangeReplayer;
+import dev.quorate.core.port.KeyChange;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,8 +108,12 @@ final class PointInTimeRestorer {
         try {
             return reading.run(catalog -> {
                 var stretches = findStretches(catalog, point);
-                if (stretches.isEmpty() || (stretches.size() > 1 && point instanceof RestorePoint.AtRevision)) {
-                    return refuseUnrestorable(reading, catalog, point, stretches);
+                if (stretches.isEmpty()) {
+                    return refuseUnrestorable(reading, catalog, point);
+                }
+                if (point instanceof RestorePoint.AtRevision(var revision)
+                        && isAmbiguous(reading, stretches, revision)) {
+                    return refuseAmbiguous(reading, stretches, revision);
                 }
                 return replay(reading, findTarget(reading, stretches.getLast(), point), progress);
             });
@@ -131,25 +137,32 @@ final class PointInTimeRestorer {
                 .toList();
     }
 
-    private SnapshotProvider.Result refuseUnrestorable(
-            ChangeLogReading reading,
-            ChangeLogCatalog catalog,
-            RestorePoint point,
-            List<ChangeLogCatalog.Stretch> found)
+    /// The logs of two bots may have the same revision, and mean the same change.
+    private static boolean isAmbiguous(ChangeLogReading reading, List<ChangeLogCatalog.Stretch> found, long revision)
             throws IOException {
-        if (point instanceof RestorePoint.AtRevision(var revision) && found.size() > 1) {
-            var times = new ArrayList<String>();
-            for (var stretch : found) {
-                var at = reading.readFirstChange(stretch, revision).map(ChangeRecord.Received::at);
-                times.add("`"
-                        + Collections.max(List.of(
-                                at.orElse(Instant.MIN),
-                                stretch.bases().getLast().at())) + "`");
-            }
-            return fetcher.refusal(
-                    "The change log has revision " + revision + " more than once, as after a rollback.",
-                    "Ask again with the time that you mean: " + String.join(" or ", times) + ".");
+        var changes = new HashSet<Optional<KeyChange>>();
+        for (var stretch : found.size() > 1 ? found : List.<ChangeLogCatalog.Stretch>of()) {
+            changes.add(reading.readFirstChange(stretch, revision).map(ChangeRecord.Received::change));
         }
+        return changes.size() > 1;
+    }
+
+    private SnapshotProvider.Result refuseAmbiguous(
+            ChangeLogReading reading, List<ChangeLogCatalog.Stretch> found, long revision) throws IOException {
+        var times = new ArrayList<String>();
+        for (var stretch : found) {
+            var at = reading.readFirstChange(stretch, revision).map(ChangeRecord.Received::at);
+            times.add("`"
+                    + Collections.max(List.of(
+                            at.orElse(Instant.MIN), stretch.bases().getLast().at())) + "`");
+        }
+        return fetcher.refusal(
+                "The cluster has had revision " + revision + " more than once, as after a rollback or a restore.",
+                "Ask again with the time that you mean: " + String.join(" or ", times) + ".");
+    }
+
+    private SnapshotProvider.Result refuseUnrestorable(
+            ChangeLogReading reading, ChangeLogCatalog catalog, RestorePoint point) {
         var spans = catalog.stretches().reversed().stream()
                 .flatMap(one -> one.toSpan(false).stream())
                 .limit(3)
@@ -207,7 +220,7 @@ final class PointInTimeRestorer {
         return new Target(stretch, Math.min(revision, stretch.end().revision()), remarks);
     }
 
-    /// A snapshot's note names a revision that it has at least, so only its file tells whether it is early enough.
+    /// If the nearest snapshot is unusable, an older one leads to the same data.
     private SnapshotProvider.Result replay(ChangeLogReading reading, Target target, Consumer<String> progress)
             throws IOException {
         var failure = new IOException("my oldest snapshot for it is later than revision " + target.revision());
@@ -216,29 +229,49 @@ final class PointInTimeRestorer {
                 .limit(3)
                 .toList();
         for (var listed : bases) {
+            Optional<Base> base;
             try {
-                var base = bringToDisk(listed, progress);
-                var ending = DatabaseEditor.readEnding(Path.of(base.path()));
-                if (ending.revision() > target.revision()) {
-                    continue;
-                }
-                if (!reading.continues(target.stretch(), ending)) {
-                    throw new IOException("the log does not continue the snapshot " + base.fileName());
-                }
-                var made = ending.revision() == target.revision()
-                        ? new Made(base.fileName(), Duration.ZERO, List.of(describeUnchanged(target)))
-                        : make(reading, target, base, ending.revision(), progress);
-                var remarks = Stream.concat(target.remarks().stream(), made.remarks().stream());
-                return new SnapshotProvider.Ready(
-                        withProblems(remarks.toList(), reading), Optional.of(made.fileName()));
+                base = openBase(reading, target, listed, progress);
             } catch (ChangeLogReading.FileUnusable | Cancellation.Preempted e) {
                 throw e;
             } catch (IOException e) {
                 LOG.warn("no replay from {}: {}", listed.fileName(), IoErrorText.describe(e));
                 failure = e;
+                continue;
+            }
+            if (base.isPresent()) {
+                var made = base.get().revision() == target.revision()
+                        ? new Made(listed.fileName(), Duration.ZERO, List.of(describeUnchanged(target)))
+                        : make(reading, target, base.get().file(), base.get().revision(), progress);
+                var remarks = Stream.concat(target.remarks().stream(), made.remarks().stream());
+                return new SnapshotProvider.Ready(
+                        withProblems(remarks.toList(), reading), Optional.of(made.fileName()));
             }
         }
         throw failure;
+    }
+
+    private record Base(Snapshot file, long revision) {}
+
+    /// A snapshot's note names a revision that it has at least, so only its file tells whether it is early enough.
+    private Optional<Base> openBase(ChangeLogReading reading, Target target, Snapshot listed, Consumer<String> progress)
+            throws IOException {
+        if (!index.catalogWithoutRecord().isOnDisk(listed)) {
+            fetcher.fetch(listed, progress);
+        }
+        var file = ports.findSnapshot(listed.fileName()).orElseThrow(() -> new NoSuchFileException(listed.fileName()));
+        var damage = ports.tester().findDamage(file, cancel);
+        if (damage.isPresent()) {
+            throw new IOException("the snapshot " + file.fileName() + " is damaged: " + damage.get());
+        }
+        var ending = DatabaseEditor.readEnding(Path.of(file.path()));
+        if (ending.revision() > target.revision()) {
+            return Optional.empty();
+        }
+        if (!reading.continues(target.stretch(), ending)) {
+            throw new IOException("the log does not continue the snapshot " + file.fileName());
+        }
+        return Optional.of(new Base(file, ending.revision()));
     }
 
     private static String describeUnchanged(Target target) {
@@ -253,13 +286,6 @@ final class PointInTimeRestorer {
                 .limit(3)
                 .map(why -> "WARNING: A part of the change log may be missing: " + why + ".");
         return Stream.concat(warnings, remarks.stream()).toList();
-    }
-
-    private Snapshot bringToDisk(Snapshot listed, Consumer<String> progress) throws IOException {
-        if (!index.catalogWithoutRecord().isOnDisk(listed)) {
-            fetcher.fetch(listed, progress);
-        }
-        return ports.findSnapshot(listed.fileName()).orElseThrow(() -> new NoSuchFileException(listed.fileName()));
     }
 
     private Made make(

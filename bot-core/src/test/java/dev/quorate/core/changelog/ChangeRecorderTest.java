@@ -1,0 +1,250 @@
+package dev.quorate.core.changelog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.ChangeWatch;
+import dev.quorate.core.port.KeyChange;
+import dev.quorate.core.rehearsal.SettableClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The recorder over members in memory, for the faults that a real etcd does not show on demand.
+final class ChangeRecorderTest {
+    private static final ClusterId CLUSTER = new ClusterId(7);
+
+    @TempDir
+    Path home;
+
+    private final SettableClock clock = new SettableClock(Instant.parse("2026-12-30T03:00:00Z"));
+    private final List<KeyChange> history = new ArrayList<>();
+    private final List<FakeMember> members = List.of(new FakeMember(), new FakeMember());
+    private boolean isDiskFull;
+    private int leaseQuestions;
+    private ChangeRecorder recorder;
+
+    private final class FakeMember {
+        private List<KeyChange> changes = history;
+        private ClusterId cluster = CLUSTER;
+        private boolean isMute;
+        private boolean isDown;
+
+        long revision() {
+            return changes.isEmpty() ? 1 : changes.getLast().revision();
+        }
+    }
+
+    private final class FakeWatch implements ChangeWatch {
+        private final FakeMember member;
+        private final long revision;
+        private int sent;
+
+        FakeWatch(FakeMember member) throws IOException {
+            this.member = member;
+            requireUp();
+            revision = member.revision();
+        }
+
+        private void requireUp() throws IOException {
+            if (member.isDown) {
+                throw new IOException("connection refused");
+            }
+        }
+
+        @Override
+        public ClusterId cluster() {
+            return member.cluster;
+        }
+
+        @Override
+        public long revision() {
+            return revision;
+        }
+
+        @Override
+        public void start(long from) {
+            sent = (int)
+                    member.changes.stream().filter(one -> one.revision() < from).count();
+        }
+
+        @Override
+        public List<KeyChange> poll() throws IOException {
+            requireUp();
+            var next = List.copyOf(member.changes.subList(sent, member.isMute ? sent : member.changes.size()));
+            sent += next.size();
+            return next;
+        }
+
+        @Override
+        public OptionalLong pollRevision() {
+            return OptionalLong.of(member.revision());
+        }
+
+        @Override
+        public Future<Long> readLeaseTtl(long lease) {
+            leaseQuestions++;
+            return CompletableFuture.completedFuture(lease + 100);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @BeforeEach
+    void start() {
+        var endpoints = List.of(new Url("http", "127.0.0.1", 1), new Url("http", "127.0.0.1", 2));
+        Cancellation spaceGuard = () -> {
+            if (isDiskFull) {
+                throw new IOException("the disk is full");
+            }
+        };
+        recorder = new ChangeRecorder(
+                new ChangeRecorder.Surroundings(
+                        endpoints,
+                        url -> new FakeWatch(members.get(url.port() - 1)),
+                        CLUSTER::equals,
+                        1000,
+                        spaceGuard),
+                new ChangeLogFolder(home),
+                clock);
+        pass(1);
+    }
+
+    private void pass(int seconds) {
+        for (var second = 0; second < seconds; second++) {
+            var _ = recorder.runPass();
+            clock.advance(Duration.ofSeconds(1));
+        }
+    }
+
+    private void write(int count) {
+        for (var at = 0; at < count; at++) {
+            history.add(Changes.put(members.getLast().revision() + 1, "/key", history.size() + 1L, 0));
+        }
+    }
+
+    private List<ChangeRecord.Received> readLog() throws IOException {
+        recorder.seal();
+        var folder = new ChangeLogFolder(home);
+        var found = new ArrayList<ChangeRecord.Received>();
+        try (var reader = new ChangeLogReader(
+                folder.list().keySet().stream().map(folder::pathOf).toList(), 0, Cancellation.NEVER)) {
+            for (var next = reader.nextChange(); next.isPresent(); next = reader.nextChange()) {
+                found.add(next.get());
+            }
+        }
+        return found;
+    }
+
+    private void assertOneTimelineWithEverything() throws IOException {
+        assertThat(readLog()).extracting(ChangeRecord.Received::change).isEqualTo(history);
+        assertThat(new ChangeLogFolder(home).list().keySet())
+                .allMatch(file -> file.timeline().reason() == LogTimeline.StartReason.FIRST);
+    }
+
+    @Test
+    void a_member_that_answers_and_sends_nothing_is_left_and_what_it_held_back_is_marked_as_late() throws IOException {
+        write(2);
+        pass(2);
+        members.getFirst().isMute = true;
+        write(3);
+        pass(15);
+
+        assertOneTimelineWithEverything();
+        assertThat(readLog()).extracting(ChangeRecord.Received::isLate).containsExactly(false, false, true, true, true);
+    }
+
+    @Test
+    void one_member_with_another_history_breaks_nothing_while_another_continues_the_log() throws IOException {
+        write(3);
+        pass(2);
+        recorder.stop();
+        members.getLast().changes = LongStream.range(2, 9)
+                .mapToObj(at -> Changes.put(at, "/other", at, 0))
+                .toList();
+        history.add(Changes.put(5, "/key", 4, 0));
+        pass(5);
+
+        assertOneTimelineWithEverything();
+    }
+
+    @Test
+    void a_cluster_that_is_not_expected_gets_no_timeline() throws IOException {
+        write(3);
+        pass(2);
+        members.getFirst().isDown = true;
+        members.getLast().cluster = new ClusterId(8);
+        pass(5);
+
+        assertThat(recorder.progress().failure().orElseThrow()).hasMessageContaining("which I do not expect");
+        assertOneTimelineWithEverything();
+    }
+
+    @Test
+    void a_full_disk_costs_only_the_end_and_the_log_catches_up_afterwards() throws IOException {
+        write(3);
+        pass(1);
+        isDiskFull = true;
+        write(100);
+        pass(3);
+        assertThat(recorder.progress().failure().orElseThrow()).hasMessage("the disk is full");
+        var kept = readLog().stream().map(ChangeRecord.Received::change).toList();
+        assertThat(kept).hasSizeBetween(3, 99).isEqualTo(history.subList(0, kept.size()));
+
+        isDiskFull = false;
+        pass(2);
+
+        assertOneTimelineWithEverything();
+    }
+
+    @Test
+    void half_a_revision_is_never_sealed_and_comes_again_from_another_member() throws IOException {
+        write(1);
+        var deletion = Changes.deletion(3, 60);
+        history.addAll(deletion.subList(0, 40));
+        pass(1);
+        members.getFirst().isDown = true;
+        pass(1);
+        assertThat(readLog()).hasSize(1);
+
+        history.addAll(deletion.subList(40, 60));
+        pass(2);
+
+        assertOneTimelineWithEverything();
+        assertThat(recorder.progress().deletions())
+                .extracting(ChangeLogState.Deletion::keys)
+                .containsExactly(60L);
+    }
+
+    @Test
+    void a_file_is_sealed_in_time_to_be_off_site_within_a_minute() throws IOException {
+        write(1);
+        pass(31);
+
+        assertThat(new ChangeLogFolder(home).list().lastKey().last()).isEqualTo(2);
+    }
+
+    @Test
+    void each_lease_is_asked_for_once_and_at_most_a_hundred_in_a_second() {
+        LongStream.range(0, 2000).forEach(at -> history.add(Changes.put(at + 2, "/key", at + 1, at % 1000 + 1)));
+        pass(3);
+        assertThat(leaseQuestions).isBetween(100, 300);
+
+        pass(30);
+        assertThat(leaseQuestions).isEqualTo(1000);
+    }
+}
