@@ -12,6 +12,7 @@ fetch_for() { # STORY
   if [[ $1 == patroni-* ]]; then fetch_patroni; else fetch_kube_apiserver; fi
   [[ $1 != kube-@(renew|expired) ]] || "$root/deploy/lab" fetch --flavor kubeadm
   [[ $1 != *-care ]] || "$root/deploy/tools/etcd-binary" etcd "$upgrade_to" >/dev/null
+  [[ $1 != *-change-log ]] || "$root/deploy/tools/backup-tool" age-keygen >/dev/null
 }
 
 fetch_kube_apiserver() (
