@@ -45,13 +45,15 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
             return;
         }
         log.setFault(ChangeLogState.Fault.REPLAY_TEST, Optional.empty());
-        log.notes().noteTested(newest.get().fileName());
         try (var reading = new ChangeLogReading(log, calls, cancel)) {
+            log.notes().noteTested(newest.get().fileName());
             var _ = reading.run(catalog -> test(reading, catalog, newest.get(), hash.get(), cancel));
-        } catch (Cancellation.Preempted e) {
-            forgetAttempt(before);
-            throw e;
         } catch (IOException e) {
+            // A shutdown also shows as a failed write.
+            if (e instanceof Cancellation.Preempted || Thread.currentThread().isInterrupted()) {
+                forgetAttempt(before);
+                throw new Cancellation.Preempted(IoErrorText.describe(e));
+            }
             LOG.warn("the replay up to {} did not finish", newest.get().path(), e);
             log.setFault(ChangeLogState.Fault.REPLAY_TEST, Optional.of(IoErrorText.describe(e)));
         }

@@ -69,8 +69,8 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
         var before = unfinishedTests();
         var begun = new HashSet<>(before);
         begun.add(snapshot.fileName());
-        noteUnfinished(begun);
         try {
+            noteUnfinished(begun);
             long hashAt =
                     snapshot.provenance().hash().map(DataHash.Hashed::revision).orElse(0L);
             var result = ports.tester().restore(snapshot, hashAt, new DiskSpaceGuard(snapshot.bytes(), cancel));

@@ -1,0 +1,124 @@
+package dev.quorate.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.contract.OneEtcd;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.database.FileByteSource;
+import dev.quorate.core.database.ProtobufFields;
+import dev.quorate.core.database.SnapshotInspector;
+import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.ChangeReplayer;
+import dev.quorate.core.port.KeyChange;
+import dev.quorate.core.rehearsal.SettableClock;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A long log, for the trees of several levels that short ones do not make. bolt itself checks the result.
+@Tag("slow")
+final class LocalChangeReplayerTest {
+    private static final int KEYS = 30_000;
+
+    @TempDir
+    Path home;
+
+    /// Writes each key twice, from revision 3 on. The keys with a lease are 1 and 2, and only the first TTL is known.
+    private static final class Supply implements ChangeReplayer.ChangeSupply {
+        private long count;
+        private long skipped = -1;
+
+        @Override
+        public long bytes() {
+            return 100L * KEYS;
+        }
+
+        @Override
+        public Optional<KeyChange> next() {
+            count += count == skipped ? 1 : 0;
+            if (count == 2 * KEYS) {
+                return Optional.empty();
+            }
+            var key = count % KEYS;
+            var stored = new ByteArrayOutputStream();
+            ProtobufFields.writeBytes(stored, 1, ("/key/" + key).getBytes(StandardCharsets.UTF_8));
+            ProtobufFields.writeNumber(stored, 2, key + 3);
+            ProtobufFields.writeNumber(stored, 3, count + 3);
+            ProtobufFields.writeNumber(stored, 4, count / KEYS + 1);
+            ProtobufFields.writeBytes(
+                    stored,
+                    5,
+                    ("value " + count + " ".repeat(key % 1000 == 0 ? 70_000 : 100)).getBytes(StandardCharsets.UTF_8));
+            if (key == 1 || key == 2) {
+                ProtobufFields.writeNumber(stored, 6, key);
+            }
+            return Optional.of(new KeyChange(3 + count++, false, true, ByteBuffer.wrap(stored.toByteArray())));
+        }
+
+        @Override
+        public Map<Long, Long> readLeaseTtls(Set<Long> leases) {
+            return Map.of(1L, 7777L);
+        }
+    }
+
+    private Snapshot saveBase() throws IOException {
+        try (var etcd = new OneEtcd(home.resolve("etcd"))) {
+            etcd.ctl("put", "first", "1");
+            etcd.ctl("snapshot", "save", home.resolve("base.db").toString());
+            return Fixtures.snapshot(home.resolve("base.db"), 2);
+        }
+    }
+
+    private int replay(Supply changes, Path to) throws IOException {
+        var machine = new LocalRestoreTester(
+                home.resolve("drills"), new EtcdPrograms(OneEtcd.programs()), new SettableClock(Fixtures.NOON));
+        return new LocalChangeReplayer(machine, 9_000_000)
+                .replay(saveBase(), changes, (_, _, content) -> Files.copy(content, to), Cancellation.NEVER);
+    }
+
+    @Test
+    void a_log_of_several_rounds_gives_a_sound_database_without_its_history() throws IOException, InterruptedException {
+        var replayed = home.resolve("replayed.db");
+
+        assertThat(replay(new Supply(), replayed)).as("unknown leases").isOne();
+
+        var tools = new EtcdPrograms(OneEtcd.programs());
+        try (var file = new FileByteSource(replayed)) {
+            var restorer = tools.findToolset(SnapshotInspector.readVersion(file).orElseThrow())
+                    .orElseThrow()
+                    .restorer();
+            var _ = Fixtures.run(restorer.toString(), "snapshot", "status", replayed.toString());
+        }
+        try (var etcd = OneEtcd.restoredFrom(replayed, home.resolve("restored"))) {
+            assertThat(etcd.ctl("get", "", "--from-key", "--limit=1", "-w", "fields"))
+                    .contains("\"Count\" : " + (KEYS + 1), "\"Revision\" : " + (2 * KEYS + 2));
+            assertThat(etcd.ctl("get", "/key/7000", "-w", "fields"))
+                    .contains(
+                            "\"CreateRevision\" : 7003", "\"ModRevision\" : 37003", "\"Version\" : 2", "value 37000 ");
+            assertThat(etcd.tried("get", "/key/7000", "--rev=7003")).isEmpty();
+            assertThat(etcd.ctl("lease", "timetolive", "1", "--keys")).contains("TTL(7777s)", "/key/1");
+            assertThat(etcd.ctl("lease", "timetolive", "2")).contains("TTL(60s)");
+        }
+        assertThat(home.resolve("drills")).isEmptyDirectory();
+    }
+
+    @Test
+    void a_missing_revision_is_never_replayed_across() {
+        var changes = new Supply();
+        changes.skipped = 10;
+
+        assertThatThrownBy(() -> replay(changes, home.resolve("replayed.db")))
+                .hasMessage("revision 14 does not follow revision 12");
+        assertThat(home.resolve("replayed.db")).doesNotExist();
+    }
+}
