@@ -78,14 +78,18 @@ public final class BoltFile {
     }
 
     /// Returns the meta page of the next transaction, with these buckets and this number of pages.
-    ByteBuffer toNextMetaPage(long rootPage, long pages) {
+    byte[] toNextMetaPage(long rootPage, long pages) {
         var page = ByteBuffer.allocate(pageSize).order(order);
-        page.putLong((transaction + 1) % 2).putShort(META_FLAG);
+        page.putLong(nextMetaPageId()).putShort(META_FLAG);
         var meta = page.slice(BoltPage.HEADER_BYTES, META_BYTES).order(order);
         meta.putInt(MAGIC).putInt(VERSION).putInt(pageSize).putInt(0);
         meta.putLong(rootPage).putLong(0).putLong(NO_FREE_LIST).putLong(pages).putLong(transaction + 1);
         meta.putLong(checksum(meta));
-        return page;
+        return page.array();
+    }
+
+    long nextMetaPageId() {
+        return (transaction + 1) % 2;
     }
 
     ByteOrder order() {

@@ -21,9 +21,9 @@ final class BoltWriter {
     private long nextPage;
 
     /// `child` is a page for an element of a branch, and 0 in a leaf.
-    private record Element(byte[] key, ByteBuffer value, long child) {
+    private record Element(ByteBuffer key, ByteBuffer value, long child) {
         int bytes() {
-            return BoltPage.ELEMENT_BYTES + key.length + value.remaining();
+            return BoltPage.ELEMENT_BYTES + key.remaining() + value.remaining();
         }
     }
 
@@ -49,10 +49,13 @@ final class BoltWriter {
                 elements.add(
                         page.leaf()
                                 ? new Element(
-                                        page.readKey(number),
+                                        ByteBuffer.wrap(page.readKey(number)),
                                         page.readEntry(number).readWholeValue(),
                                         0)
-                                : new Element(page.readKey(number), ByteBuffer.allocate(0), page.childPageId(number)));
+                                : new Element(
+                                        ByteBuffer.wrap(page.readKey(number)),
+                                        ByteBuffer.allocate(0),
+                                        page.childPageId(number)));
             }
         }
         return tree;
@@ -67,10 +70,8 @@ final class BoltWriter {
         var buckets = new TreeWriter(BUCKET_ELEMENT_FLAG);
         for (var entry : before.readBucketEntries()) {
             var root = newRoots.remove(entry.key());
-            var key = new byte[entry.key().remaining()];
-            entry.key().get(key);
             buckets.add(
-                    key,
+                    entry.key(),
                     root == null
                             ? entry.readValue(MAX_BUCKET_VALUE_BYTES)
                             : ByteBuffer.allocate(2 * Long.BYTES)
@@ -83,8 +84,8 @@ final class BoltWriter {
         var root = buckets.finish();
         var meta = before.toNextMetaPage(root, nextPage);
         file.setLength(nextPage * before.pageSize());
-        file.seek(meta.getLong(0) * before.pageSize());
-        file.write(meta.array());
+        file.seek(before.nextMetaPageId() * before.pageSize());
+        file.write(meta);
     }
 
     /// Takes entries in the order of their keys, and holds one unfinished page for each level of the tree.
@@ -96,7 +97,7 @@ final class BoltWriter {
             this.elementFlags = elementFlags;
         }
 
-        void add(byte[] key, ByteBuffer value) throws IOException {
+        void add(ByteBuffer key, ByteBuffer value) throws IOException {
             add(0, new Element(key, value, 0));
         }
 
@@ -152,23 +153,25 @@ final class BoltWriter {
             var data = BoltPage.HEADER_BYTES + elements.size() * BoltPage.ELEMENT_BYTES;
             for (var element : elements) {
                 var position = data - page.position();
+                var key = element.key();
                 var value = element.value();
                 if (level == 0) {
                     page.putInt(elementFlags)
                             .putInt(position)
-                            .putInt(element.key().length)
+                            .putInt(key.remaining())
                             .putInt(value.remaining());
                 } else {
-                    page.putInt(position).putInt(element.key().length).putLong(element.child());
+                    page.putInt(position).putInt(key.remaining()).putLong(element.child());
                 }
-                page.put(data, element.key())
-                        .put(data + element.key().length, value, value.position(), value.remaining());
-                data += element.key().length + value.remaining();
+                page.put(data, key, key.position(), key.remaining())
+                        .put(data + key.remaining(), value, value.position(), value.remaining());
+                data += key.remaining() + value.remaining();
             }
             file.seek(nextPage * before.pageSize());
             file.write(page.array());
-            var firstKey =
-                    elements.isEmpty() ? new byte[0] : elements.getFirst().key();
+            var firstKey = elements.isEmpty()
+                    ? ByteBuffer.allocate(0)
+                    : elements.getFirst().key();
             nextPage += pages;
             return new Element(firstKey, ByteBuffer.allocate(0), nextPage - pages);
         }

@@ -103,7 +103,7 @@ public final class DatabaseEditor implements Closeable {
         if (isDeletion) {
             key.put((byte) 't');
         }
-        changes.add(key.array(), stored);
+        changes.add(key.flip(), stored);
     }
 
     public void replaceLeases(Map<Long, Long> ttls) throws IOException {
@@ -112,7 +112,7 @@ public final class DatabaseEditor implements Closeable {
             var lease = new ByteArrayOutputStream();
             ProtobufFields.writeNumber(lease, 1, id);
             ProtobufFields.writeNumber(lease, 2, Objects.requireNonNull(ttls.get(id)));
-            leases.add(ByteBuffer.allocate(Long.BYTES).putLong(id).array(), ByteBuffer.wrap(lease.toByteArray()));
+            leases.add(ByteBuffer.allocate(Long.BYTES).putLong(0, id), ByteBuffer.wrap(lease.toByteArray()));
         }
         writer.replaceBucket("lease", leases);
     }
@@ -122,9 +122,7 @@ public final class DatabaseEditor implements Closeable {
         try (var theirs = new FileByteSource(other)) {
             var auth = writer.beginTree();
             for (var entry : requireBucket(BoltFile.open(theirs), "auth").readEntries()) {
-                var key = new byte[entry.key().remaining()];
-                entry.key().get(key);
-                auth.add(key, entry.readWholeValue());
+                auth.add(entry.key(), entry.readWholeValue());
             }
             writer.replaceBucket("auth", auth);
         }
