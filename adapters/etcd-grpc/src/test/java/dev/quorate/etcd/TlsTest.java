@@ -17,6 +17,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -88,6 +89,26 @@ final class TlsTest {
                             answered -> assertThat(answered.reading()).isInstanceOf(EndpointView.Current.class));
             assertThat(etcd.call(new EtcdCall.Save("secured.db"), endpoint(), Await.DEADLINE))
                     .isInstanceOf(CallOutcome.Done.class);
+        }
+    }
+
+    @Test
+    void a_bot_that_met_the_cluster_without_authentication_logs_in_once_that_is_back() {
+        var tls = tls(ours.ca(), ours);
+        var access = new EtcdAccess(tls, Optional.of(Users.ROOT), home.resolve("snapshots"));
+        try (var own = secured("server");
+                var etcd = new GrpcEtcd(access, clock)) {
+            var url = own.endpoints().getFirst();
+            Await.until(
+                    "it reads",
+                    () -> etcd.observe(url, Await.DEADLINE) instanceof EndpointView.Answered view && view.isServing());
+
+            Users.require(url, new TlsContextCache(tls));
+
+            assertThat(etcd.observe(url, Await.DEADLINE))
+                    .isInstanceOfSatisfying(
+                            EndpointView.Answered.class,
+                            view -> assertThat(view.isServing()).isTrue());
         }
     }
 

@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -39,6 +41,24 @@ public record EtcdPrograms(List<Path> folders) {
                 .or(() -> etcdctl.filter(_ -> !wanted.isAtLeast(3, 6, 0)))
                 .map(restorer -> new Toolset(
                         server.version(), server.path(), etcdctl.get().path(), restorer.path()));
+    }
+
+    /// Until all members of a restored cluster have started, it records 3.0 as its version, or none.
+    static boolean isPlaceholder(Optional<Version> recorded) {
+        return recorded.filter(version -> version.isAtLeast(3, 1, 0)).isEmpty();
+    }
+
+    /// Returns the oldest programs, whose files all later ones can read.
+    Optional<Toolset> findOldestToolset() throws InterruptedException {
+        var versions = new ArrayList<Version>();
+        for (var folder : folders) {
+            var etcd = folder.resolve("etcd").toAbsolutePath();
+            (Files.isExecutable(etcd) ? readVersion(etcd, "--version") : Optional.<Version>empty())
+                    .ifPresent(versions::add);
+        }
+        var oldest =
+                versions.stream().filter(one -> one.isAtLeast(3, 4, 0)).min(Comparator.comparingInt(Version::minor));
+        return oldest.isPresent() ? findToolset(oldest.get()) : Optional.empty();
     }
 
     /// Says which programs are missing for this version, as a clause.

@@ -82,12 +82,14 @@ public record LocalChangeReplayer(LocalRestoreTester machine, long roundBytes) i
 
     private EtcdPrograms.Toolset findToolset(Snapshot base) throws IOException, InterruptedException {
         try (var file = new FileByteSource(Path.of(base.path()))) {
-            var version = SnapshotInspector.readVersion(file)
-                    .orElseThrow(() -> new IOException("the snapshot does not record which etcd version made it"));
-            return machine.programs()
-                    .findToolset(version)
-                    .orElseThrow(() -> new IOException("my machine lacks the programs of etcd " + version.major() + "."
-                            + version.minor() + "; see `quorate check`"));
+            var version = SnapshotInspector.readVersion(file);
+            var wanted = EtcdPrograms.isPlaceholder(version)
+                    ? ""
+                    : " " + version.orElseThrow().major() + "."
+                            + version.orElseThrow().minor();
+            return machine.findToolset(version)
+                    .orElseThrow(() -> new IOException(
+                            "my machine lacks the programs of etcd" + wanted + "; see `quorate check`"));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.KeyUsageScanner;
@@ -72,19 +73,31 @@ public record LocalRestoreTester(Path home, EtcdPrograms programs, Clock clock, 
     public Result restore(Snapshot snapshot, long hashAt, Cancellation cancellation) throws IOException {
         try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             var version = SnapshotInspector.readVersion(file);
-            if (version.isEmpty()) {
-                return new NoEtcdBinary("the snapshot does not record which etcd version made it");
-            }
-            var toolset = programs.findToolset(version.get());
+            var isGuess = EtcdPrograms.isPlaceholder(version);
+            var toolset = findToolset(version);
             if (toolset.isEmpty()) {
-                return new NoEtcdBinary(EtcdPrograms.describeMissing(version.get()));
+                return new NoEtcdBinary(describeMissing(version));
             }
             cancellation.throwIfCanceled();
-            return restore(snapshot, hashAt, toolset.get(), limitTimeAndMemory(snapshot.bytes(), cancellation));
+            var result = restore(
+                    snapshot, isGuess ? 0 : hashAt, toolset.get(), limitTimeAndMemory(snapshot.bytes(), cancellation));
+            return isGuess && result instanceof Rejected ? new NoEtcdBinary(describeMissing(version)) : result;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Cancellation.Preempted("I am shutting down");
         }
+    }
+
+    Optional<EtcdPrograms.Toolset> findToolset(Optional<Version> recorded) throws InterruptedException {
+        return EtcdPrograms.isPlaceholder(recorded)
+                ? programs.findOldestToolset()
+                : programs.findToolset(recorded.orElseThrow());
+    }
+
+    private static String describeMissing(Optional<Version> recorded) {
+        return EtcdPrograms.isPlaceholder(recorded)
+                ? "the snapshot does not record which etcd version made it"
+                : EtcdPrograms.describeMissing(recorded.orElseThrow());
     }
 
     Cancellation limitTimeAndMemory(long bytes, Cancellation cancellation) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.OneEtcd;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.database.DatabaseEditor;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.ProtobufFields;
 import dev.quorate.core.database.SnapshotInspector;
@@ -18,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +40,7 @@ final class LocalChangeReplayerTest {
     private static final class Supply implements ChangeReplayer.ChangeSupply {
         private long count;
         private long skipped = -1;
+        private long end = 2 * KEYS;
 
         @Override
         public long bytes() {
@@ -46,7 +50,7 @@ final class LocalChangeReplayerTest {
         @Override
         public Optional<KeyChange> next() {
             count += count == skipped ? 1 : 0;
-            if (count == 2 * KEYS) {
+            if (count == end) {
                 return Optional.empty();
             }
             var key = count % KEYS;
@@ -79,18 +83,20 @@ final class LocalChangeReplayerTest {
         }
     }
 
-    private int replay(Supply changes, Path to) throws IOException {
+    private int replay(Snapshot base, Supply changes, Path to) throws IOException {
         var machine = new LocalRestoreTester(
                 home.resolve("drills"), new EtcdPrograms(OneEtcd.programs()), new SettableClock(Fixtures.NOON));
         return new LocalChangeReplayer(machine, 9_000_000)
-                .replay(saveBase(), changes, (_, _, content) -> Files.copy(content, to), Cancellation.NEVER);
+                .replay(base, changes, (_, _, content) -> Files.copy(content, to), Cancellation.NEVER);
     }
 
     @Test
     void a_log_of_several_rounds_gives_a_sound_database_without_its_history() throws IOException, InterruptedException {
         var replayed = home.resolve("replayed.db");
 
-        assertThat(replay(new Supply(), replayed)).as("unknown leases").isOne();
+        assertThat(replay(saveBase(), new Supply(), replayed))
+                .as("unknown leases")
+                .isOne();
 
         var tools = new EtcdPrograms(OneEtcd.programs());
         try (var file = new FileByteSource(replayed)) {
@@ -113,11 +119,31 @@ final class LocalChangeReplayerTest {
     }
 
     @Test
+    void a_snapshot_from_the_first_seconds_of_a_restored_cluster_has_version_3_0_and_is_a_base_too()
+            throws IOException {
+        var file = Path.of(saveBase().path());
+        var text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        assertThat(text).contains("clusterVersion3.");
+        var database = text.substring(0, text.length() - 32)
+                .replaceAll("clusterVersion3\\.\\d", "clusterVersion3.0")
+                .getBytes(StandardCharsets.ISO_8859_1);
+        Files.write(file, database);
+        Files.write(file, Sha256.newDigest().digest(database), StandardOpenOption.APPEND);
+        var changes = new Supply();
+        changes.end = 5;
+
+        var _ = replay(Fixtures.snapshot(file, 2), changes, home.resolve("replayed.db"));
+
+        assertThat(DatabaseEditor.readEnding(home.resolve("replayed.db")).revision())
+                .isEqualTo(7);
+    }
+
+    @Test
     void a_missing_revision_is_never_replayed_across() {
         var changes = new Supply();
         changes.skipped = 10;
 
-        assertThatThrownBy(() -> replay(changes, home.resolve("replayed.db")))
+        assertThatThrownBy(() -> replay(saveBase(), changes, home.resolve("replayed.db")))
                 .hasMessage("revision 14 does not follow revision 12");
         assertThat(home.resolve("replayed.db")).doesNotExist();
     }

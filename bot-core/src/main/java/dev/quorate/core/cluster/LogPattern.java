@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,15 +22,16 @@ public record LogPattern(List<Wording> wordings) {
             fields = List.copyOf(fields);
         }
 
-        private Stream<MatchResult> findAll(ParsedLine line) {
-            if (line.level().compareTo(minLevel) < 0) {
-                return Stream.empty();
-            }
-            var words = line.words();
+        private Matcher toMatcher(ParsedLine line, String words) {
+            var text = words;
             for (var name : fields) {
-                words += line.field(name).map(value -> " " + name + "=" + value).orElse("");
+                text += line.field(name).map(value -> " " + name + "=" + value).orElse("");
             }
-            return regex.matcher(words).results();
+            return regex.matcher(text);
+        }
+
+        private boolean appliesTo(ParsedLine line) {
+            return line.level().compareTo(minLevel) >= 0;
         }
     }
 
@@ -71,12 +73,25 @@ public record LogPattern(List<Wording> wordings) {
         return find(line).isPresent();
     }
 
+    /// A plan asks this for hundreds of patterns and lines, many times, so it builds no stream.
     public Optional<MatchResult> find(LogLine line) {
-        return findAll(line).findFirst();
+        var words = line.parsed().words();
+        for (var wording : wordings) {
+            if (wording.appliesTo(line.parsed())) {
+                var matcher = wording.toMatcher(line.parsed(), words);
+                if (matcher.find()) {
+                    return Optional.of(matcher.toMatchResult());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     public Stream<MatchResult> findAll(LogLine line) {
-        return wordings.stream().flatMap(wording -> wording.findAll(line.parsed()));
+        var words = line.parsed().words();
+        return wordings.stream()
+                .filter(wording -> wording.appliesTo(line.parsed()))
+                .flatMap(wording -> wording.toMatcher(line.parsed(), words).results());
     }
 
     /// Whether the first group finds this value in the line, such as a certain host.

@@ -2,7 +2,6 @@ package dev.quorate.core.cluster;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// What a [LogLine] says, in the same shape whatever format it was logged in. Only zap's formats have fields.
 public record ParsedLine(Level level, String message, Map<String, String> fields) {
@@ -25,9 +24,7 @@ public record ParsedLine(Level level, String message, Map<String, String> fields
     }
 
     public Optional<String> error() {
-        return Stream.of("error", "err", "reason")
-                .flatMap(name -> field(name).stream())
-                .findFirst();
+        return field("error").or(() -> field("err")).or(() -> field("reason"));
     }
 
     /// Returns `message: error`, which is how the text formats put it.

@@ -90,7 +90,8 @@ public final class ChangesReport {
         if (!isCovered) {
             rows.add(Row.text(
                     summary.isComplete()
-                            ? "My log does not cover all of that time."
+                            ? "My log does not cover all of that time. "
+                                    + log.describeSpans().getFirst()
                             : "A file of the log is damaged, so some changes are missing."));
         }
         var format = Duration.between(from, to).toDays() < 1 ? TIME : DAY;

@@ -41,7 +41,7 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
             var readiness = new PreflightRunner(cluster.etcd(), cluster.hosts()).check(plan, 1, seen);
             var planner = planning.plannerWithoutReads(cluster.inventory());
             var explained = new PlanCauseAnnotator(runbook, complete, planner).annotate(plan);
-            planned = readiness.decide(new RestoreTestRemark(seen).addTo(explained));
+            planned = readiness.decide(new RestoreTestRemark(seen.with(withPast.schedule())).addTo(explained));
         }
         if (planned instanceof Plan plan && !planRequest.preview()) {
             planned = new SnapshotSpaceGuard(disk).requireSpace(plan, seen);

@@ -96,6 +96,9 @@ record SnapshotsQuestion() implements Question {
         if (rescue.isPresent()) {
             return endWithCommand(rows, "If the loss was not intended, see what a restore would do:", rescue.get());
         }
+        if (seen.lineage().continuity().openBreak().isPresent()) {
+            return endWithCommand(rows, "The cluster has lost data. To see what brings it back:", "diagnose");
+        }
         return endWithCommand(rows, "To take one now:", "save snapshot");
     }
 

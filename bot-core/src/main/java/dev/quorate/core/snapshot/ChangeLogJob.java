@@ -222,9 +222,11 @@ final class ChangeLogJob {
         for (var fault :
                 notifier.isWatched() ? List.<ChangeLogState.Fault>of() : List.of(ChangeLogState.Fault.values())) {
             var why = state.faults().get(fault);
-            if (why != null) {
+            if (why != null
+                    && !notifier.hasTold("LOG " + fault)
+                    && !host.isRunning().getAsBoolean()) {
                 notifier.tellOnce("LOG " + fault, text.describeFault(fault, why));
-            } else if (hasRecovered(fault, state, hasCaughtUp)) {
+            } else if (why == null && hasRecovered(fault, state, hasCaughtUp)) {
                 notifier.tellResolved("LOG " + fault, text.describeRecovery(fault));
             }
         }

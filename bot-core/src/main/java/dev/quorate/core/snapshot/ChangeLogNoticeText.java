@@ -11,8 +11,8 @@ record ChangeLogNoticeText(ClusterName cluster) {
         return withQuestion(
                 switch (fault) {
                     case BEHIND ->
-                        "The change log of " + cluster + " is behind: " + why + ".\nA restore would lose the writes"
-                                + " since then. I keep trying, and will tell you when it works.";
+                        "The change log of " + cluster + " is behind: " + why + ".\nA restore would lose the newest"
+                                + " writes. I keep trying, and will tell you when it works.";
                     case COPY ->
                         "I cannot copy the change log of " + cluster + " to " + why
                                 + ".\nNew changes are only on my own disk. I keep trying.";

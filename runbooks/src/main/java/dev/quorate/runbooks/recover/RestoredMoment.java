@@ -115,8 +115,7 @@ record RestoredMoment(ClusterState seen, Snapshot file, RestorePoint point, Opti
             } else if (ownHistory.isPresent()) {
                 sentences.add("No key had changed since then when I planned this.");
             } else {
-                sentences.add("My change log has no later change. Only writes after " + time
-                        + ", which I never received, are lost.");
+                sentences.add("My change log ends at " + time + ", and has no later change.");
             }
         }
         if (serving.isPresent() && ownHistory.isEmpty()) {

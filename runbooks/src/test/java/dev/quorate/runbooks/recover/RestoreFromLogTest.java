@@ -112,7 +112,7 @@ class RestoreFromLogTest {
         assertThat(card("replayed.db", wiped().snapshot(replayed(1000, 3), BASE)))
                 .contains(
                         "goes back to 2026-11-22 02:08:40 UTC",
-                        "Only writes after 2026-11-22 02:09:40 UTC, which I never received")
+                        "My change log ends at 2026-11-22 02:09:40 UTC, and has no later change")
                 .doesNotContain("since the snapshot", "fewer writes");
     }
 

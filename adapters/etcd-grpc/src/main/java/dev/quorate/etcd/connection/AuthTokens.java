@@ -156,7 +156,9 @@ public final class AuthTokens {
             return true;
         } catch (StatusRuntimeException e) {
             var failure = CallFailure.of(e);
-            return !failure.needsNewToken() && failure.code() != Status.Code.DEADLINE_EXCEEDED;
+            // A restore can bring authentication back. Without a token, etcd then goes by our certificate's name.
+            var lacksToken = token.value().isEmpty() && failure.isDenial();
+            return !lacksToken && !failure.needsNewToken() && failure.code() != Status.Code.DEADLINE_EXCEEDED;
         }
     }
 

@@ -87,9 +87,8 @@ record LostDataFinding(Copies copies, Sighting then) {
     private String describeCopies() {
         var snapshots = findSnapshotsAhead().stream()
                 .map(snapshot -> RestoreReach.of(snapshot, seen()))
-                .map(reach -> reach.usesLog()
-                        ? "my change log (up to revision " + reach.revision() + ")"
-                        : "the snapshot " + describe(reach.snapshot()));
+                .map(reach -> reach.usesLog() ? "my change log" : "the snapshot " + describe(reach.snapshot()))
+                .distinct();
         var kept = Stream.concat(snapshots, new KeptCopies(seen()).setAside().stream())
                 .toList();
         if (!kept.isEmpty()) {
