@@ -29,10 +29,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -43,7 +39,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// A watch on all keys of one member, over a connection of its own.
@@ -53,7 +48,6 @@ import org.jspecify.annotations.Nullable;
 final class GrpcChangeWatch implements ChangeWatch {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration READ_INTERVAL = Duration.ofMillis(25);
     private static final int WINDOW_BYTES = 4 << 20;
     private static final int MAX_WAITING_BYTES = 4 << 20;
 
@@ -71,7 +65,6 @@ final class GrpcChangeWatch implements ChangeWatch {
             .build();
 
     private final Url endpoint;
-    private final EventLoopGroup loop;
     private final ManagedChannel connection;
     private final Channel channel;
     private final ResponseHeader header;
@@ -82,22 +75,17 @@ final class GrpcChangeWatch implements ChangeWatch {
     /// The last event of a fragment, until the next one shows whether it ends its revision.
     private @Nullable Event heldBack;
 
-    private GrpcChangeWatch(
-            Url endpoint, EventLoopGroup loop, ManagedChannel connection, Channel channel, ResponseHeader header) {
+    private GrpcChangeWatch(Url endpoint, ManagedChannel connection, Channel channel, ResponseHeader header) {
         this.endpoint = endpoint;
-        this.loop = loop;
         this.connection = connection;
         this.channel = channel;
         this.header = header;
     }
 
     static ChangeWatch open(Url endpoint, GrpcDialer dialer, AuthTokens authTokens) throws IOException {
-        var loop = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory("etcd-watch", true), NioIoHandler.newFactory());
         ManagedChannel connection = null;
         try {
             connection = dialer.channelBuilder(endpoint, TIMEOUT)
-                    .eventLoopGroup(loop)
                     .directExecutor()
                     .flowControlWindow(WINDOW_BYTES)
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES)
@@ -105,12 +93,11 @@ final class GrpcChangeWatch implements ChangeWatch {
             var deadline = GrpcDeadlines.after(TIMEOUT);
             var channel = authTokens.authenticate(connection, endpoint, deadline);
             var answer = KVGrpc.newBlockingStub(channel).withDeadline(deadline).range(PROBE);
-            return new GrpcChangeWatch(endpoint, loop, connection, channel, answer.getHeader());
+            return new GrpcChangeWatch(endpoint, connection, channel, answer.getHeader());
         } catch (StatusRuntimeException | TlsContextCache.UnusableFilesException e) {
             if (connection != null) {
                 connection.shutdownNow();
             }
-            GrpcDialer.shutDown(loop);
             throw explainFailure(e, endpoint);
         }
     }
@@ -215,7 +202,6 @@ final class GrpcChangeWatch implements ChangeWatch {
     @Override
     public void close() {
         connection.shutdownNow();
-        GrpcDialer.shutDown(loop);
     }
 
     /// Takes the responses on the connection's thread. While too many wait it asks for no more, so etcd holds them.
@@ -223,7 +209,6 @@ final class GrpcChangeWatch implements ChangeWatch {
         private @Nullable ClientCallStreamObserver<WatchRequest> call;
         private List<WatchResponse> waiting = new ArrayList<>();
         private long waitingBytes;
-        private boolean isPauseDue;
         private @Nullable IOException failure;
 
         @Override
@@ -240,18 +225,6 @@ final class GrpcChangeWatch implements ChangeWatch {
                 fail(new IOException(endpoint + " refuses a watch on all keys: " + response.getCancelReason()));
             } else if (add(response)) {
                 Objects.requireNonNull(call).request(1);
-                pauseAfterReading();
-            }
-        }
-
-        /// etcd sends each revision by itself. Letting them gather in the socket saves a wake-up for each.
-        private void pauseAfterReading() {
-            if (!isPauseDue && loop.next().inEventLoop()) {
-                isPauseDue = true;
-                loop.execute(() -> {
-                    LockSupport.parkNanos(READ_INTERVAL.toNanos());
-                    isPauseDue = false;
-                });
             }
         }
 
