@@ -137,7 +137,7 @@ public final class StatusHeadline {
         if (!Findings.areHealthy(seen, findings)) {
             return "up, but needs attention";
         }
-        return findings.stream().anyMatch(Findings::isSnapshotWarning)
+        return findings.stream().anyMatch(finding -> finding.matters() && Findings.isSnapshotWarning(finding))
                 ? "healthy, but its snapshots need attention"
                 : "healthy";
     }

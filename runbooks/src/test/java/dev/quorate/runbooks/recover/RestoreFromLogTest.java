@@ -218,6 +218,20 @@ class RestoreFromLogTest {
     }
 
     @Test
+    void a_gap_needs_attention_only_until_a_snapshot_has_ended_it() {
+        assertThat(diagnoseGap(false)).contains("its snapshots need attention");
+        assertThat(diagnoseGap(true)).contains("has a gap").doesNotContain("need attention");
+    }
+
+    private static String diagnoseGap(boolean isOver) {
+        var gap = new Interruption(Cause.GAP, new Position(30, minutesAgo(95)), minutesAgo(91), isOver);
+        return Questions.all()
+                .getFirst()
+                .answer(Optional.empty(), serving().changeLog(log(List.of(gap))).state(), Planner.NONE)
+                .text();
+    }
+
+    @Test
     void snapshots_shows_the_span_and_labels_a_replay() {
         var question = Questions.all().stream()
                 .filter(one -> one.phrase().head().equals("snapshots"))
