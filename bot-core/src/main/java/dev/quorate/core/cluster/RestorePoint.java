@@ -17,8 +17,8 @@ public sealed interface RestorePoint {
     /// The data with every change that the bot had received by then.
     record AtTime(Instant time) implements RestorePoint {}
 
-    /// Reads `1234`, `03:02`, `03:02:11.5` or `2026-12-30T03:02:11Z`. Times are in UTC. One without a date is the
-    /// nearest to `now`, so a local time that is ahead of UTC lies in the future, and does not pass for yesterday's.
+    /// Reads `1234`, `03:02`, `03:02:11.5` or `2026-12-30T03:02:11Z`. Times are in UTC. One without a date is
+    /// the nearest to `now`, so a local time that is ahead of UTC lies in the future, and not a day back.
     static Optional<RestorePoint> parse(String word, Instant now) {
         if (word.matches("\\d{1,18}")) {
             return Optional.of(new AtRevision(Long.parseLong(word)));
@@ -36,7 +36,8 @@ public sealed interface RestorePoint {
                         new AtTime(LocalDate.parse(parts.group(1)).atTime(time).toInstant(ZoneOffset.UTC)));
             }
             var earliest = now.minus(Duration.ofHours(12));
-            var sameDay = LocalDate.ofInstant(earliest, ZoneOffset.UTC).atTime(time).toInstant(ZoneOffset.UTC);
+            var sameDay =
+                    LocalDate.ofInstant(earliest, ZoneOffset.UTC).atTime(time).toInstant(ZoneOffset.UTC);
             return Optional.of(new AtTime(sameDay.isBefore(earliest) ? sameDay.plus(Duration.ofDays(1)) : sameDay));
         } catch (DateTimeException _) {
             return Optional.empty();

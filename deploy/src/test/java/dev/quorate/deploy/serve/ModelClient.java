@@ -19,6 +19,7 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ import java.util.stream.Collectors;
 
 /// Writes to a real etcd, and works out by itself what each revision must hold.
 final class ModelClient implements AutoCloseable {
+    /// Expires while there is no leader.
+    private static final Duration QUORUM_PROBE_TIMEOUT = Duration.ofSeconds(1);
+
     private final Url endpoint;
     private final ManagedChannel channel;
     private final Map<Long, Long> leases = new HashMap<>();
@@ -74,7 +78,7 @@ final class ModelClient implements AutoCloseable {
             try {
                 channel.resetConnectBackoff();
                 var _ = KVGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(1, TimeUnit.SECONDS)
+                        .withDeadlineAfter(QUORUM_PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .range(RangeRequest.newBuilder().setKey(bytes("any")).build());
                 return true;
             } catch (StatusRuntimeException _) {
