@@ -38,7 +38,7 @@ copy() { # FOLDER UNUSED-FOLDER
   exec 9< "$directory"
   flock 9 || no "$directory could not be locked"
   # Up to 0.4.0, the checksums were those of sha256sum.
-  kind=cksum
+  kind='cksum'
   if [ -e "$to.sha256" ] || { [ -e "$to" ] && [ -e "$part.sha256" ]; }; then kind=sha256; fi
   sums=$to.$kind draft=$part.$kind
   if [ -e "$to" ] && [ -e "$sums" ]; then
