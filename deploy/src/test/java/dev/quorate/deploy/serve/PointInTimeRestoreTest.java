@@ -237,6 +237,25 @@ final class PointInTimeRestoreTest {
         assertRestores(start - 1, start - 1);
     }
 
+    @Test
+    void a_snapshot_whose_last_change_differs_from_the_log_is_never_replayed_onto() throws Exception {
+        startBot();
+        var older = bot.snapshots().getFirst();
+        var _ = write("/forged/", 1);
+        bot.close();
+        var forged = lastFileWithChanges();
+        takeSnapshotAtStart(() -> bot.state().lastProven().isPresent());
+        var end = write("/key/", 3);
+        bot.close();
+        changeValueKeepingChecksum(forged);
+        Files.delete(Path.of(older.path()));
+        Files.deleteIfExists(bot.offSite.resolve("prod/" + older.fileName() + ".age"));
+
+        startBot();
+
+        assertThat(bot.obtainRefusal(end)).contains("the log does not continue the snapshot");
+    }
+
     private void takeSnapshotAtStart(Callable<Boolean> isTested) {
         var last = bot.snapshots().getFirst().at();
         bot.every = Duration.ofSeconds(2);
