@@ -47,7 +47,10 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
         log.setFault(ChangeLogState.Fault.REPLAY_TEST, Optional.empty());
         try (var reading = new ChangeLogReading(log, calls, cancel)) {
             log.notes().noteTested(newest.get().fileName());
-            var _ = reading.run(catalog -> test(reading, catalog, newest.get(), hash.get(), cancel));
+            var _ = reading.run(catalog -> {
+                test(reading, catalog, newest.get(), hash.get(), cancel);
+                return true;
+            });
         } catch (IOException e) {
             // A shutdown also shows as a failed write.
             if (e instanceof Cancellation.Preempted || Thread.currentThread().isInterrupted()) {
@@ -80,8 +83,7 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
         }
     }
 
-    /// Returns whether there was something to replay.
-    private boolean test(
+    private void test(
             ChangeLogReading reading,
             ChangeLogCatalog catalog,
             Snapshot next,
@@ -99,11 +101,11 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
                 .filter(one -> onDisk.isOnDisk(one) && one.revision() < theirs.revision())
                 .findFirst();
         if (base.isEmpty()) {
-            return false;
+            return;
         }
         var ending = DatabaseEditor.readEnding(Path.of(base.get().path()));
         if (ending.revision() >= theirs.revision()) {
-            return false;
+            return;
         }
         if (reading.continues(stretch.orElseThrow(), ending)) {
             var changes = reading.supply(stretch.get(), ending.revision(), theirs.revision());
@@ -112,7 +114,7 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
             if (ours.equals(theirs)) {
                 LOG.info("a replay from {} has the same hash as {}", base.get().fileName(), next.fileName());
                 log.notes().noteProven(index.clock().now());
-                return true;
+                return;
             }
             if (ours.compactRevision() != theirs.compactRevision()) {
                 throw new IOException("the hashes cannot be compared, because the compactions differ");
@@ -126,6 +128,5 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
                                 base.get().revision(), base.get().at()),
                         next.revision(),
                         index.clock().now()));
-        return true;
     }
 }
