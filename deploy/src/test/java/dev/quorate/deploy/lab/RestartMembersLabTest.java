@@ -39,12 +39,12 @@ final class RestartMembersLabTest {
 
         try (var bot = LabBot.ofTheLab();
                 var counter = Counter.at(etcd, List.of(1, 2, 3))) {
-            // The bot's connections outlive the key.
+            // The bot's connections outlive the key, so only a new handshake shows the fault.
             Await.until("a healthy cluster", () -> bot.says("alice", "health").code() == 0);
             var key = Files.readAllBytes(Lab.file(second, KEY));
             Files.write(Lab.file(second, KEY), Files.readAllBytes(Lab.file(first, KEY)));
             assertThat(bot.says("alice", "restart members").only("refusal").toString())
-                    .contains("etcd on 10.0.1." + second + " would not come back", "does not belong to");
+                    .contains("certificate-unusable", "etcd on 10.0.1." + second, "does not belong to");
             bot.kill();
             bot.restart();
             assertThat(bot.says("alice", "restart members").only("refusal").toString())
