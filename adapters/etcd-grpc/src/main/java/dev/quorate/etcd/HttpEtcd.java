@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.history.KeySpace;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -137,6 +138,11 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return call(call, via, still);
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        throw new IOException(endpoint + " speaks only the v2 API, which has no revisions");
     }
 
     /// Always false, because the v2 API makes no snapshots.

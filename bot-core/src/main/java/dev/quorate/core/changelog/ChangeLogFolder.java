@@ -181,13 +181,10 @@ public record ChangeLogFolder(Path path) {
 
     /// The last file is sealed at shutdown, when the thread is interrupted already.
     private void syncFolder() throws IOException {
-        var wasInterrupted = Thread.interrupted();
-        try (var folder = FileChannel.open(path, StandardOpenOption.READ)) {
-            folder.force(true);
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
+        UninterruptibleWrite.run(() -> {
+            try (var folder = FileChannel.open(path, StandardOpenOption.READ)) {
+                folder.force(true);
             }
-        }
+        });
     }
 }

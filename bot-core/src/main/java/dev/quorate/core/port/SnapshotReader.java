@@ -11,9 +11,7 @@ public interface SnapshotReader extends EtcdReader {
     CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer);
 
     /// Connects to a member that has a quorum. The message of an IOException is a clause for people.
-    default ChangeWatch openChangeWatch(Url endpoint) throws IOException {
-        throw new IOException(endpoint + " cannot send its changes");
-    }
+    ChangeWatch openChangeWatch(Url endpoint) throws IOException;
 
     /// Receives the number of bytes that have arrived, several times a second.
     interface TransferListener {

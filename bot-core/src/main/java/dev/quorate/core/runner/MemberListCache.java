@@ -4,10 +4,12 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.ForwardingEtcdReader;
 import dev.quorate.core.port.SnapshotReader;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -51,5 +53,10 @@ final class MemberListCache implements SnapshotReader, ForwardingEtcdReader {
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
         return etcd.save(call, via, still, transfer);
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return etcd.openChangeWatch(endpoint);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.changelog.ChangeLogCatalog;
+import dev.quorate.core.changelog.UninterruptibleWrite;
 import dev.quorate.core.cluster.ChangeLogState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Proof;
@@ -54,7 +55,7 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
         } catch (IOException e) {
             // A shutdown also shows as a failed write.
             if (e instanceof Cancellation.Preempted || Thread.currentThread().isInterrupted()) {
-                forgetAttempt(before);
+                UninterruptibleWrite.run(() -> log.notes().noteTested(before));
                 throw new Cancellation.Preempted(IoErrorText.describe(e));
             }
             LOG.warn("the replay up to {} did not finish", newest.get().path(), e);
@@ -69,18 +70,6 @@ record ChangeLogReplayTester(ChangeLogIndex log, OffSiteCaller calls) {
                 .unsealed()
                 .filter(end -> end.last() >= snapshot.revision())
                 .isPresent();
-    }
-
-    /// An orderly shutdown interrupts this thread, which would fail the write.
-    private void forgetAttempt(String before) throws IOException {
-        var wasInterrupted = Thread.interrupted();
-        try {
-            log.notes().noteTested(before);
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     private void test(

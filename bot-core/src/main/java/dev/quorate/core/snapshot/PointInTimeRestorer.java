@@ -73,11 +73,7 @@ final class PointInTimeRestorer {
             ChangeLogReading reading, SnapshotProvider.Ready plain, Consumer<String> progress) {
         try {
             return reading.run(catalog -> {
-                var spans = catalog.stretches().stream()
-                        .flatMap(one -> one.toSpan(false).stream())
-                        .toList();
-                var state = new ChangeLogState(true, spans, List.of(), Map.of(), List.of(), Optional.empty());
-                var latest = state.findLatestSpan(index.catalog(), index.lineage());
+                var latest = toState(catalog).findLatestSpan(index.catalog(), index.lineage());
                 var stretch = catalog.stretches().stream()
                         .filter(one -> latest.isPresent() && one.toSpan(false).equals(latest))
                         .findFirst();
@@ -163,24 +159,22 @@ final class PointInTimeRestorer {
 
     private SnapshotProvider.Result refuseUnrestorable(
             ChangeLogReading reading, ChangeLogCatalog catalog, RestorePoint point) {
-        var spans = catalog.stretches().reversed().stream()
-                .flatMap(one -> one.toSpan(false).stream())
-                .limit(3)
-                .map(span -> "from " + describe(span.first()) + " to " + describe(span.last()))
-                .toList();
+        var state = toState(catalog);
         return fetcher.refusal(
                 "I cannot restore " + point.describe() + ", because the change log does not reach it from a snapshot."
                         + reading.problems().stream()
                                 .map(why -> " Also, " + why + ".")
                                 .collect(Collectors.joining()),
-                spans.isEmpty()
+                state.spans().isEmpty()
                         ? "Name one of the snapshots that `snapshots` lists."
-                        : "I can restore any moment " + String.join(", or ", spans)
-                                + ". Ask again with one of these, or with `latest`.");
+                        : String.join(" ", state.describeSpans()) + " Ask again with one of these, or with `latest`.");
     }
 
-    private static String describe(ChangeLogState.Position position) {
-        return Utc.day(position.at()) + " (revision " + position.revision() + ")";
+    private static ChangeLogState toState(ChangeLogCatalog catalog) {
+        var spans = catalog.stretches().stream()
+                .flatMap(one -> one.toSpan(false).stream())
+                .toList();
+        return new ChangeLogState(true, spans, List.of(), Map.of(), List.of(), Optional.empty());
     }
 
     private static Target findTarget(ChangeLogReading reading, ChangeLogCatalog.Stretch stretch, RestorePoint point)

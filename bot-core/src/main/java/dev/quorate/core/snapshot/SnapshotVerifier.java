@@ -1,5 +1,6 @@
 package dev.quorate.core.snapshot;
 
+import dev.quorate.core.changelog.UninterruptibleWrite;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Proof;
@@ -84,16 +85,9 @@ record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
         }
     }
 
-    /// An orderly shutdown interrupts this thread, which would fail the write.
     private void noteUnfinished(Set<String> fileNames) throws IOException {
-        var wasInterrupted = Thread.interrupted();
-        try {
-            ports.folder().writeStateFile(SnapshotFolder.StateFile.UNFINISHED_TESTS, fileNames);
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        UninterruptibleWrite.run(
+                () -> ports.folder().writeStateFile(SnapshotFolder.StateFile.UNFINISHED_TESTS, fileNames));
     }
 
     /// Retention needs the number of keys, to notice that somebody has deleted them.

@@ -2,6 +2,7 @@ package dev.quorate.core.port;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
+import java.io.IOException;
 import java.time.Duration;
 
 /// Passes everything on to a simulated etcd, for a test that disturbs a few methods. There a glance is a look and a
@@ -23,5 +24,10 @@ public interface ForwardingEtcd extends EtcdPort, ForwardingEtcdReader {
     @Override
     default CallOutcome call(EtcdCall call, Url via, Duration deadline) {
         return etcd().call(call, via, deadline);
+    }
+
+    @Override
+    default ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        return etcd().openChangeWatch(endpoint);
     }
 }

@@ -112,7 +112,7 @@ final class PointInTimeRestoreTest {
         assertRestores(before + 1, before + 1);
         assertRestores("latest", end);
         assertThat(bot.snapshots()).filteredOn(Snapshot::isReplayed).hasSizeLessThanOrEqualTo(2);
-        assertThat(bot.obtainRefusal(end + 1)).contains("I can restore any moment from", "(revision " + end + ")");
+        assertThat(bot.obtainRefusal(end + 1)).contains("can restore any moment from", " to " + end + ").");
         assertThat(bot.obtainRefusal(moment.plusSeconds(3600))).contains("is in the future");
 
         bot.close();

@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Cancellation;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.ForwardingEtcdReader;
@@ -110,6 +111,11 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
                                 .from(id)
                                 .withSequence(Provenance.Sequence.next(folder.snapshots(), clock.now(), sum))));
         return new CallOutcome.Done(List.of());
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        throw new IOException("this cluster has only a number of keys");
     }
 
     @Override

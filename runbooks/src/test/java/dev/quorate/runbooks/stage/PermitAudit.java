@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcdReader;
@@ -18,6 +19,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -171,6 +173,11 @@ public final class PermitAudit {
         @Override
         public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
             return etcd.save(call, via, still, transfer);
+        }
+
+        @Override
+        public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+            return etcd.openChangeWatch(endpoint);
         }
     }
 
