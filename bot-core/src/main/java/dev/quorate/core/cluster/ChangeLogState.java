@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,14 @@ public record ChangeLogState(
     /// - `before`: where the log ended
     /// - `noticed`: when the bot found that out
     /// - `isOver`: a later span has begun
-    public record Interruption(Cause cause, Position before, Instant noticed, boolean isOver) {}
+    public record Interruption(Cause cause, Position before, Instant noticed, boolean isOver) {
+        private static final Duration RECORD_DELAY = Duration.ofSeconds(30);
+
+        /// A new break may be the bot's own restore: the log meets that cluster before the run records it.
+        public boolean isCertain(Instant now) {
+            return cause != Cause.BREAK || now.isAfter(noticed.plus(RECORD_DELAY));
+        }
+    }
 
     public enum Cause {
         /// etcd compacted changes that the bot had not received. The bot takes a snapshot at once.

@@ -235,11 +235,10 @@ final class ChangeLogJob {
             var key = "LOG " + found.cause() + " " + found.before().revision();
             var isNews = switch (found.cause()) {
                 case GAP, DAMAGE -> true;
-                case MISMATCH -> !notifier.isWatched();
-                // The record may not show yet that it is the bot's own restore.
-                case BREAK -> !notifier.isWatched() && age.compareTo(MAX_LAG) > 0;
+                case MISMATCH, BREAK -> !notifier.isWatched();
             };
             if (isNews
+                    && found.isCertain(clock.now())
                     && age.toDays() == 0
                     && !notifier.hasTold(key)
                     && !host.isRunning().getAsBoolean()) {

@@ -200,6 +200,13 @@ class RestoreFromLogTest {
         assertThat(findings).flatMap(Finding::commands).containsExactly("restore cluster from latest");
     }
 
+    @Test
+    void the_bots_own_restore_is_no_break_while_its_run_has_yet_to_record_it() {
+        assertThat(severities(Cause.BREAK, false, 0)).isEmpty();
+        assertThat(severities(Cause.BREAK, false, 1)).containsExactly(Severity.WARNING);
+        assertThat(severities(Cause.GAP, false, 0)).containsExactly(Severity.WARNING);
+    }
+
     @ParameterizedTest
     @EnumSource
     void an_interruption_is_a_warning_until_it_is_over_and_forgotten_after_a_day(Cause cause) {

@@ -90,6 +90,7 @@ public final class ChangeLogDetector implements Detector {
         new TreeMap<>(log.faults()).forEach((fault, why) -> found.add(toFinding(fault, why, seen)));
         var newestByCode = new LinkedHashMap<Code, Finding>();
         log.interruptions().stream()
+                .filter(one -> one.isCertain(seen.at()))
                 .filter(one -> !one.isOver() || one.noticed().plus(MAX_NEWS_AGE).isAfter(seen.at()))
                 .map(one -> toFinding(one, seen))
                 .forEach(finding -> newestByCode.put(finding.code(), finding));
