@@ -104,6 +104,7 @@ final class MetricsTest {
                             "quorate_last_offsite_snapshot_timestamp_seconds{cluster=\"lab\"} 2000.0",
                             "quorate_latest_snapshot_keys{cluster=\"lab\"} 40.0",
                             "quorate_last_proven_restore_timestamp_seconds{cluster=\"lab\"} 1005.0",
+                            "quorate_change_log_end_timestamp_seconds{cluster=\"lab\"} 1500.0",
                             "quorate_outbox_wait_seconds{chat=\"slack\"} 10.0",
                             "quorate_outbox_messages{chat=\"slack\"} 3.0",
                             "quorate_chat_connected{chat=\"slack\"} 0.0");

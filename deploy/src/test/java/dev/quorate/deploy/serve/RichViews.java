@@ -1,6 +1,8 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ChangeLogState;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -10,6 +12,7 @@ import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.watch.ClusterStatus;
@@ -22,8 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// Gives a view of the rehearsal cluster what a real one has too: certificates and proven snapshots.
+/// Gives a view of the rehearsal cluster what a real one has too: certificates, proven snapshots and a change log.
 final class RichViews {
 
     private RichViews() {}
@@ -62,10 +66,24 @@ final class RichViews {
                 new Inventory(named, view.inventory().endpoints(), List.of(), List.of()),
                 true,
                 Optional.of(new ClusterState(named, seen.at(), seen.endpoints(), List.of(), snapshots)
-                        .with(new Examination(Map.of(), vitals))),
+                        .with(new Examination(Map.of(), vitals))
+                        .with(SnapshotScheduleState.UNKNOWN.with(changeLog(snapshots.getLast())))),
                 view.headline(),
                 view.advice(),
                 view.past(),
                 view.quietUntil());
+    }
+
+    /// Has two spans, of which the newer ends 500 s after the snapshot.
+    private static ChangeLogState changeLog(Snapshot base) {
+        var spans = Stream.of(100, 500)
+                .map(seconds -> new ChangeLogState.Span(
+                        new ClusterId(1),
+                        new ChangeLogState.Position(base.revision(), base.at()),
+                        new ChangeLogState.Position(
+                                base.revision() + seconds, base.at().plusSeconds(seconds)),
+                        List.of(base),
+                        false));
+        return new ChangeLogState(true, spans.toList(), List.of(), Map.of(), List.of(), Optional.empty());
     }
 }
