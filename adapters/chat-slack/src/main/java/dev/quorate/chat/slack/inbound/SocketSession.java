@@ -35,7 +35,8 @@ final class SocketSession extends WebSocketClient {
     private final int concurrency;
     private final CountDownLatch helloReceived = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final Semaphore pongs = new Semaphore(0);
+    private final Semaphore signsOfLife = new Semaphore(0);
+    private volatile boolean isWaitingForHandler;
     private volatile boolean refreshRequested;
 
     /// `fallbackSender` sends an acknowledgement through another session, once this one is closed.
@@ -84,19 +85,21 @@ final class SocketSession extends WebSocketClient {
         }
     }
 
-    private boolean answersPing() throws InterruptedException {
-        pongs.drainPermits();
+    /// The pong waits behind the envelopes that are not read yet, so those count too. Slack sends no click again that
+    /// was in a closed socket.
+    boolean answersPing() throws InterruptedException {
+        signsOfLife.drainPermits();
         try {
             sendPing();
         } catch (WebsocketNotConnectedException _) {
             return false;
         }
-        return pongs.tryAcquire(PONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        return isWaitingForHandler || signsOfLife.tryAcquire(PONG_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void onWebsocketPong(WebSocket socket, Framedata pong) {
-        pongs.release();
+        signsOfLife.release();
     }
 
     @Override
@@ -159,11 +162,15 @@ final class SocketSession extends WebSocketClient {
     /// Blocks the library's reader while all threads are busy.
     @Override
     public void onMessage(String text) {
+        isWaitingForHandler = true;
+        signsOfLife.release();
         try {
             handlerSlots.acquire();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return;
+        } finally {
+            isWaitingForHandler = false;
         }
         Thread.ofVirtual().name("slack-envelope").start(() -> {
             try {

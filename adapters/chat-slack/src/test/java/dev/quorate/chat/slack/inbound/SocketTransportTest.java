@@ -13,6 +13,7 @@ import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.core.delivery.chat.ConnectionState;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.IncomingMessage;
@@ -459,6 +460,34 @@ final class SocketTransportTest {
                 .allSatisfy((_, times) -> assertThat(times).isEqualTo(2));
         assertThat(slack.deliveries()).hasSize(1_000);
         assertNothingForbidden();
+    }
+
+    @Test
+    void a_socket_whose_pong_waits_behind_busy_handlers_is_not_taken_for_dead() throws Exception {
+        transport.close();
+        Await.until("no socket", () -> slack.openSockets() == 0);
+        var mayGoOn = new CountDownLatch(1);
+        listener.effort(() -> Await.latch("the end of the ping", mayGoOn));
+        var address = ((Result.Done<String>) greeting().fetchSocketUrl()).value();
+        var session = new SocketSession(Network.withJavaDefaults(), address, intake(), 1, _ -> false);
+        try {
+            assertThat(session.connectAndAwaitHello(Await.DEADLINE)).isTrue();
+            Await.until("a socket", () -> slack.openSockets() == 1);
+            for (var at = 0; at < 3; at++) {
+                alice.commands(ROOM, "health");
+            }
+
+            assertThat(session.answersPing()).isTrue();
+
+            mayGoOn.countDown();
+            slack.awaitAcknowledgements();
+            assertThat(listener.heard()).hasSize(3);
+            slack.cutSockets();
+            Await.until("no answer", () -> !session.answersPing());
+        } finally {
+            mayGoOn.countDown();
+            session.drainAndClose(Duration.ZERO);
+        }
     }
 
     private Map<String, Integer> byDelivery() {
