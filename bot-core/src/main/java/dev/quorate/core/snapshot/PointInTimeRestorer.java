@@ -136,8 +136,11 @@ final class PointInTimeRestorer {
     /// The logs of two bots may have the same revision, and mean the same change.
     private static boolean isAmbiguous(ChangeLogReading reading, List<ChangeLogCatalog.Stretch> found, long revision)
             throws IOException {
+        if (found.size() == 1) {
+            return false;
+        }
         var changes = new HashSet<Optional<KeyChange>>();
-        for (var stretch : found.size() > 1 ? found : List.<ChangeLogCatalog.Stretch>of()) {
+        for (var stretch : found) {
             changes.add(reading.readFirstChange(stretch, revision).map(ChangeRecord.Received::change));
         }
         return changes.size() > 1;
