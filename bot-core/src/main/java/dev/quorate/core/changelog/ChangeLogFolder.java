@@ -4,6 +4,7 @@ import dev.quorate.core.port.Cancellation;
 import dev.quorate.core.port.OffSiteStorage;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
+import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,12 +24,24 @@ import java.util.TreeMap;
 
 /// A folder with files of a change log, which only the bot's user may read. A file grows under the suffix `.open`.
 /// Sealing it, also after a crash, cuts it off after its last whole revision, and gives it its name.
-public record ChangeLogFolder(Path path) {
+///
+/// The recorder and restores share one instance, so that only one of them mends a file.
+public final class ChangeLogFolder {
     private static final String OPEN_SUFFIX = ".open";
     private static final int BUFFER_BYTES = 64 << 10;
 
+    private final Path path;
+
+    public ChangeLogFolder(Path path) {
+        this.path = path;
+    }
+
+    public Path path() {
+        return path;
+    }
+
     /// Returns the size of each sealed file.
-    public NavigableMap<ChangeLogFile, Long> list() throws IOException {
+    public synchronized NavigableMap<ChangeLogFile, Long> list() throws IOException {
         var files = new TreeMap<ChangeLogFile, Long>(ChangeLogFile.OLDEST_FIRST);
         for (var one : listPaths()) {
             ChangeLogFile.parse(one.getFileName().toString())
@@ -82,7 +95,7 @@ public record ChangeLogFolder(Path path) {
                 path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
-    void writeMarker(ChangeLogFile marker) throws IOException {
+    synchronized void writeMarker(ChangeLogFile marker) throws IOException {
         if (!Files.exists(pathOf(marker))) {
             create(marker).close();
             seal(marker);
@@ -108,7 +121,7 @@ public record ChangeLogFolder(Path path) {
     }
 
     /// Seals what a crash has left.
-    void sealLeftovers() throws IOException {
+    synchronized void sealLeftovers() throws IOException {
         for (var one : listPaths()) {
             var name = one.getFileName().toString();
             var marker = name.endsWith(OPEN_SUFFIX)
@@ -125,15 +138,30 @@ public record ChangeLogFolder(Path path) {
     }
 
     /// Returns whether a sealed file has all that its name says. If not, it is renamed for what it has, and a marker
-    /// at its former end shows that something is missing.
+    /// at its former end shows that something is missing. Another thread may have done so since the listing.
     public boolean verify(ChangeLogFile file) throws IOException {
-        var part = readWholePart(pathOf(file), ChangeLogFile.marker(file.timeline(), file.first() - 1, file.from()));
+        WholePart part;
+        try {
+            part = readWholePart(pathOf(file), ChangeLogFile.marker(file.timeline(), file.first() - 1, file.from()));
+        } catch (FileNotFoundException e) {
+            if (has(file)) {
+                throw e;
+            }
+            return false;
+        }
         if (part.file().last() == file.last()) {
             return true;
         }
-        keepWholePart(pathOf(file), part);
-        writeMarker(ChangeLogFile.marker(file.timeline(), file.last(), file.to()));
+        mend(file, part);
         return false;
+    }
+
+    /// The marker comes first, so that a crash between the two cannot hide the loss.
+    private synchronized void mend(ChangeLogFile file, WholePart part) throws IOException {
+        if (has(file)) {
+            writeMarker(ChangeLogFile.marker(file.timeline(), file.last(), file.to()));
+            keepWholePart(pathOf(file), part);
+        }
     }
 
     private record WholePart(ChangeLogFile file, long bytes) {}

@@ -123,15 +123,18 @@ public final class ChangeRecorder {
         }
     }
 
-    /// Makes all that has arrived readable. Any thread may call it.
+    /// Makes all that has arrived readable, also before the first pass after a crash. Any thread may call it.
     public synchronized void seal() {
         try {
             if (session.isPresent()) {
                 session.get().writer.seal();
+            } else {
+                folder.sealLeftovers();
             }
         } catch (IOException e) {
+            LOG.warn("the last file of the change log in {} cannot be sealed", folder.path(), e);
             // The next pass must not append as if nothing were lost.
-            session.get().writeFailure = Optional.of(e);
+            session.ifPresent(open -> open.writeFailure = Optional.of(e));
         }
     }
 

@@ -106,13 +106,18 @@ final class ChangeRecorderTest {
 
     @BeforeEach
     void start() {
+        recorder = createRecorder();
+        pass(1);
+    }
+
+    private ChangeRecorder createRecorder() {
         var endpoints = List.of(new Url("http", "127.0.0.1", 1), new Url("http", "127.0.0.1", 2));
         Cancellation spaceGuard = () -> {
             if (isDiskFull) {
                 throw new IOException("the disk is full");
             }
         };
-        recorder = new ChangeRecorder(
+        return new ChangeRecorder(
                 new ChangeRecorder.Surroundings(
                         endpoints,
                         url -> new FakeWatch(members.get(url.port() - 1)),
@@ -121,7 +126,6 @@ final class ChangeRecorderTest {
                         spaceGuard),
                 new ChangeLogFolder(home),
                 clock);
-        pass(1);
     }
 
     private void pass(int seconds) {
@@ -228,6 +232,16 @@ final class ChangeRecorderTest {
         assertThat(recorder.progress().deletions())
                 .extracting(ChangeLogState.Deletion::keys)
                 .containsExactly(60L);
+    }
+
+    @Test
+    void a_restore_that_comes_before_the_first_pass_reads_what_a_crash_has_left_open() throws IOException {
+        write(3);
+        pass(1);
+
+        recorder = createRecorder();
+
+        assertOneTimelineWithEverything();
     }
 
     @Test
