@@ -136,6 +136,17 @@ public record ChangeLogState(
         return spans.reversed().stream().filter(span -> span.contains(point)).toList();
     }
 
+    /// Returns a sentence if the cluster went on after this span, with changes that no replay reaches.
+    public Optional<String> describeLostEnd(Span span) {
+        return interruptions.stream()
+                .filter(one -> one.cause() != Cause.BREAK
+                        && one.before().revision() == span.last().revision()
+                        && !one.noticed().isBefore(span.first().at()))
+                .findFirst()
+                .map(one -> "My change log is interrupted after revision "
+                        + one.before().revision() + ". The cluster had later changes, and this restore loses them.");
+    }
+
     /// Returns a sentence on the last replay test.
     public String describeProof(Instant now) {
         return lastProven

@@ -204,9 +204,12 @@ final class ChangeLogIndex {
                                 && span.contains(new RestorePoint.AtRevision(one.before()))
                                 && span.contains(new RestorePoint.AtTime(one.at()))))
                 .toList();
-        state = new ChangeLogState(
-                true, spans, catalog.listInterruptions(this::isOwnRestore), faults, deletions, notes.lastProven());
+        state = new ChangeLogState(true, spans, listInterruptions(catalog), faults, deletions, notes.lastProven());
         return catalog;
+    }
+
+    List<ChangeLogState.Interruption> listInterruptions(ChangeLogCatalog catalog) {
+        return catalog.listInterruptions(this::isOwnRestore);
     }
 
     /// A newly installed bot has no record of the id that it has replaced.

@@ -81,6 +81,7 @@ final class PointInTimeRestorer {
                         ? new SnapshotProvider.Ready(withProblems(plain.remarks(), reading))
                         : replay(
                                 reading,
+                                catalog,
                                 new Target(stretch.get(), stretch.get().end().revision(), plain.remarks()),
                                 progress);
             });
@@ -111,7 +112,7 @@ final class PointInTimeRestorer {
                         && isAmbiguous(reading, stretches, revision)) {
                     return refuseAmbiguous(reading, stretches, revision);
                 }
-                return replay(reading, findTarget(reading, stretches.getLast(), point), progress);
+                return replay(reading, catalog, findTarget(reading, stretches.getLast(), point), progress);
             });
         } catch (IOException e) {
             return fetcher.refusal(
@@ -173,11 +174,11 @@ final class PointInTimeRestorer {
                         : String.join(" ", state.describeSpans()) + " Ask again with one of these, or with `latest`.");
     }
 
-    private static ChangeLogState toState(ChangeLogCatalog catalog) {
+    private ChangeLogState toState(ChangeLogCatalog catalog) {
         var spans = catalog.stretches().stream()
                 .flatMap(one -> one.toSpan(false).stream())
                 .toList();
-        return new ChangeLogState(true, spans, List.of(), Map.of(), List.of(), Optional.empty());
+        return new ChangeLogState(true, spans, log.listInterruptions(catalog), Map.of(), List.of(), Optional.empty());
     }
 
     private static Target findTarget(ChangeLogReading reading, ChangeLogCatalog.Stretch stretch, RestorePoint point)
@@ -218,7 +219,8 @@ final class PointInTimeRestorer {
     }
 
     /// If the nearest snapshot is unusable, an older one leads to the same data.
-    private SnapshotProvider.Result replay(ChangeLogReading reading, Target target, Consumer<String> progress)
+    private SnapshotProvider.Result replay(
+            ChangeLogReading reading, ChangeLogCatalog catalog, Target target, Consumer<String> progress)
             throws IOException {
         var failure = new IOException("my oldest snapshot for it is later than revision " + target.revision());
         var bases = target.stretch().bases().stream()
@@ -238,7 +240,7 @@ final class PointInTimeRestorer {
             }
             if (base.isPresent()) {
                 var made = base.get().revision() == target.revision()
-                        ? new Made(listed.fileName(), Duration.ZERO, List.of(describeUnchanged(target)))
+                        ? new Made(listed.fileName(), Duration.ZERO, List.of(describeUnchanged(catalog, target)))
                         : make(reading, target, base.get().file(), base.get().revision(), progress);
                 var remarks = Stream.concat(target.remarks().stream(), made.remarks().stream());
                 return new SnapshotProvider.Ready(
@@ -271,11 +273,15 @@ final class PointInTimeRestorer {
         return Optional.of(new Base(file, ending.revision()));
     }
 
-    private static String describeUnchanged(Target target) {
+    private String describeUnchanged(ChangeLogCatalog catalog, Target target) {
         var end = target.stretch().end();
-        return target.revision() == end.revision()
-                ? "The change log ends at " + Utc.day(end.at()) + ", and has no change after this snapshot."
-                : "This snapshot has exactly the data of the moment that you asked for.";
+        if (target.revision() != end.revision()) {
+            return "This snapshot has exactly the data of the moment that you asked for.";
+        }
+        return target.stretch()
+                .toSpan(false)
+                .flatMap(toState(catalog)::describeLostEnd)
+                .orElse("The change log ends at " + Utc.day(end.at()) + ", and has no change after this snapshot.");
     }
 
     private static List<String> withProblems(List<String> remarks, ChangeLogReading reading) {

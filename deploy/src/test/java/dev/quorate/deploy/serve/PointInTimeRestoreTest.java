@@ -174,6 +174,28 @@ final class PointInTimeRestoreTest {
     }
 
     @Test
+    void a_file_that_was_mended_before_the_request_still_shows_as_a_loss() throws Exception {
+        startBot();
+        var start = client.revision();
+        var _ = write("/key/", 1);
+        bot.close();
+        etcd.close();
+        var torn = lastFileWithChanges();
+        cutInHalf(torn);
+        Files.deleteIfExists(bot.offSite.resolve("prod/changes/" + torn.getFileName() + ".age"));
+        assertThat(bot.log()
+                        .verify(ChangeLogFile.parse(torn.getFileName().toString())
+                                .orElseThrow()))
+                .isFalse();
+
+        bot.start();
+
+        assertThat(bot.obtainReady("latest").remarks())
+                .anyMatch(remark -> remark.contains("interrupted after revision " + start))
+                .noneMatch(remark -> remark.contains("has no change after"));
+    }
+
+    @Test
     void a_file_that_a_crash_has_left_open_is_cut_and_continued() throws Exception {
         startBot();
         var end = write("/key/", 40);

@@ -115,7 +115,8 @@ record RestoredMoment(ClusterState seen, Snapshot file, RestorePoint point, Opti
             } else if (ownHistory.isPresent()) {
                 sentences.add("No key had changed since then when I planned this.");
             } else {
-                sentences.add("My change log ends at " + time + ", and has no later change.");
+                sentences.add(span.flatMap(seen.schedule().changeLog()::describeLostEnd)
+                        .orElse("My change log ends at " + time + ", and has no later change."));
             }
         }
         if (serving.isPresent() && ownHistory.isEmpty()) {

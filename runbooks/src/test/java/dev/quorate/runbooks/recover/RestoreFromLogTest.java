@@ -116,6 +116,25 @@ class RestoreFromLogTest {
                 .doesNotContain("since the snapshot", "fewer writes");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"GAP", "DAMAGE", "MISMATCH"})
+    void a_log_that_has_lost_its_end_does_not_claim_to_have_every_change(Cause cause) {
+        assertThat(cardAfter(cause, 1000))
+                .contains("interrupted after revision 1000", "this restore loses them")
+                .doesNotContain("no later change");
+        assertThat(cardAfter(cause, 30)).contains("has no later change");
+    }
+
+    @Test
+    void a_wipe_that_ends_the_log_takes_no_change_from_it() {
+        assertThat(cardAfter(Cause.BREAK, 1000)).contains("has no later change");
+    }
+
+    private static String cardAfter(Cause cause, long revision) {
+        var one = new Interruption(cause, new Position(revision, minutesAgo(2)), minutesAgo(1), false);
+        return card("replayed.db", wiped().changeLog(log(List.of(one))).snapshot(replayed(1000, 3), BASE));
+    }
+
     @Test
     void revisions_jump_beyond_the_end_of_the_log() {
         assertThat(card("replayed.db", wiped().snapshot(replayed(500, 30), BASE)))
