@@ -18,6 +18,7 @@
     <!-- The slowest modules come first, so that the threads of a parallel build finish together. -->
     <module>contract</module>
     <module>host-ssh</module>
+    <module>kubernetes</module>
     <module>etcd-grpc</module>
     <module>store-sql</module>
     <module>snapshot</module>

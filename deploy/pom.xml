@@ -48,6 +48,10 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
+      <artifactId>kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
       <artifactId>host-ssh</artifactId>
     </dependency>
     <dependency>

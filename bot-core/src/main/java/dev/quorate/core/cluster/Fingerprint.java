@@ -173,6 +173,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
                         unit.rivals().forEach(rival -> facts.put("manifest/" + at + rival.path(), SECOND_MANIFEST));
                     }
                     case HostView.Foreign(var name) -> facts.put("unit/" + at, "run by " + name);
+                    case HostView.Pod(var pod) -> facts.put("unit/" + at, "pod " + pod.name());
                     case HostView.Nobody _ -> facts.put("unit/" + at, "nobody");
                 }
             }

@@ -38,7 +38,9 @@ public sealed interface HostView {
         /// The way ends at a jump host, so nothing is known about this host.
         JUMP_HOST,
         /// The bot had too little CPU to meet even a longer deadline, so nothing is known about this host.
-        BOT_LATE
+        BOT_LATE,
+        /// Kubernetes does not tell about this pod, so nothing is known about it.
+        KUBERNETES_API
     }
 
     /// What one observation showed of the host.
@@ -198,6 +200,9 @@ public sealed interface HostView {
 
     /// Something else restarts etcd here and would undo or disrupt our steps: kubelet, a container runtime, k3s.
     record Foreign(String name) implements Owner {}
+
+    /// The host is a pod of a StatefulSet. Its machine id is the UID of its claim, and its boot id that of the pod.
+    record Pod(PodFacts facts) implements Owner {}
 
     /// No unit and no process of etcd was found; `why` says where the bot searched.
     record Nobody(String why) implements Owner {}
@@ -565,6 +570,11 @@ public sealed interface HostView {
     /// The unit that owns etcd here, if the host was reached and a unit does.
     default Optional<UnitFacts> unit() {
         return seen().flatMap(facts -> facts.owner() instanceof Unit(var unit) ? Optional.of(unit) : Optional.empty());
+    }
+
+    /// Empty unless the host is a pod of a StatefulSet, and Kubernetes has told about it.
+    default Optional<PodFacts> pod() {
+        return seen().flatMap(facts -> facts.owner() instanceof Pod(var pod) ? Optional.of(pod) : Optional.empty());
     }
 
     default Optional<Facts> seen() {

@@ -161,7 +161,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
                 .map(facts -> switch (facts.owner()) {
                     case HostView.Unit(var unit) -> unit.isPod();
                     case HostView.Foreign(var name) -> name.contains("kubelet");
-                    case HostView.Nobody _ -> false;
+                    case HostView.Pod _, HostView.Nobody _ -> false;
                 })
                 .orElseGet(() -> servesKubernetes(seen).orElse(false));
         return Distribution.detect(seen)

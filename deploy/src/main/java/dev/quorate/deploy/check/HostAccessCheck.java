@@ -36,6 +36,7 @@ record HostAccessCheck(ClusterName cluster) {
                 CheckLine.warn(
                         name + ": login and sudo work, but " + owner + " manages this etcd and would undo a repair",
                         "replace members of this cluster with the tools of " + owner);
+            case HostView.Pod(var pod) -> CheckLine.ok(name + ": I can read the pod " + pod.name());
             case Nobody(var why) ->
                 CheckLine.warn(
                         name + ": login and sudo work, but no etcd was found: " + why,

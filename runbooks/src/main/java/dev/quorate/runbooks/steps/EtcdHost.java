@@ -21,6 +21,9 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
             case HostView.Reached reached ->
                 switch (reached.facts().owner()) {
                     case HostView.Foreign(var name) -> refusals.foreignManager(address, name);
+                    case HostView.Pod(var pod) ->
+                        refusals.foreignManager(
+                                address, "the StatefulSet " + pod.set().name());
                     case HostView.Nobody(var why) -> refusals.noUnit(address, why);
                     case HostView.Unit(var unit) -> plan.apply(new EtcdHost(reached, unit));
                 };

@@ -1,0 +1,70 @@
+package dev.quorate.core.cluster;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// What Kubernetes says about one member's pod. Free text is without secrets and control characters. A name of an
+/// object or a container, and a UID, is a valid name of Kubernetes, and so is safe in a shell.
+///
+/// - `template`: from the pod, or from the StatefulSet if there is no pod
+/// - `status`: empty if there is no pod of this name
+/// - `claim`: the claim with the data; empty if there is none, or it was not read
+/// - `events`: the warnings about this very pod and its claim, the oldest first. Without a pod, those about the
+///   StatefulSet. They are read only if the pod is not ready, or has restarted
+/// - `unread`: one clause for each part that Kubernetes did not hand out, such as for a missing right
+public record PodFacts(
+        String name,
+        int ordinal,
+        StatefulSetFacts set,
+        PodTemplate template,
+        Optional<Status> status,
+        Optional<Claim> claim,
+        List<Event> events,
+        List<String> unread) {
+
+    public PodFacts {
+        events = List.copyOf(events);
+        unread = List.copyOf(unread);
+    }
+
+    /// - `node`: empty until the pod is scheduled
+    /// - `revision`: that of the template from which it was made
+    /// - `deleted`: when its grace period ends, if somebody has deleted it
+    /// - `unschedulable`: the scheduler's message, while it finds no node
+    /// - `isReady`, `readySince`: the pod's condition `Ready`, and when that last changed
+    /// - `areContainersReady`: what kubelet last said. On a lost node it stays true, and only `isReady` changes
+    /// - `state`, `lastExit`, `restarts`: of etcd's container. While an init container keeps it from starting,
+    ///   `state` is `Waiting` with that container's reason and message
+    public record Status(
+            String uid,
+            Optional<String> node,
+            String revision,
+            Instant created,
+            Optional<Instant> deleted,
+            Optional<String> unschedulable,
+            boolean isReady,
+            Instant readySince,
+            boolean areContainersReady,
+            State state,
+            Optional<Exited> lastExit,
+            int restarts) {}
+
+    /// The state of a container.
+    public sealed interface State {}
+
+    /// `reason` is a word of kubelet, such as `CrashLoopBackOff`. Both are empty if kubelet has not reported yet.
+    public record Waiting(String reason, String message) implements State {}
+
+    public record Running(Instant since) implements State {}
+
+    /// `reason` is a word of kubelet, such as `OOMKilled` or `Error`.
+    public record Exited(int code, String reason, Instant started, Instant ended) implements State {}
+
+    /// - `phase`: `Pending`, `Bound` or `Lost`; `Missing` if there is no claim of this name
+    /// - `volume`: the PersistentVolume, once it is bound
+    public record Claim(String name, String uid, String phase, Optional<String> volume, boolean isDeleted) {}
+
+    /// `at` is the last time that it happened.
+    public record Event(Instant at, String reason, String message, int count) {}
+}
