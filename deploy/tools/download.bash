@@ -4,15 +4,25 @@
 #   QUORATE_CONDA_MIRROR   the address of a mirror of that channel
 
 unpack_conda() { # SUBDIR/FILE SHA256 FOLDER [MEMBER...]
-  local url=${QUORATE_CONDA_MIRROR:-https://conda.anaconda.org/conda-forge}/$1 archive=$3/package.conda
+  local url=${QUORATE_CONDA_MIRROR:-https://conda.anaconda.org/conda-forge}/$1 archive=$3/${1##*/}
   mkdir -p "$3"
   download "$url" "$archive" \
     || download_failed "$url cannot be downloaded. Is this machine offline? Set https_proxy, or QUORATE_CONDA_MIRROR to a mirror."
   echo "$2  $archive" | sha256sum --check --status || download_failed "$url does not have the checksum $2, so nothing of it is used."
-  payload_of "$archive" >"$3/payload.tar.zst"
-  decompress "$3/payload.tar.zst" | tar --extract --no-same-owner --directory="$3" "${@:4}" \
+  tar_in "$archive" | tar --extract --no-same-owner --directory="$3" "${@:4}" \
     || download_failed "$url cannot be unpacked; is the disk full, or zstd missing?"
-  rm "$archive" "$3/payload.tar.zst"
+  rm -f "$archive" "$archive.tar.zst"
+}
+
+# Older packages are plain tar files.
+tar_in() { # ARCHIVE
+  if [[ $1 != *.tar.bz2 ]]; then
+    payload_of "$1" >"$1.tar.zst" && decompress "$1.tar.zst"
+  elif command -v bzip2 >/dev/null; then
+    bzip2 --decompress --stdout "$1"
+  else
+    "$apt_helper" cat-file "$1"
+  fi
 }
 
 # A fresh Debian has neither curl nor zstd, but apt's helper can download and decompress.
