@@ -66,4 +66,8 @@ end_apart() { # NAME
 
 has_no_way_out() { [[ -e $way_out && ! $way_out -ef /proc/self/ns/net ]]; }
 
-with_way_out() { nsenter --net="$way_out" -- "$@"; } # COMMAND...
+# The lab's own DNS does not exist out there.
+with_way_out() { # COMMAND...
+  # shellcheck disable=SC2016  # that shell expands it
+  nsenter --net="$way_out" -- unshare --mount bash -ec '[[ ! /etc/resolv.conf -ef $0 ]] || umount /etc/resolv.conf; exec "$@"' "$state/resolv.conf" "$@"
+}

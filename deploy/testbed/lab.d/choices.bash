@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The lab's options. `up` sets them, and the state directory keeps them until `down`.
 
-flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way wal-dir quadlet docker kubeadm)
+flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way wal-dir quadlet docker kubeadm statefulset)
 suites=(bookworm trixie)
 
 declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0
@@ -29,7 +29,15 @@ choose() { # the arguments of `up`
     esac
     shift
   done
+  ! is_statefulset || choose_nodes "$given"
   refuse_bad_choices
+}
+
+choose_nodes() { # GIVEN-HOSTS
+  [[ ${1:-4} == 4 && ${choice[spare]} == [01] && ${choice[static]} != no && ${choice[dns]}${choice[old-systemd]} == nono ]] \
+    && [[ -z ${choice[members]}${choice[disk]}${choice[bot-on]}${choice[bastion]} ]] \
+    || refuse "The flavor statefulset has four nodes, and takes only --tls, --auth, --load and --etcd."
+  choice[hosts]=4 choice[spare]=1
 }
 
 refuse_bad_choices() {
@@ -130,6 +138,8 @@ choices_in_words() {
 
 # Succeeds if the members have a static list in their settings. Otherwise they use discovery.
 is_static() { [[ ${choice[static]} == yes ]]; }
+
+is_statefulset() { [[ ${choice[flavor]} == statefulset ]]; }
 
 has_tls() { [[ ${choice[tls]} == yes ]]; }
 

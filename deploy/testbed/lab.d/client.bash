@@ -4,8 +4,9 @@
 
 password_file() { echo "$state/etcd-password"; }
 
+draw_password() { (umask 077 && random_hex 12 >"$(password_file)"); }
+
 enable_authentication() {
-  (umask 077 && random_hex 12 >"$(password_file)")
   {
     etcdctl_in_host 1 user add "root:$(<"$(password_file)")" && etcdctl_in_host 1 user grant-role root root && etcdctl_in_host 1 auth enable
   } >"$state/auth.log" 2>&1 || fail "etcd's authentication could not be enabled: $(tail -n 1 "$state/auth.log")"
@@ -19,7 +20,7 @@ client_settings() { # SECONDS [TOKEN]
   [[ -z ${2:-} ]] || echo "header = \"Authorization: $2\""
 }
 
-gateway_of() { echo "$(scheme)://$(address_of "$1"):2379/v3"; }
+gateway_of() { echo "$(scheme)://$(address_of_member "$1"):2379/v3"; }
 
 # Prints nothing if the member wants no login, or takes none now.
 token_from() { # HOST

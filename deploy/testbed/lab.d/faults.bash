@@ -4,6 +4,7 @@
 lab_break() { # HOST|all FAULT
   need_lab
   lock
+  if is_statefulset; then break_in_kubernetes "$@"; return; fi
   has_cause_file "$2" || { [[ $2 != *_* ]] && declare -F "break_by_${2//-/_}" >/dev/null; } \
     || refuse "deploy/lab cannot break by '$2'; see deploy/lab help"
   if [[ $1 == all ]]; then
@@ -141,7 +142,7 @@ etcd_is_not_running() { [[ -z $(etcd_pids "$1") ]]; }
 signal_etcd() { # HOST SIGNAL
   local pids
   pids=$(etcd_pids "$1")
-  [[ -n $pids ]] || fail "etcd on $(name_of "$1") does not run"
+  [[ -n $pids ]] || fail "etcd on $(label_of_member "$1") does not run"
   # shellcheck disable=SC2086  # a list of numbers
   kill -s "$2" $pids
 }
@@ -163,6 +164,7 @@ has_no_data() { [[ ! -d $(root_of "$1")${etcd_log:-$etcd_data/member/wal} && ! -
 lab_heal() { # [HOST [FAULT]]
   need_lab
   lock
+  if is_statefulset; then heal_in_kubernetes "$@"; return; fi
   local host hosts
   if (($# > 0)); then hosts=$(host_number "$1"); else hosts=$(all_hosts); fi
   if (($# == 2)); then

@@ -6,6 +6,8 @@ use_flavor() {
   # Defaults, which flavors override.
   etcd_unit='' etcd_data='' etcd_log='' after_failure='' engine_packages='' engine_data=''
   add_to_layer() { :; }
+  before_hosts() { :; }
+  after_hosts() { :; }
   enable_etcd() { systemctl --quiet --root="$(root_of "$1")" enable "$etcd_unit"; }
   # shellcheck source=/dev/null
   source "$parts/flavors/${choice[flavor]}/flavor.bash"

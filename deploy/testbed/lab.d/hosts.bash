@@ -20,6 +20,11 @@ host_number() { # 10.0.1.K, nodeK or K
   echo "$number"
 }
 
+# A member goes by its host, unless the flavor puts it into a pod that can move.
+label_of_member() { name_of "$1"; }
+address_of_member() { address_of "$1"; }
+member_number() { host_number "$1"; }
+
 make_host() { # HOST TOKEN
   make_disk "$1"
   [[ -z ${choice[disk]} ]] || make_data_disk "$1"
@@ -188,11 +193,11 @@ in_host() { # HOST COMMAND...
 }
 
 etcd_is_healthy() {
-  curl_as_bot "$(scheme)://$(address_of "$1"):2379/health" 2>/dev/null | grep '"health": *"true"' >/dev/null
+  curl_as_bot "$(scheme)://$(address_of_member "$1"):2379/health" 2>/dev/null | grep '"health": *"true"' >/dev/null
 }
 
 # A proxy reports healthy whenever some member is healthy, but it has no peers.
-listens_for_peers() { timeout 1 bash -c ': </dev/tcp/"$0"/2380' "$(address_of "$1")" 2>/dev/null; }
+listens_for_peers() { timeout 1 bash -c ': </dev/tcp/"$0"/2380' "$(address_of_member "$1")" 2>/dev/null; }
 
 is_voting() { etcd_is_healthy "$1" && listens_for_peers "$1"; }
 

@@ -5,6 +5,8 @@ marker=.quorate-lab
 
 lab_up() { # [N] [CHOICE...]
   choose "$@"
+  ! is_statefulset || [[ -e $apart_name ]] \
+    || refuse "The flavor statefulset brings its own DNS, so it needs a lab apart: deploy/lab apart k8s deploy/lab up $*"
   local wanted
   wanted=$(choices_in_words)
   lock
@@ -89,6 +91,8 @@ bring_up() {
   draw_machine_ids
   make_etcd_layer
   if has_tls; then make_certificates_of_lab; fi
+  ! has_auth || draw_password
+  before_hosts
   token=""
   if ! is_static; then
     launch_discovery
@@ -106,6 +110,7 @@ bring_up() {
   for host in "${makers[@]}"; do wait "$host" || fail "A host could not be made; deploy/lab down removes what there is."; done
   write_known_hosts
   write_configuration
+  after_hosts
   await_members
   # A host that reaches discovery after the cluster is full becomes a proxy, so these hosts boot last.
   for host in $(all_hosts); do ! is_proxy "$host" || power_on "$host"; done
@@ -114,7 +119,7 @@ bring_up() {
   remember_choices
   [[ ${choice[load]} == no ]] || start_load
   say "hosts up: ${choice[hosts]}, in $(since "$started"); configuration in $state/quorate.yaml"
-  say "next: deploy/lab break node$((choice[members] > 1 ? 2 : 1)) wipe    or look around: deploy/lab ssh node1"
+  say "next: deploy/lab break $(label_of_member $((choice[members] > 1 ? 2 : 1))) wipe    or look around: deploy/lab ssh node1"
 }
 
 write_keys() {
@@ -141,8 +146,8 @@ write_configuration() {
     echo "    endpoints: [$(listed is_member "\"$(scheme)://%s:2379\"")]"
     ! has_tls || echo "    tls: {ca: ca.pem, cert: bot.pem, key: bot.key}"
     ! has_auth || echo "    auth: {username: root, password-file: etcd-password}"
-    echo "    ssh: {user: core, key: id_ed25519, known-hosts: known_hosts$(ssh_keys_for_bastion)}"
-    [[ -z $others ]] || echo "    hosts: {$others}"
+    is_statefulset || echo "    ssh: {user: core, key: id_ed25519, known-hosts: known_hosts$(ssh_keys_for_bastion)}"
+    [[ -z $others ]] || is_statefulset || echo "    hosts: {$others}"
     cat <<YAML
     rooms: ["console:ops"]
 people:
@@ -208,6 +213,7 @@ remove_lab() {
   kill_cgroup load
   for host in {1..9}; do kill_cgroup "slow$host"; power_off "$host"; done
   kill_cgroup discovery
+  kill_cgroup kubernetes
   for host in {1..9}; do remove_host "$host"; done
   remove_partitions
   remove_firewalls

@@ -47,7 +47,7 @@ through() { # HOSTS FUNCTION [ARGUMENT...]: for all of them at the same time
 write_burst() { # COUNT [HOST]
   [[ $1 =~ ^[1-9][0-9]{0,3}$ ]] || refuse "deploy/lab load burst takes a number of writes from 1 to 9999, not '$1'."
   local hosts
-  if (($# == 2)); then hosts=$(host_number "$2"); else hosts=$(writable_hosts); fi
+  if (($# == 2)); then hosts=$(member_number "$2"); else hosts=$(writable_hosts); fi
   touch "$(load_log)"
   through "$hosts" burst_through "$1"
 }
@@ -138,11 +138,11 @@ check_load() { # [--skip-down]
   for host in $members; do
     if has_owed_writes "$host" || catches_up "$host" "$@"; then
       checked=$((checked + 1))
-      say "$(name_of "$host"): has all $(wc -l <<<"$owed") acknowledged writes"
+      say "$(label_of_member "$host"): has all $(wc -l <<<"$owed") acknowledged writes"
     elif (($# > 0)) && { [[ $lacking == "$silent" ]] || ! is_unharmed "$host"; }; then
-      say "$(name_of "$host"): NOT CHECKED, it is down or broken"
+      say "$(label_of_member "$host"): NOT CHECKED, it is down or broken"
     else
-      say "$(name_of "$host"): $lacking"
+      say "$(label_of_member "$host"): $lacking"
       code=1
     fi
   done

@@ -8,7 +8,7 @@ peer_url_at() { echo "$(scheme)://$1:${2:-2380}"; } # ADDRESS [PORT]
 
 id_of_member() { # HOST
   etcdctl_on_healthy_host member list | awk -F', ' -v url="//$(advertised_host "$1"):" 'index($4, url) { print $1 }' | grep . \
-    || fail "$(name_of "$1") is no member"
+    || fail "$(label_of_member "$1") is no member"
 }
 
 # etcd refuses a change until all members have been connected for five seconds.

@@ -31,4 +31,7 @@ publish_names() {
   mount --bind -o ro "$state/hosts" /etc/hosts
 }
 
-withdraw_names() { [[ ! /etc/hosts -ef $state/hosts ]] || umount --lazy /etc/hosts; }
+withdraw_names() {
+  local file
+  for file in hosts resolv.conf; do [[ ! /etc/$file -ef $state/$file ]] || umount --lazy "/etc/$file"; done
+}

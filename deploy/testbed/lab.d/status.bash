@@ -8,6 +8,7 @@ need_lab() {
 
 lab_status() { # true when every etcd is healthy and nothing is broken
   need_lab
+  if is_statefulset; then status_of_pods; return; fi
   local host lines
   lines=$(for host in $(all_hosts); do status_line "$host" & done; wait)
   printf '%-6s %-9s %-6s %-5s %-52s %s\n' host address power ssh etcd broken
@@ -91,8 +92,23 @@ lab_ssh() { # HOST [COMMAND...]
 lab_etcdctl() { # HOST ARGUMENT...
   need_lab
   local host
-  host=$(host_number "$1")
+  host=$(member_number "$1")
   etcdctl_in_host "$host" "${@:2}"
+}
+
+need_kubernetes() {
+  need_lab
+  is_statefulset || refuse "Only the flavor statefulset has an API server; this lab has ${choice[flavor]}."
+}
+
+lab_kubectl() { # ARGUMENT...
+  need_kubernetes
+  kubectl "$@"
+}
+
+lab_env() {
+  need_kubernetes
+  printf 'export KUBECONFIG=%q\nexport PATH=%q:$PATH\n' "$state/kubernetes/admin.conf" "$state/kubernetes/bin"
 }
 
 # Skips proxies, because they do not speak v3.
