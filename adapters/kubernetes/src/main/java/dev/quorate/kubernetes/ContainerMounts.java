@@ -1,0 +1,114 @@
+package dev.quorate.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.notice.TextEscaper;
+import dev.quorate.core.settings.ExecStartArguments;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The volumes that etcd's container mounts.
+record ContainerMounts(EtcdContainer container) {
+    Optional<PodTemplate.Volume> findDataVolume(PodTemplate template) {
+        var directory = findDataDirectory(template);
+        if (directory.isPresent()) {
+            return findMount(directory.get()).map(this::toVolume);
+        }
+        var claims = mounts().map(this::toVolume)
+                .filter(one -> one.claim().isPresent())
+                .toList();
+        return claims.stream().map(PodTemplate.Volume::claim).distinct().count() == 1
+                ? Optional.of(claims.getFirst())
+                : Optional.empty();
+    }
+
+    List<String> listSecrets() {
+        return mounts().flatMap(this::secretsOf)
+                .map(ContainerMounts::nameOf)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the value of a Secret that the container sees as this file.
+    Optional<SecretKey> findSecretFile(String path) {
+        var file = path.substring(path.lastIndexOf('/') + 1);
+        return findMount(path).stream()
+                .flatMap(this::secretsOf)
+                .map(secret -> new SecretKey(
+                        nameOf(secret),
+                        secret.has("items")
+                                ? Fields.text(Fields.findItem(secret.path("items"), "path", file)
+                                        .path("key"))
+                                : file))
+                .filter(found -> !found.key().isEmpty())
+                .findFirst();
+    }
+
+    /// Returns empty if a file, a script or a ConfigMap may name the directory.
+    private Optional<String> findDataDirectory(PodTemplate template) {
+        if (isSet(template, "ETCD_CONFIG_FILE")) {
+            return Optional.empty();
+        }
+        var named = template.setting("ETCD_DATA_DIR");
+        var isEtcdItself =
+                ExecStartArguments.isEtcd(container.json().at("/command/0").asText());
+        if (!isEtcdItself) {
+            return named.filter(path -> path.startsWith("/"));
+        }
+        var isDefault = !isSet(template, "ETCD_DATA_DIR") && !container.json().has("envFrom");
+        var workingDirectory = Fields.text(container.json().path("workingDir"));
+        return (isDefault ? Optional.of(template.setting("ETCD_NAME").orElse("default") + ".etcd") : named)
+                .map(path -> path.startsWith("/") ? path : workingDirectory + "/" + path);
+    }
+
+    private static boolean isSet(PodTemplate template, String variable) {
+        return template.flag(variable).isPresent() || template.environment().containsKey(variable);
+    }
+
+    /// Returns the innermost mount that holds this path.
+    private Optional<JsonNode> findMount(String path) {
+        return mounts().filter(mount -> asFolder(path).startsWith(folderOf(mount)))
+                .max(Comparator.comparingInt(mount -> folderOf(mount).length()));
+    }
+
+    private static String folderOf(JsonNode mount) {
+        return asFolder(Fields.text(mount.path("mountPath")));
+    }
+
+    private static String asFolder(String path) {
+        return ("/" + path + "/").replaceAll("/(?:\\.?/)++", "/");
+    }
+
+    private Stream<JsonNode> mounts() {
+        return Fields.items(container.json().path("volumeMounts"))
+                .filter(mount -> Fields.findName(mount.path("name")).isPresent());
+    }
+
+    private JsonNode volumeOf(JsonNode mount) {
+        return Fields.findItem(container.pod().at("/spec/volumes"), "name", Fields.name(mount.path("name")));
+    }
+
+    private PodTemplate.Volume toVolume(JsonNode mount) {
+        var volume = volumeOf(mount);
+        return new PodTemplate.Volume(
+                Fields.name(mount.path("name")),
+                TextEscaper.escapeLine(Fields.text(mount.path("mountPath"))),
+                Fields.findName(volume.at("/persistentVolumeClaim/claimName")),
+                volume.has("emptyDir") || volume.has("ephemeral"),
+                mount.has("subPath") || mount.has("subPathExpr"));
+    }
+
+    private Stream<JsonNode> secretsOf(JsonNode mount) {
+        var volume = volumeOf(mount);
+        return Stream.concat(Stream.of(volume), Fields.items(volume.at("/projected/sources")))
+                .map(source -> source.path("secret"))
+                .filter(JsonNode::isObject);
+    }
+
+    private static String nameOf(JsonNode secret) {
+        return Fields.name(secret.path(secret.has("secretName") ? "secretName" : "name"));
+    }
+}

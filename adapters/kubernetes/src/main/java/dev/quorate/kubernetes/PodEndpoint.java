@@ -1,0 +1,80 @@
+package dev.quorate.kubernetes;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.Url;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Works out from its template where clients reach the etcd of one pod.
+record PodEndpoint(String pod, EtcdContainer container, PodTemplate template) {
+    private static final Pattern URL = Pattern.compile("(https?)://([^,/]*):(\\d{1,5})\\b");
+    private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$\\(hostname\\)|`hostname`|\\$(\\w++)");
+    private static final int MAX_PORT = 65_535;
+
+    /// Its host may be a variable that only the running pod knows.
+    private record LooseUrl(String scheme, String host, int port) {}
+
+    /// The host is that of the pod's peer URL, if that is a name of the pod, and else `defaultHost`.
+    Url toUrl(String defaultHost) {
+        var host = Stream.concat(listUrls("ETCD_INITIAL_ADVERTISE_PEER_URLS"), listUrls("ETCD_INITIAL_CLUSTER"))
+                .filter(this::isOwn)
+                .map(LooseUrl::host)
+                .findFirst()
+                .orElse(defaultHost);
+        var advertised = listUrls("ETCD_ADVERTISE_CLIENT_URLS").toList();
+        var listening =
+                listUrls("ETCD_LISTEN_CLIENT_URLS").filter(url -> !url.host().matches("localhost|127\\..*|\\[::1]"));
+        return Stream.of(advertised.stream().filter(this::isOwn), listening, advertised.stream())
+                .flatMap(urls -> urls)
+                .findFirst()
+                .map(url -> new Url(url.scheme(), host, url.port()))
+                .orElseGet(() -> new Url(
+                        isOn("ETCD_CERT_FILE") || isOn("ETCD_AUTO_TLS") ? "https" : "http", host, findClientPort()));
+    }
+
+    /// etcd also asks for one if it is only given an authority.
+    boolean wantsClientCertificate() {
+        return isOn("ETCD_CLIENT_CERT_AUTH") || isOn("ETCD_TRUSTED_CA_FILE");
+    }
+
+    private boolean isOn(String variable) {
+        return template.flag(variable)
+                .or(() -> template.setting(variable))
+                .filter(value -> !value.matches("(?i)false|f|0"))
+                .isPresent();
+    }
+
+    private boolean isOwn(LooseUrl url) {
+        return url.host().matches(Pattern.quote(pod) + "(\\.[\\w-]+)*+") && Address.isValid(url.host());
+    }
+
+    private int findClientPort() {
+        return Fields.items(container.json().path("ports"))
+                .filter(port -> port.path("name").asText().contains("client"))
+                .map(port -> port.path("containerPort").asInt())
+                .filter(PodEndpoint::isPort)
+                .findFirst()
+                .orElse(EtcdContainer.CLIENT_PORT);
+    }
+
+    private Stream<LooseUrl> listUrls(String variable) {
+        var value =
+                template.flag(variable).orElseGet(() -> template.environment().getOrDefault(variable, ""));
+        var expanded = SHELL_VARIABLE
+                .matcher(value)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null
+                                ? pod
+                                : template.environment().getOrDefault(found.group(1), found.group())));
+        return URL.matcher(expanded)
+                .results()
+                .map(url -> new LooseUrl(url.group(1), url.group(2), Integer.parseInt(url.group(3))))
+                .filter(url -> isPort(url.port()));
+    }
+
+    private static boolean isPort(int number) {
+        return number > 0 && number <= MAX_PORT;
+    }
+}

@@ -1,0 +1,89 @@
+package dev.quorate.kubernetes;
+
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.kubernetes.api.KubernetesException;
+import dev.quorate.kubernetes.api.KubernetesException.Kind;
+import dev.quorate.kubernetes.api.KubernetesReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Reads the log of a pod's etcd, also that of its previous run, and merges the pod's events into it.
+record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
+    /// Enough to reach back over the stack traces of a crash. `limitBytes` is of no use, because it cuts off the end.
+    private static final int TAIL_LINES = 2000;
+
+    /// The API server waits half a minute for a node that is gone.
+    private static final Duration LOST_NODE_DEADLINE = Duration.ofMillis(500);
+
+    List<LogLine> read(PodFacts pod, Duration deadline) {
+        var events = pod.events().stream().map(PodLogReader::toLine);
+        return Stream.concat(readRuns(pod, deadline).stream(), events)
+                .distinct()
+                .sorted(Comparator.comparing(LogLine::at))
+                .toList();
+    }
+
+    private List<LogLine> readRuns(PodFacts pod, Duration deadline) {
+        if (pod.status().flatMap(PodFacts.Status::node).isEmpty()) {
+            return List.of(
+                    explain(pod, pod.status().isEmpty() ? "the pod does not exist" : "the pod is not scheduled"));
+        }
+        var status = pod.status().orElseThrow();
+        var isLost = seemsLost(status, pod.events());
+        var limit = isLost && deadline.compareTo(LOST_NODE_DEADLINE) > 0 ? LOST_NODE_DEADLINE : deadline;
+        var requests = new Requests(api, pod.set().name().namespace(), clock, limit);
+        var path = "pods/" + pod.name() + "/log?container=" + pod.template().container() + "&timestamps=true&tailLines="
+                + TAIL_LINES;
+        var current = requests.startText(path);
+        var lines = new ArrayList<LogLine>();
+        if (status.restarts() > 0) {
+            lines.addAll(readPrevious(requests, path));
+        }
+        try {
+            var log = requests.await(current);
+            var run = new RunLogParser(redaction).parse(log);
+            // If the container is gone, kubelet says so in place of the log.
+            var isGone = log.startsWith("unable to retrieve") || log.startsWith("failed to try resolving");
+            lines.addAll(isGone ? List.of(explain(pod, "kubelet no longer has it")) : run);
+        } catch (KubernetesException e) {
+            var isSilent = isLost && e.kind() == Kind.UNAVAILABLE;
+            lines.add(
+                    explain(pod, isSilent ? "its node " + status.node().orElseThrow() + " does not answer" : e.why()));
+        }
+        return lines;
+    }
+
+    /// kubelet may have deleted that log, which is no fault.
+    private List<LogLine> readPrevious(Requests requests, String path) {
+        try {
+            return new RunLogParser(redaction).parse(requests.await(requests.startText(path + "&previous=true")));
+        } catch (KubernetesException _) {
+            return List.of();
+        }
+    }
+
+    private static boolean seemsLost(PodFacts.Status status, List<PodFacts.Event> events) {
+        return !status.isReady()
+                && (status.areContainersReady()
+                        || (!events.isEmpty()
+                                && "NodeNotReady".equals(events.getLast().reason())));
+    }
+
+    private LogLine explain(PodFacts pod, String why) {
+        return new LogLine(
+                clock.now(),
+                LogLine.Source.KUBELET,
+                redaction.redactLine("The log of " + pod.name() + " cannot be read: " + why + "."));
+    }
+
+    private static LogLine toLine(PodFacts.Event event) {
+        var times = event.count() > 1 ? " (" + event.count() + " times)" : "";
+        return new LogLine(event.at(), LogLine.Source.KUBELET, event.reason() + ": " + event.message() + times);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.quorate.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.kubernetes.api.KubernetesException;
+import dev.quorate.kubernetes.api.KubernetesException.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/// Collects the facts of one pod. Thread-safe.
+final class PodReader {
+    /// The pods of one observation share the requests for their StatefulSet and its Service.
+    private static final Duration SHARE_TIME = Duration.ofSeconds(1);
+
+    private final StatefulSetName name;
+    private final Optional<String> container;
+    private final Optional<String> context;
+    private final Clock clock;
+    private final Redactor redaction;
+    private final Map<String, SharedRequest> shared = new ConcurrentHashMap<>();
+
+    private record SharedRequest(Duration started, Future<JsonNode> answer) {}
+
+    PodReader(
+            StatefulSetName name,
+            Optional<String> container,
+            Optional<String> context,
+            Clock clock,
+            Redactor redaction) {
+        this.name = name;
+        this.container = container;
+        this.context = context;
+        this.clock = clock;
+        this.redaction = redaction;
+    }
+
+    PodFacts read(String podName, Requests requests) throws KubernetesException {
+        var ordinal = parseOrdinal(podName);
+        var podRequest = requests.start("pods/" + podName);
+        var set = new StatefulSetObject(name, requests.await(share("statefulset", () -> requests.start(name))));
+        var service = Optional.of(set.service())
+                .filter(one -> !one.isEmpty())
+                .map(one -> share("services/" + one, () -> requests.start("services/" + one)));
+        var pod = requests.find(podRequest);
+        var template = EtcdContainer.find(name, pod.orElseGet(() -> set.makePod(podName)), container)
+                .toTemplate(new SettingRedactor(redaction));
+        var parser = new PodStatusParser(template.container(), redaction);
+        var status = pod.map(parser::parseStatus);
+
+        var isTroubled = status.map(one -> !one.isReady() || one.restarts() > 0).orElse(true);
+        var eventRequests = new ArrayList<Future<JsonNode>>();
+        if (isTroubled) {
+            var uid = Fields.name(pod.orElse(set.json()).at("/metadata/uid"));
+            startEvents(uid, requests).ifPresent(eventRequests::add);
+        }
+        var unread = new ArrayList<String>();
+        var claim = template.dataVolume()
+                .flatMap(PodTemplate.Volume::claim)
+                .flatMap(one -> readPart(
+                        unread,
+                        () -> parser.parseClaim(one, requests.find(requests.start("persistentvolumeclaims/" + one)))));
+        if (isTroubled && pod.isPresent()) {
+            claim.flatMap(one -> startEvents(one.uid(), requests)).ifPresent(eventRequests::add);
+        }
+        var events = parser.parseEvents(eventRequests.stream()
+                .flatMap(request -> readPart(unread, () -> requests.await(request)).stream()));
+        var publishesUnready = service.flatMap(request -> readPart(unread, () -> requests.await(request)))
+                .map(one -> one.at("/spec/publishNotReadyAddresses").asBoolean());
+        var setFacts = set.toFacts(context, publishesUnready);
+        return new PodFacts(
+                podName,
+                ordinal,
+                setFacts,
+                template,
+                status,
+                claim,
+                events,
+                unread.stream().distinct().toList());
+    }
+
+    private int parseOrdinal(String podName) throws KubernetesException {
+        if (!podName.matches(Pattern.quote(name.name()) + "-(0|[1-9]\\d{0,8})")) {
+            throw new KubernetesException(
+                    Kind.NOT_FOUND,
+                    "its address names no pod of the StatefulSet " + name,
+                    "The address of a member must begin with the name of its pod, such as " + name.podName(0) + ".");
+        }
+        return Integer.parseInt(podName.substring(name.name().length() + 1));
+    }
+
+    private Future<JsonNode> share(String key, Supplier<Future<JsonNode>> request) {
+        var now = clock.elapsed();
+        return shared.compute(
+                        key,
+                        (_, last) -> last != null && now.minus(last.started()).compareTo(SHARE_TIME) < 0
+                                ? last
+                                : new SharedRequest(now, request.get()))
+                .answer();
+    }
+
+    /// An earlier pod of the same name has another UID, so its events are left out.
+    private static Optional<Future<JsonNode>> startEvents(String uid, Requests requests) {
+        return uid.isEmpty()
+                ? Optional.empty()
+                : Optional.of(requests.start("events?fieldSelector=involvedObject.uid%3D" + uid));
+    }
+
+    private static <T> Optional<T> readPart(List<String> unread, Part<T> part) {
+        try {
+            return Optional.of(part.read());
+        } catch (KubernetesException e) {
+            unread.add(e.why());
+            return Optional.empty();
+        }
+    }
+
+    @FunctionalInterface
+    private interface Part<T> {
+        T read() throws KubernetesException;
+    }
+}

@@ -1,0 +1,136 @@
+package dev.quorate.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.redaction.Redactor;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads what kubelet, the scheduler and the controllers report about a pod.
+record PodStatusParser(String container, Redactor redaction) {
+    private static final int MAX_EVENTS = 20;
+
+    /// Kubernetes tells in ordinary events why a claim is pending.
+    private static final Set<String> CLAIM_REASONS = Set.of(
+            "FailedBinding", "WaitForFirstConsumer", "WaitForPodScheduled", "ExternalProvisioning", "Provisioning");
+
+    PodFacts.Status parseStatus(JsonNode pod) {
+        var created = Fields.findTime(pod.at("/metadata/creationTimestamp")).orElse(Instant.EPOCH);
+        var own = Fields.findItem(pod.at("/status/containerStatuses"), "name", container);
+        var scheduled = findCondition(pod, "PodScheduled");
+        var ready = findCondition(pod, "Ready");
+        return new PodFacts.Status(
+                Fields.name(pod.at("/metadata/uid")),
+                Fields.findName(pod.at("/spec/nodeName")),
+                Fields.name(pod.at("/metadata/labels/controller-revision-hash")),
+                created,
+                Fields.findTime(pod.at("/metadata/deletionTimestamp")),
+                Optional.of(scheduled).filter(one -> hasStatus(one, "False")).map(one -> clean(one, "message")),
+                hasStatus(ready, "True"),
+                Fields.findTime(ready.path("lastTransitionTime")).orElse(created),
+                hasStatus(findCondition(pod, "ContainersReady"), "True"),
+                parseState(pod, own.path("state"), created),
+                parseExit(own.at("/lastState/terminated"), created),
+                own.path("restartCount").asInt());
+    }
+
+    PodFacts.Claim parseClaim(String name, Optional<JsonNode> claim) {
+        return claim.map(found -> new PodFacts.Claim(
+                        name,
+                        Fields.name(found.at("/metadata/uid")),
+                        clean(found.path("status"), "phase"),
+                        Fields.findName(found.at("/spec/volumeName")),
+                        found.path("metadata").hasNonNull("deletionTimestamp")))
+                .orElseGet(() -> new PodFacts.Claim(name, "", "Missing", Optional.empty(), false));
+    }
+
+    /// Returns the newest of the events that may explain a fault, the oldest first.
+    List<PodFacts.Event> parseEvents(Stream<JsonNode> lists) {
+        var events = lists.flatMap(list -> Fields.items(list.path("items")))
+                .filter(this::isTelling)
+                .map(this::parseEvent)
+                .sorted(Comparator.comparing(PodFacts.Event::at))
+                .toList();
+        return events.subList(Math.max(0, events.size() - MAX_EVENTS), events.size());
+    }
+
+    /// The failed probe of a sidecar is left out, because it would read like one of etcd.
+    private boolean isTelling(JsonNode event) {
+        var reason = Fields.text(event.path("reason"));
+        var part = Fields.text(event.at("/involvedObject/fieldPath"));
+        var isOwn = part.isEmpty() || part.endsWith("{" + container + "}");
+        return switch (reason) {
+            case "Unhealthy" -> isOwn;
+            case "Killing" -> isOwn && Fields.text(event.path("message")).contains(" probe");
+            default -> "Warning".equals(event.path("type").asText()) || CLAIM_REASONS.contains(reason);
+        };
+    }
+
+    private PodFacts.Event parseEvent(JsonNode event) {
+        var at = Stream.of("/series/lastObservedTime", "/lastTimestamp", "/eventTime", "/metadata/creationTimestamp")
+                .flatMap(field -> Fields.findTime(event.at(field)).stream())
+                .findFirst();
+        var count =
+                Math.max(event.at("/series/count").asInt(1), event.path("count").asInt());
+        return new PodFacts.Event(at.orElse(Instant.EPOCH), clean(event, "reason"), clean(event, "message"), count);
+    }
+
+    private PodFacts.State parseState(JsonNode pod, JsonNode state, Instant created) {
+        if (state.has("running")) {
+            return new PodFacts.Running(
+                    Fields.findTime(state.at("/running/startedAt")).orElse(created));
+        }
+        var exit = parseExit(state.path("terminated"), created);
+        if (exit.isPresent()) {
+            return exit.get();
+        }
+        var own = new PodFacts.Waiting(clean(state.path("waiting"), "reason"), clean(state.path("waiting"), "message"));
+        return Fields.items(pod.at("/status/initContainerStatuses"))
+                .filter(_ -> !hasStatus(findCondition(pod, "Initialized"), "True"))
+                .flatMap(init -> findInitFailure(init).stream())
+                .findFirst()
+                .orElse(own);
+    }
+
+    private Optional<PodFacts.Waiting> findInitFailure(JsonNode init) {
+        var code = init.at("/state/terminated/exitCode").asInt();
+        var state = init.path("state").path(code == 0 ? "waiting" : "terminated");
+        var reason = clean(state, "reason");
+        var message = (code == 0 ? "" : "exit code " + code + " ") + clean(state, "message");
+        return state.isMissingNode() || "PodInitializing".equals(reason)
+                ? Optional.empty()
+                : Optional.of(new PodFacts.Waiting(
+                        reason, "init container " + Fields.name(init.path("name")) + ": " + message.strip()));
+    }
+
+    /// A container that never ran, or that kubelet has lost, has no times.
+    private Optional<PodFacts.Exited> parseExit(JsonNode exit, Instant created) {
+        var ended = Fields.findTime(exit.path("finishedAt")).orElse(created);
+        var started = Fields.findTime(exit.path("startedAt"))
+                .filter(Instant.EPOCH::isBefore)
+                .orElse(ended);
+        return exit.isObject()
+                ? Optional.of(new PodFacts.Exited(exit.path("exitCode").asInt(), clean(exit, "reason"), started, ended))
+                : Optional.empty();
+    }
+
+    private static JsonNode findCondition(JsonNode pod, String type) {
+        return Fields.findItem(pod.at("/status/conditions"), "type", type);
+    }
+
+    private static boolean hasStatus(JsonNode condition, String status) {
+        return status.equals(condition.path("status").asText());
+    }
+
+    private String clean(JsonNode parent, String field) {
+        return redaction
+                .redactLines(Fields.text(parent.path(field)).lines())
+                .collect(Collectors.joining(" "))
+                .strip();
+    }
+}
