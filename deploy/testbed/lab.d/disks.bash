@@ -9,6 +9,7 @@ old_disk_of() { echo "$(directory_of "$1")/old-disk"; } # HOST
 lab_copy_disks() {
   need_lab
   lock
+  ! is_statefulset || refuse "The flavor statefulset has no fault stale-disk, so there is nothing to copy."
   needs_one_data_directory
   local host
   for host in $(all_hosts); do

@@ -33,7 +33,7 @@ list_served_by() { # HOST
   local keys version alarms
   ! etcd_is_not_running "$1" && ! is_cut_off "$1" || return 0
   keys=$(etcdctl_in_host "$1" --command-timeout=3s get load/ --prefix --keys-only 2>/dev/null) || return 0
-  version=$(curl_as_bot --max-time 5 "$(scheme)://$(address_of "$1"):2379/version" | sed -n 's/.*"etcdcluster": *"\([0-9]*\.[0-9]*\).*/\1/p') || return 0
+  version=$(curl_as_bot --max-time 5 "$(scheme)://$(address_of_member "$1"):2379/version" | sed -n 's/.*"etcdcluster": *"\([0-9]*\.[0-9]*\).*/\1/p') || return 0
   alarms=$(call_member "$1" maintenance/alarm '{"action":"GET"}' 2>/dev/null) || return 0
   alarms=$({ grep -oE 'NOSPACE|CORRUPT' <<<"$alarms" || true; } | sort -u | paste -sd,)
   flock "$(load_log)" cat <<<"$1 ${version:--} ${alarms:--} $(tr -s '\n' ' ' <<<"$keys")"
