@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
@@ -41,12 +42,16 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     private final GrpcEtcd grpc;
     private final HttpEtcd http;
     private final Optional<SshTunnelPort> tunnel;
+    private final EtcdAccess.RemoteCredentials credentials;
+    private final Clock clock;
     private final Map<Url, Generation> apiByEndpoint = new ConcurrentHashMap<>();
 
     public EtcdApiRouter(EtcdAccess access, Clock clock) {
         grpc = new GrpcEtcd(access, clock);
         http = new HttpEtcd(access, clock);
         tunnel = access.tunnel();
+        credentials = access.remote();
+        this.clock = clock;
     }
 
     @Override
@@ -55,6 +60,11 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     private EndpointView observeWith(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> observer) {
+        var missing = credentials.fetch();
+        if (missing.isPresent()) {
+            var evidence = new Evidence(clock.now(), endpoint.toString(), Duration.ZERO);
+            return new EndpointView.Silent(endpoint, evidence, Silence.TUNNEL, missing.get());
+        }
         tunnel.ifPresent(way -> way.awaitLogins(endpoint));
         return blameTunnelIfDown(endpoint, observeInKnownApi(endpoint, deadline, observer));
     }
@@ -91,7 +101,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView poll(Url endpoint, Duration deadline) {
-        if (apiByEndpoint.get(endpoint) != Generation.V3) {
+        if (apiByEndpoint.get(endpoint) != Generation.V3 || credentials.fetch().isPresent()) {
             return observeWith(endpoint, deadline, port -> port.poll(endpoint, deadline));
         }
         var time = GrpcDeadlines.after(deadline);

@@ -129,6 +129,11 @@ public final class CheckRunner {
             return lines;
         })));
         for (var host : inventory.hosts()) {
+            if (configuration.isStatefulSet(inventory.name())) {
+                var pods = new PodAccessCheck(inventory.name(), connected.hosts());
+                parts.add(new RunningCheck("pod " + host, executor.submit(() -> pods.run(host, deadline))));
+                continue;
+            }
             var access = executor.submit(
                     () -> List.of(hosts.run(connected.hosts().observe(host, Optional.empty(), deadline))));
             parts.add(new RunningCheck("host " + host, access));

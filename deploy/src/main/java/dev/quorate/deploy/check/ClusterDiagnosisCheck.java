@@ -78,6 +78,10 @@ public final class ClusterDiagnosisCheck {
         var planner = new PlanFactory(Runbooks.all()).plannerForAdvice(cluster, clock, Purpose.Effort.LIGHT);
         var findings = new Advisor(planner, detailed).advise().findings();
         var lines = new ArrayList<>(new ClusterWarnings(detailed, findings).lines());
+        if (configuration.isStatefulSet(seen.name())) {
+            lines.add(new RepairReadinessCheck(seen).describeStatefulSet());
+            return lines;
+        }
         lines.addAll(new RepairReadinessCheck(seen)
                 .toLines(preflight.check(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));
         return lines;
@@ -88,12 +92,11 @@ public final class ClusterDiagnosisCheck {
         var all = configuration.inventories().stream()
                 .flatMap(inventory -> Stream.ofNullable(observed.get(inventory.name())))
                 .toList();
-        return overlaps.findPairs(all).stream()
-                .map(ClusterDiagnosisCheck::describeOverlap)
-                .toList();
+        return overlaps.findPairs(all).stream().map(this::describeOverlap).toList();
     }
 
-    private static CheckLine describeOverlap(OverlapFinder.Pair pair) {
+    private CheckLine describeOverlap(OverlapFinder.Pair pair) {
+        var takesSsh = !configuration.isStatefulSet(pair.earlier()) && !configuration.isStatefulSet(pair.later());
         return pair.overlap() instanceof ClusterOverlap.Same(var why)
                 ? CheckLine.fail(
                         "cluster " + pair.later() + ": it is the same etcd as " + pair.earlier() + "; " + why,
@@ -101,7 +104,7 @@ public final class ClusterDiagnosisCheck {
                 : CheckLine.warn(
                         "cluster " + pair.later() + ": it may be the same etcd as " + pair.earlier()
                                 + ". Both have the same id, leader and revision. Their plans will run one at a time",
-                        "if they are the same, remove one entry; otherwise add `ssh` to both, so that I can tell them"
-                                + " apart");
+                        "if they are the same, remove one entry"
+                                + (takesSsh ? "; otherwise add `ssh` to both, so that I can tell them apart" : ""));
     }
 }

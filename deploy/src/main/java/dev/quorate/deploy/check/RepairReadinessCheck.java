@@ -40,6 +40,12 @@ record RepairReadinessCheck(ClusterState seen) {
         };
     }
 
+    /// It is no warning, because nothing in the configuration can change it.
+    CheckLine describeStatefulSet() {
+        return CheckLine.ok(
+                withPrefix("not needed for a StatefulSet; for a repair I print kubectl commands that you run"));
+    }
+
     private List<CheckLine> describeRepairs(RepairPreflight.Checked checked) {
         var lines = new ArrayList<CheckLine>();
         var voters = checked.health().voters().size();

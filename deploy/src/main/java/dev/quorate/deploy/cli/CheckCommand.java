@@ -127,7 +127,7 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
         JavaLoggingBridge.redirect();
         try (var connections = new ClusterConnections(configuration, clock);
                 var waiting = streams.showProgress("checking clusters")) {
-            var clusters = connections.connectedClusters();
+            var clusters = connections.connectAll();
             var runner = new CheckRunner(configuration, clusters, OBSERVATION_TIMEOUT, clock);
             var lines = new ArrayList<>(runner.run(done -> waiting.setProgress(done, clusters.size()), diagnosis));
             lines.addAll(HostKeyCheck.run(connections.listHostKeyWarnings()));

@@ -33,6 +33,7 @@ public record DiagnoseCommand(ObservationOptions call, Optional<String> member, 
                     "diagnose",
                     "diagnose 10.0.1.2",
                     "diagnose --endpoints 10.0.1.1:2379",
+                    "diagnose -n store --statefulset etcd",
                     "diagnose --endpoints 10.0.1.1:2379 --jump alice@bastion.example.com");
 
     private static DiagnoseCommand of(Arguments given, Clock clock, CommandOutput commandOutput) {

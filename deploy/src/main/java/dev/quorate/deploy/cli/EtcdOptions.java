@@ -5,6 +5,7 @@ import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.setup.ConnectionOptions;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The options that say how to reach a cluster without a configuration. They follow etcdctl's.
 final class EtcdOptions {
@@ -24,11 +25,17 @@ final class EtcdOptions {
     private static final Option<Path> PASSWORD_FILE =
             Option.file("--password-file", "A file with that user's password. Default: ETCDCTL_PASSWORD.");
 
-    static final List<Option<?>> ALL = List.of(ENDPOINTS, INVENTORY, CERTS, CACERT, CERT, KEY, USER, PASSWORD_FILE);
+    static final List<Option<?>> ALL = Stream.concat(
+                    Stream.<Option<?>>of(ENDPOINTS, INVENTORY, CERTS, CACERT, CERT, KEY, USER, PASSWORD_FILE),
+                    StatefulSetFlags.ALL.stream())
+            .toList();
 
     private EtcdOptions() {}
 
     static ConnectionOptions parse(Arguments given) {
+        StatefulSetFlags.refuseTogether(given, StatefulSetFlags.STATEFULSET, List.of(ENDPOINTS, INVENTORY));
+        StatefulSetFlags.refuseTogether(given, StatefulSetFlags.TLS_SECRET, List.of(CERTS, CACERT, CERT, KEY));
+        StatefulSetFlags.refuseTogether(given, StatefulSetFlags.PASSWORD_SECRET, List.of(PASSWORD_FILE));
         return new ConnectionOptions(
                 given.get(ENDPOINTS),
                 given.get(INVENTORY),
@@ -37,6 +44,7 @@ final class EtcdOptions {
                 given.get(CERT),
                 given.get(KEY),
                 given.get(USER),
-                given.get(PASSWORD_FILE));
+                given.get(PASSWORD_FILE),
+                StatefulSetFlags.parse(given, given.get(USER)));
     }
 }

@@ -27,7 +27,8 @@ import java.util.Optional;
 record InitCommand(Arguments given, Clock clock, CommandOutput streams) implements Command {
     private static final Option<Path> CONFIG = Option.file(
             "--config", "The file to write. Default: " + Usage.DEFAULT_CONFIG + " for root, else quorate.yaml.");
-    private static final Option<String> NAME = Option.text("--name", "NAME", "A name for the cluster. Default: main.");
+    private static final Option<String> NAME =
+            Option.text("--name", "NAME", "A name for the cluster. Default: main, or the StatefulSet's.");
     private static final Option<String> PEOPLE =
             Option.text("--people", "LOGINS", "Who may ask and approve, separated by commas.");
     private static final Option<String> SSH_USER =
@@ -70,6 +71,7 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                     "init --add-person bob",
                     "init --add-ssh",
                     "init 10.0.1.1:2379",
+                    "init -n store --statefulset etcd --tls-secret etcd-client",
                     "init --certs /etc/kubernetes/pki/etcd",
                     "init --inventory hosts.ini --people alice,bob,carol");
 
@@ -84,6 +86,11 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
         }
         if (given.has(EDIT) && !given.has(ADD_SSH)) {
             throw given.usageError("--edit needs --add-ssh.");
+        }
+        StatefulSetFlags.refuseTogether(given, StatefulSetFlags.STATEFULSET, List.of(ADD_SSH, SSH_USER, TRUST, TUNNEL));
+        if (given.has(StatefulSetFlags.STATEFULSET)
+                && connectionOptions().endpoints().isPresent()) {
+            throw given.usageError("--statefulset names the cluster, so leave out the endpoint.");
         }
         var config = given.has(ADD_SSH)
                 ? findConfig()
@@ -135,12 +142,22 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
                     "--add-ssh takes the cluster from the configuration. Leave out the endpoint, --people and"
                             + " --no-ssh.");
         }
-        var candidates = ConfigurationFile.read(config).clusters().stream()
+        var withoutSsh = ConfigurationFile.read(config).clusters().stream()
                 .filter(cluster -> cluster.ssh().isEmpty())
-                .map(ClusterSettings::inventory)
-                .filter(cluster ->
-                        given.get(NAME).map(cluster.name().value()::equals).orElse(true))
+                .filter(cluster -> given.get(NAME)
+                        .map(cluster.inventory().name().value()::equals)
+                        .orElse(true))
                 .toList();
+        var candidates = withoutSsh.stream()
+                .filter(cluster -> cluster.kubernetes().isEmpty())
+                .map(ClusterSettings::inventory)
+                .toList();
+        if (candidates.isEmpty() && !withoutSsh.isEmpty()) {
+            throw given.usageError(
+                    "The cluster " + withoutSsh.getFirst().inventory().name()
+                            + " runs as a StatefulSet, so it takes no SSH login. For a repair, Quorate prints kubectl"
+                            + " commands.");
+        }
         if (candidates.size() != 1) {
             throw given.usageError(
                     candidates.isEmpty()
@@ -190,17 +207,15 @@ record InitCommand(Arguments given, Clock clock, CommandOutput streams) implemen
     private static Configuration withoutSshLogins(Configuration read, boolean tunneled) {
         var clusters = read.clusters().stream()
                 .filter(_ -> !tunneled)
-                .map(one -> new ClusterSettings(one.inventory(), one.tls(), one.auth(), Optional.empty(), Map.of()))
+                .map(one -> new ClusterSettings(
+                        one.inventory(),
+                        one.tls(),
+                        one.auth(),
+                        Optional.empty(),
+                        Map.of(),
+                        Optional.empty(),
+                        one.kubernetes()))
                 .toList();
-        return new Configuration(
-                read.store(),
-                clusters,
-                read.people(),
-                read.policy(),
-                read.chats(),
-                read.witnesses(),
-                read.http(),
-                read.watch(),
-                read.paging());
+        return read.withClusters(clusters);
     }
 }

@@ -15,17 +15,16 @@ import java.util.List;
 record InitNextSteps(Path config) {
 
     List<String> describeNewConfiguration(SetupWizard.Result result) {
-        var lines = new ArrayList<>(List.of("", "No host was changed. Once it runs, the bot:"));
+        var lines = new ArrayList<>(List.of(
+                "",
+                (result.role().isPresent() ? "Nothing in Kubernetes" : "No host")
+                        + " was changed. Once it runs, the bot:"));
         lines.add("  - watches the cluster, reports failures, and answers `health` and `diagnose`");
         result.snapshotFolder()
                 .ifPresent(folder -> lines.add("  - saves a snapshot of etcd every 6 hours under " + folder));
         lines.add("  - serves its web page at http://127.0.0.1:" + result.pagePort()
                 + " (say `page` in the chat to get a sign-in link)");
-        lines.add(
-                result.access().isPresent()
-                        ? "  - repairs the cluster, after a second person has approved the plan"
-                        : "It has no login on the etcd hosts. So it cannot read their logs or disks, and for most"
-                                + " repairs it\nprints commands that you run yourself.");
+        lines.addAll(result.role().map(InitNextSteps::describeRole).orElseGet(() -> List.of(describeRepairs(result))));
         result.access().ifPresent(access -> lines.addAll(describeAccess(access)));
         lines.addAll(describeStart(result));
         result.sharedSocket()
@@ -40,7 +39,7 @@ record InitNextSteps(Path config) {
                     "To add the second person, who approves your repairs:",
                     "  " + Usage.commandLineFor("init --add-person LOGIN", config)));
         }
-        if (result.access().isEmpty()) {
+        if (result.access().isEmpty() && result.role().isEmpty()) {
             lines.addAll(List.of(
                     "",
                     "Later, to give it a login on the hosts so that it can run repairs itself:",
@@ -52,6 +51,36 @@ record InitNextSteps(Path config) {
                 when + " the cluster's health, also without a running bot.",
                 "next: " + Usage.commandLineFor("health", config)));
         return lines;
+    }
+
+    private static String describeRepairs(SetupWizard.Result result) {
+        return result.access().isPresent()
+                ? "  - repairs the cluster, after a second person has approved the plan"
+                : "It has no login on the etcd hosts. So it cannot read their logs or disks, and for most"
+                        + " repairs it\nprints commands that you run yourself.";
+    }
+
+    private static List<String> describeRole(SetupWizard.Role role) {
+        var kubeconfig = role.settings().kubeconfig();
+        var kubectl = "kubectl"
+                + kubeconfig
+                        .file()
+                        .map(file -> " --kubeconfig " + Usage.quotePath(file))
+                        .orElse("")
+                + kubeconfig
+                        .context()
+                        .map(context -> " --context " + Usage.quoteWord(context))
+                        .orElse("");
+        return List.of(
+                "  - prints kubectl commands for a repair of a pod, which you run yourself",
+                "",
+                "The bot has the rights of "
+                        + kubeconfig.file().map(Path::toString).orElse("the kubeconfig of the user who starts it")
+                        + ".",
+                "It needs only those of the service account quorate in this file. Read the file, then apply it:",
+                "  " + kubectl + " apply -f " + Usage.quotePath(role.file()),
+                "Then run the bot in a pod with that service account, or name a kubeconfig for that account in",
+                "`kubernetes.kubeconfig`.");
     }
 
     static List<String> describeSharedSocket(List<String> logins, Path socket) {

@@ -31,6 +31,10 @@ public record ObservationOptions(
 
     static ObservationOptions of(Arguments given, Optional<String> cluster) {
         var named = cluster.filter(word -> !word.isEmpty());
+        StatefulSetFlags.refuseTogether(given, StatefulSetFlags.STATEFULSET, List.of(JUMP));
+        if (named.isPresent() && given.has(StatefulSetFlags.STATEFULSET)) {
+            throw given.usageError("--statefulset names the cluster, so leave out the other name.");
+        }
         // Whoever says how to reach etcd does not mean a file that happens to be in this directory.
         var pointsElsewhere = given.has(JUMP)
                 || EtcdOptions.ALL.stream().anyMatch(given::has)

@@ -3,6 +3,7 @@ package dev.quorate.deploy.cli;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.detect.reboot.RebootReason;
 import dev.quorate.core.finding.Report;
@@ -40,6 +41,15 @@ final class RebootInquiry {
         List<Address> hostsNamed(Target word) {
             return HostFinder.findMeant(seen, word);
         }
+
+        /// Other clusters share a pod's node. Its DNS name may mean a different pod there.
+        Target toMachine(Address host) {
+            return new Target(seen.hosts().stream()
+                    .filter(view -> view.address().equals(host))
+                    .flatMap(view -> view.pod().flatMap(PodFacts::status).flatMap(PodFacts.Status::node).stream())
+                    .findFirst()
+                    .orElse(host.value()));
+        }
     }
 
     private final List<ReadOnlyCluster> clusters;
@@ -74,8 +84,7 @@ final class RebootInquiry {
     private List<Map.Entry<ReadOnlyCluster, Target>> findConcerned(Target target) throws InterruptedException {
         var all = BatchRunner.mapThrottled(clusters, cluster -> observe(cluster, target, Set.of()));
         var addresses = all.stream()
-                .flatMap(one -> one.hostsNamed(one.target()).stream())
-                .map(host -> new Target(host.value()))
+                .flatMap(one -> one.hostsNamed(one.target()).stream().map(one::toMachine))
                 .toList();
         var concerned = new ArrayList<Map.Entry<ReadOnlyCluster, Target>>();
         for (var one : all) {

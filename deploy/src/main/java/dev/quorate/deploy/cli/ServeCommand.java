@@ -7,6 +7,7 @@ import dev.quorate.deploy.cli.io.CommandOutput;
 import dev.quorate.deploy.cli.io.Option;
 import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.wiring.ClusterWiring;
 
 /// `quorate serve`.
 record ServeCommand(Arguments given, Clock clock, CommandOutput streams) implements Command {
@@ -19,6 +20,7 @@ record ServeCommand(Arguments given, Clock clock, CommandOutput streams) impleme
 
     @Override
     public int run() throws InterruptedException {
-        return new ServerProcess(given.configFile(), ConfigurationFile.read(given.configFile()), clock, streams).run();
+        var configuration = ClusterWiring.addEndpoints(ConfigurationFile.read(given.configFile()), clock);
+        return new ServerProcess(given.configFile(), configuration, clock, streams).run();
     }
 }

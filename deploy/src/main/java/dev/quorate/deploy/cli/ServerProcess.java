@@ -137,7 +137,7 @@ final class ServerProcess {
     private List<String> reload() {
         synchronized (reloadLock) {
             try {
-                return switchConfiguration(ConfigurationFile.read(file))
+                return switchConfiguration(ClusterWiring.addEndpoints(ConfigurationFile.read(file), clock))
                         .get(ReloadSocket.RELOAD_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             } catch (ConfigException e) {
                 return reportFailedReload(e.lines());

@@ -2,7 +2,6 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.redaction.Redactor;
@@ -14,13 +13,13 @@ import dev.quorate.deploy.config.ConfigurationFinder;
 import dev.quorate.deploy.config.StoreSettings;
 import dev.quorate.deploy.setup.ClusterDiscovery;
 import dev.quorate.deploy.setup.SetupException;
+import dev.quorate.deploy.setup.StatefulSetDiscovery;
 import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.deploy.wiring.ClusterConnector.OpenPorts;
 import dev.quorate.deploy.wiring.ConnectedCluster;
 import dev.quorate.deploy.wiring.HostsWithoutSsh;
 import dev.quorate.deploy.wiring.JavaLoggingBridge;
-import dev.quorate.deploy.wiring.RedactingEtcd;
 import dev.quorate.deploy.yaml.ConfigException;
-import dev.quorate.etcd.EtcdApiRouter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +40,10 @@ record StandaloneClusters(String words, ObservationOptions call, Clock clock, Co
         var endpoint = call.cluster().filter(ObservationOptions::isEndpoint);
         var unconfigured = call.config().isEmpty() && ConfigurationFinder.isBlank(Usage.DEFAULT_CONFIG);
         var hints = call.hints();
+        if (hints.statefulSet().isPresent()) {
+            return new StatefulSetDiscovery(hints, System.getenv(), streams.dialog(), clock)
+                    .withCluster(found -> work.run(List.of(found.cluster()), Optional.empty()));
+        }
         if (hints.namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
             var named = hints.endpoints().or(() -> endpoint);
             var connectionOptions = named.map(hints::withEndpoint).orElse(hints);
@@ -69,11 +72,9 @@ record StandaloneClusters(String words, ObservationOptions call, Clock clock, Co
     }
 
     private int run(ClusterDiscovery.FoundCluster found, Work work) throws InterruptedException {
-        try (var etcd = new EtcdApiRouter(found.access(), clock)) {
-            var connected = new ConnectedCluster(
-                    new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
-                    new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), new Redactor()),
-                    new HostsWithoutSsh(clock));
+        try (var ports = OpenPorts.of(found.access(), new HostsWithoutSsh(clock), List.of(), clock, new Redactor())) {
+            var connected =
+                    ports.toCluster(new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()));
             if (found.access().tunnel().isPresent()) {
                 // Opens the connections first. The time of an SSH login must not be mistaken for a silent member.
                 try (var _ = streams.showProgress("connecting through SSH")) {
@@ -90,7 +91,15 @@ record StandaloneClusters(String words, ObservationOptions call, Clock clock, Co
             // Warms up: a process's first observation waits for class loading, which must not be mistaken for a
             // silent member.
             try (var _ = streams.showProgress("checking")) {
-                wanted.getFirst().testEndpoints(clock, WARM_UP_DEADLINE);
+                var first = wanted.stream()
+                        .filter(one ->
+                                configuration.isStatefulSet(one.inventory().name()))
+                        .findFirst();
+                if (first.isPresent()) {
+                    first.get().warmUpPods(clock);
+                } else {
+                    wanted.getFirst().testEndpoints(clock, WARM_UP_DEADLINE);
+                }
             }
             return work.run(wanted, Optional.of(configuration.store()));
         }

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.host.ssh.SshTunnel;
@@ -12,29 +13,43 @@ import java.util.stream.Stream;
 
 /// One cluster: what the core may know about it, and its adapters' credentials.
 ///
-/// - `tls`: present if and only if the endpoints are https
+/// - `tls`: present if the endpoints are https, unless `kubernetes` names a Secret instead
 /// - `auth`: present if etcd's own authentication is on
 /// - `ssh`: for every host without its own entry in `hosts`; empty if only etcd's API is used
+/// - `kubernetes`: present for a StatefulSet. Only then may the inventory lack endpoints, until the wiring adds them
 public record ClusterSettings(
         Inventory inventory,
         Optional<Tls> tls,
         Optional<EtcdLogin> auth,
         Optional<Ssh> ssh,
         Map<Address, Ssh> hosts,
-        Optional<SnapshotSettings> snapshots) {
+        Optional<SnapshotSettings> snapshots,
+        Optional<KubernetesSettings> kubernetes) {
 
-    /// Without scheduled snapshots.
+    /// On hosts, and without scheduled snapshots.
     public ClusterSettings(
             Inventory inventory,
             Optional<Tls> tls,
             Optional<EtcdLogin> auth,
             Optional<Ssh> ssh,
             Map<Address, Ssh> hosts) {
-        this(inventory, tls, auth, ssh, hosts, Optional.empty());
+        this(inventory, tls, auth, ssh, hosts, Optional.empty(), Optional.empty());
     }
 
     public ClusterSettings {
         hosts = Map.copyOf(hosts);
+    }
+
+    public ClusterSettings withEndpoints(List<Url> endpoints) {
+        var completed = new Inventory(
+                inventory.name(),
+                endpoints,
+                inventory.moreHosts(),
+                inventory.rooms(),
+                inventory.id(),
+                inventory.manager(),
+                inventory.renewalCommand());
+        return new ClusterSettings(completed, tls, auth, ssh, hosts, snapshots, kubernetes);
     }
 
     /// `client` is our own certificate, if etcd requires one.

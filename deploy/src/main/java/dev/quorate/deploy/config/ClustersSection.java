@@ -15,6 +15,7 @@ import dev.quorate.deploy.yaml.ConfigErrors;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import dev.quorate.deploy.yaml.YamlSection;
+import dev.quorate.kubernetes.api.KubeconfigChoice;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ final class ClustersSection {
             "auth",
             "ssh",
             "hosts",
+            "kubernetes",
             "rooms",
             "cluster-id",
             "managed-by",
@@ -41,6 +43,7 @@ final class ClustersSection {
             "policy",
             "watch",
             "snapshots");
+    static final List<String> AUTH_KEYS = List.of("username", "password-file");
     private static final String ENDPOINTS_EXAMPLE = "[\"http://10.0.1.1:2379\"]";
     private static final String SSH_EXAMPLE = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
 
@@ -54,7 +57,19 @@ final class ClustersSection {
     private static final int MAX_COMMAND_LENGTH = 500;
 
     private final Supplier<ChatSettings> chats;
-    private final Map<Url, String> clusterByEndpoint = new HashMap<>();
+    private final Map<Destination, String> clusterByEndpoint = new HashMap<>();
+
+    /// Each Kubernetes has DNS names of its own, so behind a port-forward the same URL can mean another etcd.
+    private record Destination(Url url, KubeconfigChoice via) {
+        static Destination of(Url url, Optional<KubernetesSettings> kubernetes) {
+            return new Destination(
+                    url,
+                    kubernetes
+                            .filter(settings -> !settings.route().equals(Optional.of(KubernetesSettings.Route.DIRECT)))
+                            .map(KubernetesSettings::kubeconfig)
+                            .orElseGet(() -> new KubeconfigChoice(Optional.empty(), Optional.empty())));
+        }
+    }
 
     private ClustersSection(Supplier<ChatSettings> chats) {
         this.chats = chats;
@@ -97,12 +112,18 @@ final class ClustersSection {
         }
         var section = field.asSection(KEYS);
         var configErrors = new ConfigErrors();
-        var endpoints =
-                configErrors.tryRead(() -> readEndpoints(name, section.require("endpoints", ENDPOINTS_EXAMPLE)));
-        var tls = configErrors.tryRead(() -> readTls(section, endpoints.get()));
-        var auth = configErrors.tryRead(() -> section.find("auth").map(ClustersSection::readLogin));
+        var kubernetes =
+                configErrors.tryRead(() -> section.find("kubernetes").map(at -> KubernetesSection.read(at, section)));
+        var endpoints = configErrors.tryRead(() -> readEndpoints(name, section, kubernetes.get()));
+        var tls = configErrors.tryRead(() -> readTls(section, endpoints.get(), kubernetes.get()));
+        var auth = configErrors.tryRead(() -> section.find("auth")
+                .filter(_ -> kubernetes.get().flatMap(KubernetesSettings::login).isEmpty())
+                .map(ClustersSection::readLogin));
         var ssh = configErrors.tryRead(() -> section.find("ssh")
-                .or(() -> section.find("hosts").map(_ -> section.require("ssh", SSH_EXAMPLE)))
+                .or(() -> section.find("hosts")
+                        .filter(_ -> kubernetes.get().isEmpty())
+                        .map(_ -> section.require("ssh", SSH_EXAMPLE)))
+                .filter(_ -> kubernetes.get().isEmpty())
                 .map(SshSection::read));
         var hosts = configErrors.tryRead(() ->
                 ssh.get().map(login -> readHosts(section.find("hosts"), login)).orElse(Map.of()));
@@ -124,10 +145,15 @@ final class ClustersSection {
                 id.get(),
                 manager.get(),
                 renewal.get());
-        return new ClusterSettings(inventory, tls.get(), auth.get(), ssh.get(), hosts.get(), snapshots.get());
+        return new ClusterSettings(
+                inventory, tls.get(), auth.get(), ssh.get(), hosts.get(), snapshots.get(), kubernetes.get());
     }
 
-    private List<Url> readEndpoints(String cluster, YamlField field) {
+    private List<Url> readEndpoints(String cluster, YamlSection section, Optional<KubernetesSettings> kubernetes) {
+        if (kubernetes.isPresent() && section.find("endpoints").isEmpty()) {
+            return List.of();
+        }
+        var field = section.require("endpoints", ENDPOINTS_EXAMPLE);
         var endpoints = new ArrayList<Url>();
         ConfigErrors.readEach(field.asList(ENDPOINTS_EXAMPLE), item -> {
             var url = Url.parse(item.asText(ENDPOINTS_EXAMPLE))
@@ -136,7 +162,8 @@ final class ClustersSection {
                     && !url.scheme().equals(endpoints.getFirst().scheme())) {
                 throw item.error("http and https are mixed; write one of them for all endpoints");
             }
-            var other = clusterByEndpoint.putIfAbsent(url, cluster);
+            kubernetes.ifPresent(settings -> KubernetesSection.requirePod(item, url, settings.set()));
+            var other = clusterByEndpoint.putIfAbsent(Destination.of(url, kubernetes), cluster);
             if (other != null) {
                 throw item.error("this endpoint is in " + other + " already; write it once");
             }
@@ -179,14 +206,28 @@ final class ClustersSection {
                 .orElseThrow(() -> field.error("not a cluster id; write the hex digits that `members` shows"));
     }
 
-    private static Optional<Tls> readTls(YamlSection section, List<Url> endpoints) {
-        var secure = endpoints.getFirst().scheme().equals("https");
+    /// Without endpoints, it is not known yet whether certificates are needed.
+    private static Optional<Tls> readTls(
+            YamlSection section, List<Url> endpoints, Optional<KubernetesSettings> kubernetes) {
         var field = section.find("tls");
-        if (!secure) {
+        if (endpoints.stream().anyMatch(url -> url.scheme().equals("http"))) {
             field.filter(tls -> !tls.inherited()).ifPresent(tls -> {
                 throw tls.error("the endpoints are http; write https:// there or remove tls");
             });
+            section.find("kubernetes")
+                    .flatMap(at -> at.find("tls-secret"))
+                    .filter(secret -> !secret.inherited())
+                    .ifPresent(secret -> {
+                        throw secret.error("the endpoints are http; write https:// there or remove tls-secret");
+                    });
             return Optional.empty();
+        }
+        if (kubernetes.flatMap(KubernetesSettings::tls).isPresent() || (endpoints.isEmpty() && field.isEmpty())) {
+            return Optional.empty();
+        }
+        if (kubernetes.isPresent() && field.isEmpty()) {
+            throw section.missingKeyError(
+                    "the endpoints are https; write tls-secret: SECRET under kubernetes, or name files with tls");
         }
         var example = "{ca: ca.pem, cert: bot.pem, key: bot.key}";
         var tls = section.require("tls", example).asSection(List.of("ca", "cert", "key"));
@@ -204,7 +245,7 @@ final class ClustersSection {
     }
 
     private static EtcdLogin readLogin(YamlField field) {
-        var section = field.asSection(List.of("username", "password-file"));
+        var section = field.asSection(AUTH_KEYS);
         return new EtcdLogin(
                 section.require("username", "root").asText("root"),
                 SecretFile.of(section.require("password-file", "etcd-password"), "etcd-password"));

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.watch.WatchSettings;
@@ -23,8 +24,18 @@ public record Configuration(
         clusters = List.copyOf(clusters);
     }
 
+    public Configuration withClusters(List<ClusterSettings> others) {
+        return new Configuration(store, others, people, policy, chats, witnesses, http, watch, paging);
+    }
+
     public List<Inventory> inventories() {
         return clusters.stream().map(ClusterSettings::inventory).toList();
+    }
+
+    public boolean isStatefulSet(ClusterName name) {
+        return clusters.stream()
+                .anyMatch(cluster -> cluster.inventory().name().equals(name)
+                        && cluster.kubernetes().isPresent());
     }
 
     /// Empty if there is no web page.

@@ -62,6 +62,7 @@ public final class ClusterDiscovery {
         this.clock = clock;
         if (connectionOptions.endpoints().isEmpty()
                 && connectionOptions.inventory().isEmpty()
+                && connectionOptions.statefulSet().isEmpty()
                 && !environment.containsKey("ETCDCTL_ENDPOINTS")
                 && !environment.containsKey("ETCDCTL_ENDPOINT")) {
             variables.putAll(LocalEtcdReader.readVariables());
@@ -150,7 +151,15 @@ public final class ClusterDiscovery {
         throw new SetupException(explainFailure(failures, tls.isPresent(), wayAdvice), false);
     }
 
-    private static boolean isDenied(EndpointView view) {
+    /// Leaves out what a named Secret has, so that etcdctl's variables do not compete with it.
+    EtcdAccess findLocalCredentials(StatefulSetOptions named) throws SetupException {
+        return newAccess(
+                named.tls().isPresent() ? Optional.empty() : findTlsFiles(),
+                named.login().isPresent() ? Optional.empty() : findLogin(),
+                Optional.empty());
+    }
+
+    static boolean isDenied(EndpointView view) {
         return view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED;
     }
 

@@ -12,12 +12,14 @@ public record ConnectionOptions(
         Optional<Path> cert,
         Optional<Path> key,
         Optional<String> user,
-        Optional<Path> passwordFile) {
+        Optional<Path> passwordFile,
+        Optional<StatefulSetOptions> statefulSet) {
     public boolean namesCluster() {
-        return endpoints.isPresent() || inventory.isPresent() || certificates.isPresent();
+        return endpoints.isPresent() || inventory.isPresent() || certificates.isPresent() || statefulSet.isPresent();
     }
 
     public ConnectionOptions withEndpoint(String endpoint) {
-        return new ConnectionOptions(Optional.of(endpoint), inventory, certificates, ca, cert, key, user, passwordFile);
+        return new ConnectionOptions(
+                Optional.of(endpoint), inventory, certificates, ca, cert, key, user, passwordFile, statefulSet);
     }
 }

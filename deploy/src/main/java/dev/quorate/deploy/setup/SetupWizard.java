@@ -8,13 +8,14 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFinder;
+import dev.quorate.deploy.config.KubernetesSettings;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.etcd.connection.PemSource;
 import dev.quorate.host.ssh.SshTunnel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
@@ -69,7 +70,11 @@ public final class SetupWizard {
             int pagePort,
             boolean forService,
             boolean tunneled,
-            Optional<Path> sharedSocket) {}
+            Optional<Path> sharedSocket,
+            Optional<Role> role) {}
+
+    /// The file with the bot's rights on a StatefulSet, which nobody has applied yet.
+    public record Role(Path file, KubernetesSettings settings) {}
 
     private final Path config;
     private final Choices choices;
@@ -127,6 +132,9 @@ public final class SetupWizard {
                     + " already exists, so I wrote nothing. To add a colleague, use --add-person. To give the bot a"
                     + " login on the hosts, use --add-ssh. To write a second configuration, use --config FILE.");
         }
+        if (connectionOptions.statefulSet().isPresent()) {
+            return new StatefulSetDiscovery(connectionOptions, environment, dialog, clock).withCluster(this::write);
+        }
         var inventory = InventoryImporter.read(connectionOptions, dialog);
         var routes = newRouteFinder(inventory);
         var discovery = new ClusterDiscovery(connectionOptions, environment, dialog, clock);
@@ -177,6 +185,16 @@ public final class SetupWizard {
 
     Result write(ClusterDiscovery.FoundCluster found, SshRouteFinder routes)
             throws SetupException, InterruptedException {
+        return write(found, routes, Optional.empty());
+    }
+
+    Result write(StatefulSetDiscovery.Found pods) throws SetupException, InterruptedException {
+        return write(pods.toAnsweringCluster(), newRouteFinder(AnsibleInventory.NONE), Optional.of(pods));
+    }
+
+    private Result write(
+            ClusterDiscovery.FoundCluster found, SshRouteFinder routes, Optional<StatefulSetDiscovery.Found> pods)
+            throws SetupException, InterruptedException {
         dialog.say("Found etcd " + found.version() + ", cluster " + found.id() + ": "
                 + found.endpoints().stream().map(Url::toString).collect(Collectors.joining(", ")));
         var people = askForPeople();
@@ -185,16 +203,17 @@ public final class SetupWizard {
             appendYamlKey(
                     "store: sqlite:" + folder + "/quorate.db",
                     "The audit record of all plans and runs. Snapshots are saved in the same directory.");
-            writeCluster(found);
+            writeCluster(found, pods.map(StatefulSetDiscovery.Found::settings));
+            var role = pods.map(this::writeKubernetes);
             var snapshotFolder = Optional.of(config.toAbsolutePath().resolveSibling(folder))
                     .filter(_ -> found.version().generation() != Generation.V2);
             snapshotFolder.ifPresent(_ -> appendYamlKey(
                     "    snapshots: {every: 6h, keep: 8}",
                     "Scheduled snapshots. Each is as large as etcd's database, and contains all its keys."));
-            var access = choices.noSsh()
+            var access = choices.noSsh() || pods.isPresent()
                     ? Optional.<HostAccess>empty()
                     : setUpSsh(found.endpoints(), tunnelOf(found), routes);
-            if (access.isEmpty()) {
+            if (access.isEmpty() && pods.isEmpty()) {
                 continueWithoutSsh(found);
             }
             appendYamlKey(
@@ -215,11 +234,18 @@ public final class SetupWizard {
                     pagePort,
                     serviceUser.isPresent(),
                     tunnelOf(found).isPresent(),
-                    sharedSocket);
+                    sharedSocket,
+                    role);
         } catch (IOException e) {
             throw new SetupException(config + " was not written (" + e.getMessage()
                     + "). Use sudo, or name another file with --config FILE.");
         }
+    }
+
+    private Role writeKubernetes(StatefulSetDiscovery.Found pods) {
+        new StatefulSetYaml(this::appendYamlKey).write(pods);
+        var manifest = new RoleManifest(pods.layout(), pods.settings().secretNames(), pods.usesPortForward());
+        return new Role(writer.addScript(RoleManifest.FILE, manifest.render()), pods.settings());
     }
 
     /// Returns the shared socket, if colleagues need one.
@@ -284,9 +310,12 @@ public final class SetupWizard {
         return login.replaceFirst("@.*", "").toLowerCase(Locale.ROOT);
     }
 
-    private void writeCluster(ClusterDiscovery.FoundCluster found) throws IOException, SetupException {
+    private void writeCluster(ClusterDiscovery.FoundCluster found, Optional<KubernetesSettings> kubernetes)
+            throws IOException, SetupException {
         appendYamlKey("clusters:", "One key for each cluster.");
-        appendYamlKey("  \"" + choices.name().orElse("main") + "\":", "The name that people type.");
+        var name = choices.name()
+                .or(() -> kubernetes.map(settings -> settings.set().name()));
+        appendYamlKey("  \"" + name.orElse("main") + "\":", "The name that people type.");
         var endpoints = found.endpoints().stream().map(url -> "\"" + url + "\"").toList();
         appendYamlKey("    endpoints: " + endpoints, "All members. Quorate connects to no other address.");
         appendYamlKey(
@@ -297,7 +326,8 @@ public final class SetupWizard {
         appendYamlKey(
                 "    watch: {check-hosts: 1h}",
                 "Watch it all the time, check its hosts every hour, and tell its rooms. This only reads.");
-        if (found.endpoints().getFirst().scheme().equals("https")) {
+        if (found.endpoints().getFirst().scheme().equals("https")
+                && kubernetes.flatMap(KubernetesSettings::tls).isEmpty()) {
             var tls = found.access()
                     .tls()
                     .orElseThrow(() -> new SetupException("Name the CA certificate of etcd with --cacert."));
@@ -317,9 +347,9 @@ public final class SetupWizard {
         });
     }
 
-    private void copyTlsFile(String key, Path from) throws IOException {
-        var copy = writer.addSecret("etcd-" + key + ".pem", Files.readString(from));
-        appendYamlKey("      " + key + ": " + copy, "A copy of " + from + ".");
+    private void copyTlsFile(String key, PemSource from) throws IOException {
+        var copy = writer.addSecret("etcd-" + key + ".pem", from.read());
+        appendYamlKey("      " + key + ": " + copy, "A copy of " + from.name() + ".");
     }
 
     /// Empty if no host key is pinned.

@@ -1,17 +1,15 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.ClusterSettings.EtcdLogin;
-import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.config.ClusterSettings.Tls;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.SecretFile;
-import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.SharedEventLoops;
 import dev.quorate.host.SshHosts;
@@ -33,15 +31,33 @@ public record ClusterWiring(
 
     /// Wires the bot with a redaction that knows our own secrets, also in our log.
     public static ClusterWiring of(Configuration configuration, Clock clock) {
-        var redaction = new Redactor();
-        redaction.addSecrets(BotSecrets.readAll(configuration));
-        LogRedactor.install(redaction);
         return new ClusterWiring(
                 configuration.store().folder(),
                 clock,
-                redaction,
+                installRedaction(BotSecrets.readAll(configuration)),
                 new SharedEventLoops(),
                 new SshConnectionFactory(clock));
+    }
+
+    /// Returns a redaction that knows `secrets`, and that our log uses from now on.
+    public static Redactor installRedaction(List<String> secrets) {
+        var redaction = new Redactor();
+        redaction.addSecrets(secrets);
+        LogRedactor.install(redaction);
+        return redaction;
+    }
+
+    /// Reads each kubeconfig, and the endpoints of each StatefulSet that has none written. A bot needs this first.
+    public static Configuration addEndpoints(Configuration written, Clock clock) {
+        return written.withClusters(written.clusters().stream()
+                .map(cluster -> KubernetesConnection.of(cluster, clock, new Redactor())
+                        .map(kubernetes -> {
+                            try (kubernetes) {
+                                return kubernetes.addEndpoints(cluster);
+                            }
+                        })
+                        .orElse(cluster))
+                .toList());
     }
 
     @Override
@@ -51,27 +67,26 @@ public record ClusterWiring(
 
     @Override
     public ClusterConnector.OpenPorts connect(ClusterSettings cluster) {
-        var etcd = createEtcdClient(cluster);
-        var redacted = new RedactingEtcd(new StallAwareEtcdPort(etcd, clock), redaction);
-        return cluster.ssh()
-                .map(ssh -> createSshHosts(cluster, ssh))
-                .map(hosts -> new ClusterConnector.OpenPorts(
-                        redacted, new StallAwareHostPort(hosts, clock), List.of(etcd, hosts)))
-                .orElseGet(() -> new ClusterConnector.OpenPorts(redacted, new HostsWithoutSsh(clock), List.of(etcd)));
+        return connect(cluster, KubernetesConnection.of(cluster, clock, redaction));
     }
 
-    EtcdApiRouter createEtcdClient(ClusterSettings cluster) {
+    /// `kubernetes` is closed with the ports.
+    OpenPorts connect(ClusterSettings cluster, Optional<KubernetesConnection> kubernetes) {
         var access = new EtcdAccess(
                 cluster.tls().map(ClusterWiring::toTls),
                 cluster.auth().map(this::toLogin),
                 SnapshotWiring.snapshotFolder(folder, cluster),
                 loops,
                 createTunnel(cluster));
-        return new EtcdApiRouter(access, clock);
-    }
-
-    SshHosts createSshHosts(ClusterSettings cluster, Ssh ssh) {
-        return new SshHosts(SshSettingsFactory.of(cluster, ssh), clock, redaction, shared);
+        if (kubernetes.isPresent()) {
+            var pods = kubernetes.get();
+            return OpenPorts.of(pods.extend(access), pods.hosts(), List.of(pods), clock, redaction);
+        }
+        var ssh = cluster.ssh()
+                .map(login -> new SshHosts(SshSettingsFactory.of(cluster, login), clock, redaction, shared));
+        var hosts = ssh.<HostPort>map(own -> new StallAwareHostPort(own, clock))
+                .orElseGet(() -> new HostsWithoutSsh(clock));
+        return OpenPorts.of(access, hosts, ssh.stream().toList(), clock, redaction);
     }
 
     private Optional<SshTunnelPort> createTunnel(ClusterSettings cluster) {

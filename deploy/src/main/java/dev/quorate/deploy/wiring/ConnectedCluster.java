@@ -1,6 +1,7 @@
 package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ReadOnlyCluster;
@@ -10,13 +11,26 @@ import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.SnapshotReader;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /// A cluster and the connections that read it, under its configured names.
 public record ConnectedCluster(Inventory inventory, SnapshotReader etcd, HostReader hosts) {
+    private static final Duration POD_WARM_UP_DEADLINE = Duration.ofSeconds(8);
+
     /// Reads each endpoint once, under its configured name.
     public ClusterState testEndpoints(Clock clock, Duration deadline) throws InterruptedException {
         return new Observer(clock)
                 .observe(new ReadOnlyCluster(inventory, etcd, hosts), new Purpose.ConnectionTest(deadline));
+    }
+
+    /// Reads the pods, and then each endpoint. A process's first port-forward and TLS handshake are slow, and must not
+    /// be
+    /// mistaken for a silent member.
+    public ClusterState warmUpPods(Clock clock) throws InterruptedException {
+        var _ = BatchRunner.mapThrottled(
+                List.copyOf(inventory.hosts()), pod -> hosts.observe(pod, Optional.empty(), POD_WARM_UP_DEADLINE));
+        return testEndpoints(clock, POD_WARM_UP_DEADLINE);
     }
 
     /// The cluster under its members' names, as the engine observes it.

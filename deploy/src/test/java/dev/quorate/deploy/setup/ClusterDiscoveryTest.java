@@ -147,6 +147,7 @@ final class ClusterDiscoveryTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

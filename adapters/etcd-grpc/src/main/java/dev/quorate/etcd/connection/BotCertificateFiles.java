@@ -4,8 +4,6 @@ import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Credentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -19,13 +17,20 @@ import java.util.regex.Pattern;
 
 /// The bot's certificate files as they are now. `key` is there if it belongs to the client certificate.
 public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> key) {
-    private static final int MAX_FILE_BYTES = 1 << 20;
     private static final Pattern PRIVATE_KEY_PEM =
             Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
 
     /// Reads the files again. Testing the key costs as much as a handshake, so a pair that was `known` to fit is not
     /// tested.
     public static BotCertificateFiles read(EtcdAccess access, Optional<BotCertificateFiles> known) {
+        try {
+            return readAvailable(access, known);
+        } catch (CredentialsUnavailableException _) {
+            return new BotCertificateFiles(Credentials.NONE, Optional.empty());
+        }
+    }
+
+    private static BotCertificateFiles readAvailable(EtcdAccess access, Optional<BotCertificateFiles> known) {
         var authority = access.tls().map(tls -> readPem(tls.ca()));
         var user = access.login().map(EtcdAccess.Login::user);
         var client = access.tls().flatMap(EtcdAccess.Tls::client);
@@ -42,7 +47,7 @@ public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> 
         var state = fitting.isPresent()
                 ? Credentials.Key.FITS
                 : key.isPresent() ? Credentials.Key.OF_ANOTHER_CERTIFICATE : Credentials.Key.UNUSABLE;
-        var identity = new Credentials.Identity(certificate, client.get().key().toString(), state);
+        var identity = new Credentials.Identity(certificate, client.get().key().name(), state);
         return new BotCertificateFiles(new Credentials(authority, Optional.of(identity), user), fitting);
     }
 
@@ -52,12 +57,11 @@ public record BotCertificateFiles(Credentials credentials, Optional<PrivateKey> 
                 .flatMap(client -> readPem(client.certificate()).commonName());
     }
 
-    private static Credentials.Pem readPem(Path file) {
-        try (var in = Files.newInputStream(file)) {
-            var text = new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.ISO_8859_1);
-            return new Credentials.Pem(file.toString(), CertificateChain.parse(text));
+    private static Credentials.Pem readPem(PemSource source) {
+        try {
+            return new Credentials.Pem(source.name(), CertificateChain.parse(source.read()));
         } catch (IOException _) {
-            return new Credentials.Pem(file.toString(), Optional.empty());
+            return new Credentials.Pem(source.name(), Optional.empty());
         }
     }
 

@@ -13,20 +13,50 @@ public record EtcdAccess(
         Optional<Login> login,
         Path snapshotDirectory,
         SharedEventLoops loops,
-        Optional<SshTunnelPort> tunnel) {
+        Optional<SshTunnelPort> tunnel,
+        RemoteCredentials remote) {
+
+    /// With credentials that are on this machine.
+    public EtcdAccess(
+            Optional<Tls> tls,
+            Optional<Login> login,
+            Path snapshotDirectory,
+            SharedEventLoops loops,
+            Optional<SshTunnelPort> tunnel) {
+        this(tls, login, snapshotDirectory, loops, tunnel, Optional::empty);
+    }
 
     /// Connects directly, with threads of its own.
     public EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory) {
         this(tls, login, snapshotDirectory, new SharedEventLoops(), Optional.empty());
     }
 
-    /// PEM files. They are read again when they change, so a renewed certificate needs no restart.
-    public record Tls(Path ca, Optional<ClientCertificate> client) {}
+    /// The service that keeps the certificates or the password. It is asked before a member's time to answer begins.
+    public interface RemoteCredentials {
+        /// Waits only while there are none yet. Returns a clause that says why there are still none.
+        Optional<String> fetch();
+    }
+
+    /// The sources are read again at each use, so a renewed certificate needs no restart.
+    public record Tls(PemSource ca, Supplier<Optional<ClientCertificate>> currentClient) {
+        public Tls(Path ca, Optional<ClientCertificate> client) {
+            this(new PemSource.InFile(ca), () -> client);
+        }
+
+        public Optional<ClientCertificate> client() {
+            return currentClient.get();
+        }
+    }
 
     /// The certificate that we present when a member requires client authentication.
-    public record ClientCertificate(Path certificate, Path key) {}
+    public record ClientCertificate(PemSource certificate, PemSource key) {
+        public ClientCertificate(Path certificate, Path key) {
+            this(new PemSource.InFile(certificate), new PemSource.InFile(key));
+        }
+    }
 
-    /// An etcd user with the role `root`. The password is fetched at each login and never stored.
+    /// An etcd user with the role `root`. The password is fetched at each login and never stored. Fetching it may
+    /// throw [CredentialsUnavailableException].
     public record Login(String user, Supplier<String> password) {
         public Login {
             if (user.isEmpty()) {

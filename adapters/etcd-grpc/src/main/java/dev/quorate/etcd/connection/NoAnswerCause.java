@@ -29,7 +29,7 @@ import javax.net.ssl.SSLException;
 public record NoAnswerCause(Silence kind, String clause) {
     public static NoAnswerCause of(Throwable thrown, Url endpoint, Duration within) {
         if (thrown instanceof TlsContextCache.UnusableFilesException unusable) {
-            return new NoAnswerCause(Silence.TLS, unusable.reason());
+            return ofOwnCredentials(unusable);
         }
         var failure = CallFailure.of(thrown);
         return findClosedTunnel(failure)
@@ -44,7 +44,7 @@ public record NoAnswerCause(Silence kind, String clause) {
     /// Classifies a failure of the JDK's HTTP client.
     public static NoAnswerCause ofHttpFailure(Throwable thrown, Duration within) {
         if (thrown instanceof TlsContextCache.UnusableFilesException unusable) {
-            return new NoAnswerCause(Silence.TLS, unusable.reason());
+            return ofOwnCredentials(unusable);
         }
         var failure = CallFailure.of(thrown);
         return findClosedTunnel(failure)
@@ -54,6 +54,11 @@ public record NoAnswerCause(Silence kind, String clause) {
                 .or(() -> findUnreachable(failure))
                 .orElseGet(
                         () -> new NoAnswerCause(Silence.OTHER, "it closed the connection in the middle of its answer"));
+    }
+
+    private static NoAnswerCause ofOwnCredentials(TlsContextCache.UnusableFilesException unusable) {
+        return new NoAnswerCause(
+                unusable instanceof CredentialsUnavailableException ? Silence.TUNNEL : Silence.TLS, unusable.reason());
     }
 
     public static NoAnswerCause timeout(Duration within) {

@@ -5,8 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.Arrays;
@@ -26,7 +24,7 @@ final class PrivateKeyFile {
     private PrivateKeyFile() {}
 
     static InputStream readAsPkcs8(EtcdAccess.ClientCertificate client) throws IOException, CertificateException {
-        var text = Files.readString(client.key(), StandardCharsets.ISO_8859_1);
+        var text = client.key().read();
         var bare = LEGACY_KEY_PEM.matcher(text);
         if (bare.find()) {
             var algorithm = readAlgorithmId(client.certificate());
@@ -39,8 +37,8 @@ final class PrivateKeyFile {
     }
 
     /// Returns the first element of the public key's sequence. It is under 128 bytes, so its length takes one byte.
-    private static byte[] readAlgorithmId(Path certificate) throws IOException, CertificateException {
-        try (var in = Files.newInputStream(certificate)) {
+    private static byte[] readAlgorithmId(PemSource certificate) throws IOException, CertificateException {
+        try (var in = certificate.open()) {
             var parsed = CertificateFactory.getInstance("X.509").generateCertificate(in);
             var key = parsed.getPublicKey().getEncoded();
             var start = key[1] >= 0 ? 2 : 2 + (key[1] & 0x7f);

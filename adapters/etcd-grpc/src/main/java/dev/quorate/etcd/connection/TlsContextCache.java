@@ -1,21 +1,19 @@
 package dev.quorate.etcd.connection;
 
+import dev.quorate.core.cluster.Fingerprint;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.io.Serial;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The TLS context with our CA and client certificate. It is reused, so that sessions resume, until a file changes.
+/// The TLS context with our CA and client certificate. It is reused, so that sessions resume, until one changes.
 public final class TlsContextCache {
     private final Optional<EtcdAccess.Tls> tls;
     private @Nullable CachedContext cached;
@@ -25,7 +23,7 @@ public final class TlsContextCache {
     }
 
     /// Our own certificate files cannot be used. The message is a clause for people.
-    public static final class UnusableFilesException extends RuntimeException {
+    public static sealed class UnusableFilesException extends RuntimeException permits CredentialsUnavailableException {
         @Serial
         private static final long serialVersionUID = 1;
 
@@ -38,52 +36,45 @@ public final class TlsContextCache {
         }
     }
 
-    private record CachedContext(List<FileTime> stamps, SslContext context) {}
+    private record CachedContext(List<String> digests, SslContext context) {}
 
     public synchronized SslContext context() {
-        var stamps = listFiles().stream().map(TlsContextCache::modifiedTime).toList();
+        var client = tls.flatMap(EtcdAccess.Tls::client);
+        var sources = new ArrayList<PemSource>();
+        tls.ifPresent(own -> sources.add(own.ca()));
+        client.ifPresent(own -> sources.addAll(List.of(own.certificate(), own.key())));
+        var digests = sources.stream().map(TlsContextCache::readDigest).toList();
         var last = cached;
-        if (last != null && last.stamps().equals(stamps)) {
+        if (last != null && last.digests().equals(digests)) {
             return last.context();
         }
-        var context = load();
-        cached = new CachedContext(stamps, context);
-        return context;
-    }
-
-    private List<Path> listFiles() {
-        var files = new ArrayList<Path>();
-        tls.ifPresent(paths -> {
-            files.add(paths.ca());
-            paths.client().ifPresent(client -> files.addAll(List.of(client.certificate(), client.key())));
-        });
-        return files;
-    }
-
-    private static FileTime modifiedTime(Path file) {
         try {
-            return Files.getLastModifiedTime(file);
-        } catch (IOException e) {
-            throw new UnusableFilesException("I cannot read " + file, e);
-        }
-    }
-
-    private SslContext load() {
-        try {
-            // The store exists only in memory. The default type would spend 50 ms on a password for each cluster.
-            var builder = SslContextBuilder.forClient().keyStoreType("JKS");
-            tls.ifPresent(paths -> builder.trustManager(paths.ca().toFile()));
-            var client = tls.flatMap(EtcdAccess.Tls::client);
-            if (client.isPresent()) {
-                try (var certificate = Files.newInputStream(client.get().certificate())) {
-                    builder.keyManager(certificate, PrivateKeyFile.readAsPkcs8(client.get()));
-                }
-            }
-            return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
+            var context = load(client);
+            cached = new CachedContext(digests, context);
+            return context;
         } catch (IOException | CertificateException | IllegalArgumentException e) {
-            var names =
-                    String.join(", ", listFiles().stream().map(Path::toString).toList());
+            var names = String.join(", ", sources.stream().map(PemSource::name).toList());
             throw new UnusableFilesException("I cannot read " + names + " as PEM certificates and a key", e);
         }
+    }
+
+    private static String readDigest(PemSource source) {
+        try {
+            return Fingerprint.sha256(source.read());
+        } catch (IOException e) {
+            throw new UnusableFilesException("I cannot read " + source.name(), e);
+        }
+    }
+
+    private SslContext load(Optional<EtcdAccess.ClientCertificate> client) throws IOException, CertificateException {
+        // The store exists only in memory. The default type would spend 50 ms on a password for each cluster.
+        var builder = SslContextBuilder.forClient().keyStoreType("JKS");
+        if (tls.isPresent()) {
+            builder.trustManager(tls.get().ca().open());
+        }
+        if (client.isPresent()) {
+            builder.keyManager(client.get().certificate().open(), PrivateKeyFile.readAsPkcs8(client.get()));
+        }
+        return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.SnapshotLogin.Cause;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.StoredAuth;
 import dev.quorate.etcd.connection.BotCertificateFiles;
+import dev.quorate.etcd.connection.CredentialsUnavailableException;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,6 +48,16 @@ public final class SnapshotLoginVerifier {
         if (newestFirst.isEmpty()) {
             return newestFirst;
         }
+        try {
+            return checkLogins(newestFirst, hasToken);
+        } catch (CredentialsUnavailableException _) {
+            return newestFirst.stream()
+                    .map(snapshot -> snapshot.with(new SnapshotLogin.Unchecked()))
+                    .toList();
+        }
+    }
+
+    private List<Snapshot> checkLogins(List<Snapshot> newestFirst, boolean hasToken) {
         var user = access.login()
                 .map(EtcdAccess.Login::user)
                 .or(() -> BotCertificateFiles.readCommonName(access))

@@ -1,8 +1,8 @@
 package dev.quorate.kubernetes.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,0 +1,57 @@
+package dev.quorate.deploy.check;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.port.HostReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Says whether Kubernetes hands out a pod, and all that a diagnosis reads about it.
+record PodAccessCheck(ClusterName cluster, HostReader pods) {
+    List<CheckLine> run(Address host, Duration deadline) {
+        var name = "pod " + host.value().split("\\.", 2)[0] + " of " + cluster + ": ";
+        var half = deadline.dividedBy(2);
+        return switch (pods.observe(host, Optional.empty(), half)) {
+            case HostView.Unreached(_, _, _, var why, var instead) ->
+                List.of(CheckLine.fail(name + why, instead));
+            case HostView.Reached reached -> describe(name, reached, half);
+        };
+    }
+
+    private List<CheckLine> describe(String name, HostView.Reached reached, Duration deadline) {
+        var pod = reached.pod().orElseThrow();
+        var lines = new ArrayList<CheckLine>();
+        if (pod.status().isEmpty()) {
+            lines.add(CheckLine.warn(name + "it does not exist", "run `quorate diagnose` to find the cause"));
+        } else {
+            lines.add(CheckLine.ok(
+                    name + "I can read it, " + reached.evidence().took().toMillis() + " ms"));
+            findLogFailure(reached, pod, deadline)
+                    .ifPresent(why -> lines.add(CheckLine.warn(
+                            name + "its log cannot be read: " + why,
+                            "allow `get` on pods/log in my Role; if that is there, run `quorate diagnose`")));
+        }
+        for (var why : pod.unread()) {
+            lines.add(CheckLine.warn(
+                    name + "a diagnosis would be incomplete: " + why,
+                    "compare my Role with the one that `quorate init --statefulset` writes"));
+        }
+        return lines;
+    }
+
+    /// In place of a log that cannot be read, there is one line that says why.
+    private Optional<String> findLogFailure(HostView.Reached reached, PodFacts pod, Duration deadline) {
+        var prefix = "The log of " + pod.name() + " cannot be read: ";
+        return pods.readDiagnostics(reached, deadline).stream()
+                .flatMap(exam -> exam.log().stream())
+                .filter(line ->
+                        line.source() == LogLine.Source.KUBELET && line.text().startsWith(prefix))
+                .map(line -> line.text().substring(prefix.length()).replaceFirst("\\.$", ""))
+                .findFirst();
+    }
+}

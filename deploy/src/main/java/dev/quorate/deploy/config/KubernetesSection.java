@@ -1,0 +1,92 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.deploy.config.KubernetesSettings.Route;
+import dev.quorate.deploy.config.KubernetesSettings.SecretLogin;
+import dev.quorate.deploy.config.KubernetesSettings.TlsSecret;
+import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.deploy.yaml.YamlSection;
+import dev.quorate.kubernetes.PodHosts;
+import dev.quorate.kubernetes.api.KubeconfigChoice;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Reads a cluster's `kubernetes`. A key that it excludes is a mistake, unless that key comes from `defaults`.
+final class KubernetesSection {
+    private static final List<String> KEYS = List.of(
+            "namespace",
+            "statefulset",
+            "kubeconfig",
+            "context",
+            "container",
+            "connect",
+            "tls-secret",
+            "password-secret");
+
+    private KubernetesSection() {}
+
+    static KubernetesSettings read(YamlField field, YamlSection cluster) {
+        var section = field.asSection(KEYS);
+        for (var key : List.of("ssh", "hosts")) {
+            exclude(cluster.find(key), "a cluster with `kubernetes` has no SSH login; remove one of the two keys");
+        }
+        return new KubernetesSettings(
+                new StatefulSetName(
+                        readName(section.require("namespace", "store")),
+                        readName(section.require("statefulset", "etcd"))),
+                new KubeconfigChoice(
+                        section.readOptional("kubeconfig", file -> file.asPath("kubeconfig")),
+                        section.readOptional("context", context -> context.asText("prod"))),
+                section.readOptional("container", KubernetesSection::readName),
+                section.readOptional("connect", KubernetesSection::readRoute),
+                section.find("tls-secret").map(secret -> readTls(secret, cluster)),
+                section.find("password-secret").map(secret -> readLogin(secret, cluster)));
+    }
+
+    /// The first label of an endpoint says which pod a port-forward goes to.
+    static void requirePod(YamlField field, Url endpoint, StatefulSetName set) {
+        if (!PodHosts.podOf(endpoint).matches(Pattern.quote(set.name()) + "-(0|[1-9]\\d{0,8})")) {
+            throw field.error("not a pod of " + set + "; write a pod's DNS name, which begins like " + set.podName(0)
+                    + ", or remove endpoints");
+        }
+    }
+
+    private static String readName(YamlField field) {
+        var name = field.asText("etcd");
+        if (!StatefulSetName.isValid(name)) {
+            throw field.error("not a name of Kubernetes; use only small letters, digits, dots and dashes");
+        }
+        return name;
+    }
+
+    private static Route readRoute(YamlField field) {
+        return switch (field.asText("port-forward").toLowerCase(Locale.ROOT)) {
+            case "direct" -> Route.DIRECT;
+            case "port-forward" -> Route.PORT_FORWARD;
+            default -> throw field.error("unknown value; write port-forward or direct");
+        };
+    }
+
+    private static TlsSecret readTls(YamlField field, YamlSection cluster) {
+        exclude(cluster.find("tls"), "`kubernetes.tls-secret` names the certificates too; remove one of the two keys");
+        return TlsSecret.parse(field.asText("etcd-client"))
+                .orElseThrow(() -> field.error("not a Secret; write " + TlsSecret.FORMS));
+    }
+
+    private static SecretLogin readLogin(YamlField field, YamlSection cluster) {
+        var auth = cluster.find("auth").map(at -> at.asSection(ClustersSection.AUTH_KEYS));
+        exclude(
+                auth.flatMap(keys -> keys.find("password-file")),
+                "`kubernetes.password-secret` names the password too; remove one of the two keys");
+        var username = auth.flatMap(keys -> keys.find("username")).map(at -> at.asText("root"));
+        return SecretLogin.parse(username, field.asText("etcd-root/password"))
+                .orElseThrow(() -> field.error("not a key of a Secret; write SECRET/KEY"));
+    }
+
+    private static void exclude(Optional<YamlField> field, String mistake) {
+        field.filter(at -> !at.inherited()).ifPresent(at -> at.recordError(mistake));
+    }
+}
