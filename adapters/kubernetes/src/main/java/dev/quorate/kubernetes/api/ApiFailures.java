@@ -1,0 +1,148 @@
+package dev.quorate.kubernetes.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.redaction.Redactor;
+import dev.quorate.kubernetes.api.KubernetesException.Kind;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
+import java.util.regex.Pattern;
+
+/// Words a request that has failed. `server` names the API server in a sentence.
+record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int MAX_MESSAGE_CHARS = 16 << 10;
+    private static final Pattern OBJECT_PATH = Pattern.compile("/namespaces/([^/?]+)/([^/?]+)(?:/([^/?]+))?(/[^?]+)?");
+
+    /// What kubelet and the container runtime say, often as a 500, about a pod that does not run on their node.
+    static final Pattern NO_SANDBOX = Pattern.compile("pod does not exist|pod not found|failed to find sandbox"
+            + "|sandbox container is not running|network namespace for sandbox .{0,80} is closed");
+
+    private static final Pattern NO_KUBELET = Pattern.compile("error dialing backend|/containerLogs/|:10250\\b"
+            + "|No agent available|no preferred addresses found|^nodes? \"[^\"]*\" not found");
+
+    private static final String CHECK_SERVER =
+            "Check that `kubectl get --raw /readyz` works from here. etcd's pods keep running without the API server.";
+    private static final String CHECK_NODE = "Check the node with `kubectl get nodes`.";
+
+    KubernetesException ofAnswer(int code, String body, String path) {
+        var status = parseStatus(body);
+        var text = status.path("message").asText(body);
+        var message = text.substring(0, Math.min(text.length(), MAX_MESSAGE_CHARS));
+        var quote = redaction.quoteInParens(message);
+        var isAbsent = code == 404 && status.path("details").has("name");
+        if ((code >= 500 || code == 404) && NO_KUBELET.matcher(message).find()) {
+            return new KubernetesException(
+                    Kind.NODE_UNREACHABLE, "Kubernetes cannot reach the kubelet of the pod's node" + quote, CHECK_NODE);
+        }
+        if (isAbsent
+                || ((code >= 500 || code == 404) && NO_SANDBOX.matcher(message).find())) {
+            return new KubernetesException(
+                    Kind.NOT_FOUND,
+                    "Kubernetes cannot find " + describeObject(path) + quote,
+                    "Check the name, the namespace and the kubeconfig's context.");
+        }
+        return switch (code) {
+            case 400 ->
+                new KubernetesException(
+                        Kind.BAD_REQUEST,
+                        "Kubernetes cannot give me " + describeObject(path) + quote,
+                        "Look at it with `kubectl describe`.");
+            case 401 ->
+                new KubernetesException(
+                        Kind.UNAUTHORIZED,
+                        server + " rejects my token or client certificate, which may have expired",
+                        isInCluster
+                                ? "Check that my pod's service account still exists, then restart the pod."
+                                : "Log in again or renew the kubeconfig, until `kubectl get pods` works. Then start me"
+                                        + " again.");
+            case 403 ->
+                new KubernetesException(
+                        Kind.FORBIDDEN,
+                        "I lack the right to " + findVerb(path) + " " + describeObject(path) + quote,
+                        "Apply the Role that `quorate init` writes, and bind it to my user or service account.");
+            case 429 -> throttled();
+            default ->
+                unavailable(
+                        code / 100 == 3
+                                ? "answers with a redirect, which I do not follow"
+                                : "answers with HTTP " + code + quote);
+        };
+    }
+
+    /// A 404 of a gateway has no such object, and must not pass for a pod that is gone.
+    private static JsonNode parseStatus(String body) {
+        try {
+            return JSON.readTree(body);
+        } catch (JsonProcessingException _) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    private static String findVerb(String path) {
+        var parts = OBJECT_PATH.matcher(path);
+        if (parts.find() && parts.group(3) == null) {
+            return "list";
+        }
+        return path.contains("/portforward?") ? "get and create" : "get";
+    }
+
+    private static String describeObject(String path) {
+        var parts = OBJECT_PATH.matcher(path);
+        if (!parts.find()) {
+            return path;
+        }
+        return parts.group(2) + (parts.group(4) == null ? "" : parts.group(4))
+                + (parts.group(3) == null ? "" : " " + parts.group(3)) + " in the namespace " + parts.group(1);
+    }
+
+    KubernetesException ofConnection(IOException failure, Deadline until) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateException) {
+                return new KubernetesException(
+                        Kind.UNAVAILABLE,
+                        "I do not trust " + server + ": its certificate " + cause.getMessage(),
+                        "Get a new kubeconfig for this cluster, or correct its certificate-authority or"
+                                + " tls-server-name.");
+            }
+            if (cause instanceof UnresolvedAddressException || cause instanceof UnknownHostException) {
+                return unavailable("is not known to DNS");
+            }
+        }
+        return unavailable(
+                switch (failure) {
+                    case SocketTimeoutException _, HttpTimeoutException _ ->
+                        "does not answer within " + Amounts.duration(until.total());
+                    case ConnectException _ -> "does not accept connections";
+                    default -> "gave no usable answer" + redaction.quoteInParens(String.valueOf(failure.getMessage()));
+                });
+    }
+
+    KubernetesException ofSilentKubelet(String node, Deadline until) {
+        return new KubernetesException(
+                Kind.NODE_UNREACHABLE,
+                "the kubelet of the node " + CertificateChain.sanitizeName(node) + " does not answer Kubernetes within "
+                        + Amounts.duration(until.total()),
+                CHECK_NODE);
+    }
+
+    KubernetesException throttled() {
+        return new KubernetesException(
+                Kind.THROTTLED,
+                server + " has too many requests, and asks me to wait (HTTP 429)",
+                "Try again in a minute. If it goes on, ask your administrators about API Priority and Fairness.");
+    }
+
+    KubernetesException unavailable(String what) {
+        return new KubernetesException(Kind.UNAVAILABLE, server + " " + what, CHECK_SERVER);
+    }
+}

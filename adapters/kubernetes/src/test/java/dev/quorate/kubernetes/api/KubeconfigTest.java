@@ -1,0 +1,196 @@
+package dev.quorate.kubernetes.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.testing.Await;
+import dev.quorate.kubernetes.api.fake.FakeApiServer;
+import dev.quorate.kubernetes.api.fake.TestAuthority;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
+
+final class KubeconfigTest extends ApiFixture {
+    private static final KubeconfigChoice DEFAULT = new KubeconfigChoice(Optional.empty(), Optional.empty());
+
+    @Test
+    void the_first_file_with_a_name_wins_and_its_paths_start_from_its_own_folder() throws IOException {
+        write("first/token", FakeApiServer.TOKEN + "\n");
+        var first = write("first/config", """
+            current-context: mine
+            clusters: null
+            users: [{name: alice, user: {tokenFile: token}}]
+            contexts: [{name: mine, context: {cluster: lab, user: alice, namespace: mine}}]
+            """);
+        var second = write("second", server.kubeconfig("token: outdated, as: bob"));
+        environment.put("KUBECONFIG", folder + "/missing::" + write("empty", "") + ":" + first + ":" + second);
+
+        var client = clientOf(DEFAULT);
+
+        assertReadsPod(client);
+        assertThat(client.defaultNamespace()).contains("mine");
+        assertThat(server.requests().getFirst().header("Impersonate-User")).isEmpty();
+        assertThat(clientOf(new KubeconfigChoice(Optional.empty(), Optional.of("lab")))
+                        .defaultNamespace())
+                .contains("store");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void a_file_from_windows_is_read_from_the_home_folder(String charset) throws IOException {
+        var text = "\uFEFF" + server.kubeconfig(WITH_TOKEN).replace("\n", "\r\n");
+        Files.write(write(".kube/config", ""), text.getBytes(charset));
+        environment.put("HOME", folder.toString());
+        assertReadsPod(clientOf(DEFAULT));
+    }
+
+    @Test
+    void json_with_tabs_and_yaml_with_anchors_are_read() throws IOException {
+        var json = new ObjectMapper().valueToTree(new Yaml().<Object>load(server.kubeconfig(WITH_TOKEN)));
+        assertReadsPod(clientOf(json.toPrettyString().replace("  ", "\t")));
+        assertReadsPod(clientOf("shared: &it " + FakeApiServer.TOKEN + "\n" + server.kubeconfig("token: *it")));
+    }
+
+    @Test
+    void a_pod_uses_its_service_account_and_follows_the_rotation_of_its_token() throws IOException {
+        environment.put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
+        environment.put(
+                "KUBERNETES_SERVICE_PORT",
+                String.valueOf(URI.create(server.url()).getPort()));
+        assertThat(failureOf(() -> clientOf(DEFAULT)).instead()).contains("automountServiceAccountToken");
+        write("token", FakeApiServer.TOKEN);
+        write("namespace", "bots");
+        var client = clientOf(DEFAULT);
+        assertReadsPod(client);
+
+        write("token", "the-next-token");
+        server.acceptOnly("the-next-token");
+
+        assertReadsPod(client);
+        assertThat(client.isInCluster()).isTrue();
+        assertThat(client.defaultNamespace()).contains("bots");
+        assertThat(redaction.redact("saw the-next-token")).startsWith("saw [redacted");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "genrsa -traditional, BEGIN RSA PRIVATE KEY",
+        "ecparam -genkey -name prime256v1, BEGIN EC PRIVATE KEY",
+        "genpkey -algorithm RSA, BEGIN PRIVATE KEY"
+    })
+    void a_client_key_is_read_in_each_form(String command, String form) throws IOException {
+        authority.sign("alice", command);
+        assertThat(authority.read("alice.key")).contains(form);
+        assertReadsPod(clientAs("client-certificate: alice.crt, client-key: alice.key"));
+        assertReadsPod(clientAs("client-certificate-data: " + authority.readAsBase64("alice.crt")
+                + ", client-key-data: " + authority.readAsBase64("alice.key")));
+    }
+
+    @Test
+    void impersonation_and_a_path_prefix_are_sent() throws IOException {
+        server.on("/k8s/c-1/version", exchange -> exchange.answer(200, "{}"));
+        var user = WITH_TOKEN + ", as: bob, as-uid: u1, as-groups: [a, b], as-user-extra: {x.io/why: [night]}";
+        clientOf(server.kubeconfig(user).replace(server.url(), server.url() + "/k8s/c-1/"))
+                .logIn(Await.DEADLINE);
+
+        var request = server.requests().getFirst();
+        assertThat(Stream.of("User", "Uid", "Group", "Extra-x.io%2Fwhy")
+                        .flatMap(name -> request.header("Impersonate-" + name).stream()))
+                .containsExactly("bob", "u1", "a", "b", "night");
+    }
+
+    @Test
+    void the_certificate_must_be_for_the_servers_name_or_for_tls_server_name() throws IOException {
+        var byName = server.kubeconfig(WITH_TOKEN).replace("127.0.0.1", "localhost");
+        assertThat(failureOf(() -> clientOf(byName).get(POD, Await.DEADLINE)).why())
+                .endsWith("is not for the name localhost");
+        assertThat(server.requests()).isEmpty();
+
+        assertReadsPod(
+                clientOf(byName.replace("{server", "{tls-server-name: " + TestAuthority.SERVER_NAME + ", server")));
+        assertThat(server.requests().getFirst().serverNames()).contains(TestAuthority.SERVER_NAME);
+    }
+
+    @Test
+    void a_server_of_another_authority_gets_no_token_unless_the_check_is_off() throws IOException {
+        var ours = "certificate-authority-data: " + authority.readAsBase64("ca.crt");
+        TestAuthority.create(folder.resolve("other"));
+        for (var trust : List.of("certificate-authority: other/ca.crt", "insecure-skip-tls-verify: false")) {
+            var client = clientOf(server.kubeconfig(WITH_TOKEN).replace(ours, trust));
+            assertThat(failureOf(() -> client.get(POD, Await.DEADLINE)).why())
+                    .contains("I do not trust", "unknown authority");
+        }
+        assertThat(server.requests()).isEmpty();
+        assertReadsPod(clientOf(server.kubeconfig(WITH_TOKEN).replace(ours, "insecure-skip-tls-verify: true")));
+    }
+
+    @Test
+    void proxy_url_wins_over_no_proxy_and_its_login_goes_to_the_proxy() throws IOException {
+        try (var proxy = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            var url = "http://bob:sesame@127.0.0.1:" + proxy.getLocalPort();
+            environment.putAll(Map.of("HTTPS_PROXY", url, "NO_PROXY", "127.0.0.1"));
+            assertReadsPod(clientAs(WITH_TOKEN));
+
+            var client =
+                    clientOf(server.kubeconfig(WITH_TOKEN).replace("{server", "{proxy-url: '" + url + "', server"));
+            var head = Deadline.start(() -> refuseOnce(proxy));
+            assertThat(failureOf(() -> client.get(POD, Await.DEADLINE)).why())
+                    .contains("behind the proxy 127.0.0.1:")
+                    .doesNotContain("sesame");
+            assertThat(Await.result("the proxy", head))
+                    .startsWith("CONNECT")
+                    .contains("Basic Ym9iOnNlc2FtZQ==")
+                    .doesNotContain("Bearer");
+        }
+    }
+
+    private static String refuseOnce(ServerSocket proxy) throws IOException {
+        try (var socket = proxy.accept()) {
+            var head = new StringBuilder();
+            var in = new DataInputStream(socket.getInputStream());
+            while (head.indexOf("\r\n\r\n") < 0) {
+                head.append((char) in.readUnsignedByte());
+            }
+            socket.getOutputStream()
+                    .write("HTTP/1.1 403 No\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            return head.toString();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        auth-provider: {name: oidc}                     | auth-provider, which I do not support
+        username: bob, password: sesame                 | has a password
+        token: [sesame                                  | line 4 is not valid YAML
+        token: "sesame\\nsesame"                        | line break
+        tokenFile: gone                                 | gone does not exist
+        client-certificate: server.crt                  | cannot read my client certificate
+        exec: {command: x, apiVersion: v1alpha1}        | v1 or v1beta1
+        """)
+    void a_user_that_cannot_work_is_refused_at_once_and_no_secret_is_quoted(String user, String why) {
+        assertThat(failureOf(() -> clientAs(user)).why()).contains(why).doesNotContain("sesame");
+    }
+
+    @Test
+    void what_is_missing_is_named() throws IOException {
+        assertThat(failureOf(() -> clientOf(DEFAULT)).why()).isEqualTo("there is no kubeconfig");
+        assertThat(failureOf(() -> clientOf("")).why()).endsWith("it has no current context");
+        assertThat(failureOf(() -> clientOf("current-context: prod")).why())
+                .startsWith("there is no context \"prod\" in ");
+        var withoutScheme = server.kubeconfig(WITH_TOKEN).replace("https://", "");
+        assertThat(failureOf(() -> clientOf(withoutScheme)).why()).contains("its server is not a URL");
+    }
+}
