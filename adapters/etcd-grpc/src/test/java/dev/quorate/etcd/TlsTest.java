@@ -17,6 +17,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.etcd.connection.PemSource;
 import dev.quorate.etcd.connection.TlsContextCache;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +78,23 @@ final class TlsTest {
         assertThat(key).content().contains("BEGIN " + algorithm + " PRIVATE KEY");
         var client = new EtcdAccess.ClientCertificate(ours.certificate(algorithm), key);
         try (var etcd = etcd(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.of(client))))) {
+            assertThat(etcd.observe(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        }
+    }
+
+    @Test
+    void a_key_that_is_in_no_file_is_used_and_so_is_its_successor() throws IOException {
+        record InMemory(String name, String read) implements PemSource {}
+        var clients = new ArrayDeque<EtcdAccess.ClientCertificate>();
+        for (var signer : List.of(theirs, ours)) {
+            clients.add(new EtcdAccess.ClientCertificate(
+                    new InMemory("certificate", Files.readString(signer.certificate("bot"))),
+                    new InMemory("key", Files.readString(signer.key("bot")))));
+        }
+        var ca = new InMemory("CA", Files.readString(ours.ca()));
+        try (var etcd = etcd(Optional.of(new EtcdAccess.Tls(ca, () -> Optional.of(clients.getFirst()))))) {
+            assertThat(etcd.observe(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Silent.class);
+            clients.removeFirst();
             assertThat(etcd.observe(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         }
     }
