@@ -123,10 +123,7 @@ public record ClientAccess(ClusterState seen) {
                     case HostView.Unit(var unit) ->
                         unit.running() && unit.activeState().equals("active") && !hangs;
                     case HostView.Foreign _ -> true;
-                    case HostView.Pod(var pod) ->
-                        pod.status()
-                                .filter(status -> status.state() instanceof PodFacts.Running && !hangs)
-                                .isPresent();
+                    case HostView.Pod(var pod) -> pod.isRunning() && !hangs;
                     case HostView.Nobody _ -> false;
                 })
                 .orElse(true);

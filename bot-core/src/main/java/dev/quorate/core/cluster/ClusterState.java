@@ -167,6 +167,11 @@ public record ClusterState(
         return host(address).flatMap(HostView::unit);
     }
 
+    /// Empty unless the host is a pod of a StatefulSet.
+    public Optional<PodFacts> pod(Address address) {
+        return host(address).flatMap(HostView::pod);
+    }
+
     public List<EndpointView.Answered> answered() {
         var found = new ArrayList<EndpointView.Answered>(endpoints.size());
         for (var view : endpoints) {

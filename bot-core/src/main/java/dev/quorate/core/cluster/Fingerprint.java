@@ -159,6 +159,8 @@ public record Fingerprint(SortedMap<String, String> facts) {
         var at = host.address().value();
         switch (host) {
             case HostView.Unreached _ -> facts.put("machine/" + at, NOT_REACHED);
+            // No plan works on a pod, so neither a new pod nor an API server that is away is drift.
+            case HostView.Reached reached when reached.pod().isPresent() -> facts.put("machine/" + at, NOT_REACHED);
             case HostView.Reached(_, _, var seen) -> {
                 facts.put("machine/" + at, seen.machineId());
                 facts.put("boot/" + at, seen.bootId());
@@ -173,8 +175,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
                         unit.rivals().forEach(rival -> facts.put("manifest/" + at + rival.path(), SECOND_MANIFEST));
                     }
                     case HostView.Foreign(var name) -> facts.put("unit/" + at, "run by " + name);
-                    case HostView.Pod(var pod) -> facts.put("unit/" + at, "pod " + pod.name());
-                    case HostView.Nobody _ -> facts.put("unit/" + at, "nobody");
+                    case HostView.Pod _, HostView.Nobody _ -> facts.put("unit/" + at, "nobody");
                 }
             }
         }

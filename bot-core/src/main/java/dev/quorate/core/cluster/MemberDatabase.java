@@ -157,6 +157,14 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
 
     /// Where the host cannot be seen, any etcd of Kubernetes may be a pod of kubeadm.
     public Optional<PauseLimit> findExceededLimit(Duration pause) {
+        var pod = seen.pod(endpoint().address());
+        if (pod.isPresent()) {
+            return pod.get()
+                    .template()
+                    .liveness()
+                    .filter(limit -> pause.multipliedBy(2).compareTo(limit) > 0)
+                    .map(_ -> PauseLimit.POD_PROBE);
+        }
         var isPod = seen.facts(endpoint().address())
                 .map(facts -> switch (facts.owner()) {
                     case HostView.Unit(var unit) -> unit.isPod();

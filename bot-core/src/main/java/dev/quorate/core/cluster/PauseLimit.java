@@ -11,7 +11,9 @@ public enum PauseLimit {
     /// Its controllers run in one process with etcd, and end it when they cannot renew their lease.
     K3S(10, "k3s may exit, and etcd with it,"),
     /// Their authorities look the same.
-    K3S_OR_RKE2(10, "If this is k3s and not RKE2, it may exit, and etcd with it,");
+    K3S_OR_RKE2(10, "If this is k3s and not RKE2, it may exit, and etcd with it,"),
+    /// Each StatefulSet has its own limit.
+    POD_PROBE(0, "The liveness probe of its pod may kill etcd meanwhile");
 
     private final int seconds;
     private final String effect;
@@ -37,6 +39,6 @@ public enum PauseLimit {
 
     /// A sentence without its period.
     public String describe() {
-        return effect + " after " + Amounts.duration(Duration.ofSeconds(seconds));
+        return seconds == 0 ? effect : effect + " after " + Amounts.duration(Duration.ofSeconds(seconds));
     }
 }

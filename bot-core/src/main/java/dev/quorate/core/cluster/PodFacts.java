@@ -28,6 +28,11 @@ public record PodFacts(
         unread = List.copyOf(unread);
     }
 
+    /// Whether kubelet has last said that etcd's container runs.
+    public boolean isRunning() {
+        return status.filter(now -> now.state() instanceof Running).isPresent();
+    }
+
     /// - `node`: empty until the pod is scheduled
     /// - `revision`: that of the template from which it was made
     /// - `deleted`: when its grace period ends, if somebody has deleted it

@@ -29,7 +29,7 @@ public final class ReachabilityText {
                 switch (silent.kind()) {
                     case DENIED -> " denied me access.";
                     case TLS -> " could not be checked, because the TLS handshake failed.";
-                    case TUNNEL -> " could not be checked, because my SSH tunnel failed.";
+                    case TUNNEL -> " could not be checked, because my tunnel failed.";
                     case BOT_LATE -> " could not be checked, because my own machine was too slow.";
                     case REFUSED, TIMEOUT, OTHER -> " stopped answering.";
                 };

@@ -6,6 +6,7 @@ import dev.quorate.core.detect.bot.BotNetworkDetector;
 import dev.quorate.core.detect.bot.ChangeLogDetector;
 import dev.quorate.core.detect.bot.DamagedSnapshotDetector;
 import dev.quorate.core.detect.bot.HostLoginDetector;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.OpenRunDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.bot.SnapshotFaultDetector;
@@ -74,6 +75,8 @@ import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
 import dev.quorate.core.detect.members.UnstartedMemberDetector;
 import dev.quorate.core.detect.members.VersionDetector;
+import dev.quorate.core.detect.pod.DownPodDetector;
+import dev.quorate.core.detect.pod.PodRiskDetector;
 import dev.quorate.core.detect.start.RepairLeftoverDetector;
 import dev.quorate.core.detect.start.RestartRiskDetector;
 import dev.quorate.core.finding.Detector;
@@ -96,6 +99,7 @@ public final class Detectors {
                 // The bot
                 new SlowBotDetector(),
                 new SshRouteDetector(),
+                new KubernetesAccessDetector(),
                 new BotCertificateDetector(),
                 new BotLoginDetector(),
                 new BotNetworkDetector(),
@@ -109,6 +113,8 @@ public final class Detectors {
                 // Hosts
                 new UnreachableHostDetector(),
                 new DownMemberDetector(causesOfDownMembers()),
+                new DownPodDetector(),
+                new PodRiskDetector(),
                 new ReadyNotificationCause.WhileUpDetector(),
                 new PacketDropDetector(),
                 new UnmountedDiskDetector(),

@@ -25,7 +25,7 @@ public record DownMemberDetector(List<HostCause> causes) implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         return ObservedHost.all(seen)
-                .filter(host -> !host.isUp())
+                .filter(host -> !host.isUp() && host.view().pod().isEmpty())
                 .flatMap(host -> causes.stream()
                         .flatMap(cause -> cause.detect(host).stream())
                         .limit(1)

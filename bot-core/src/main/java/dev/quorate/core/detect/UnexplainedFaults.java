@@ -12,10 +12,12 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.detect.host.LoggedFaultCheck;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -137,6 +139,9 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                                 + " machine may be overloaded."
                         : " is down, and I do not know why.";
         var finding = DOWN_CAUSE_UNKNOWN.on(host, name + state).shownBy(Clue.read(seen.at(), why));
+        if (KubernetesAccessDetector.isStatefulSet(seen)) {
+            return explainPod(finding, host);
+        }
         if (seen.unit(host).isEmpty()) {
             return finding.meaning(explainWithoutSsh(host))
                     .curedBy(new Cure.ByHand(
@@ -163,6 +168,18 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
                         + "). Do not replace the member before you know the cause: a new member may fail in the"
                         + " same way.")
                 .curedBy(new Cure.Command("Read the log of " + host + ".", BotCommand.logs(host)));
+    }
+
+    private Finding explainPod(Finding finding, Address host) {
+        var pod = ObservedPod.at(host, seen).orElse(null);
+        if (pod == null) {
+            return finding.meaning("I cannot read its pod.")
+                    .curedBy(new Cure.ByHand("Read the pod's state and its log with kubectl."));
+        }
+        return finding.shownBy(
+                        ObservedMember.at(host, seen).map(this::quoteLastErrors).orElse(List.of()))
+                .meaning("Do not replace the member before you know the cause: a new member may fail in the same way.")
+                .curedBy(pod.leaveToOperator().orElseGet(() -> pod.describe("Read the pod's state and its events:")));
     }
 
     /// A follower ignores a leader that lacks what the follower has committed, and logs nothing about it. It has

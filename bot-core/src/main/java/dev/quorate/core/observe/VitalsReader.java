@@ -146,8 +146,9 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
 
     private static boolean hasNoLogin(EndpointView view, ClusterState seen) {
         return seen.host(view.endpoint().address()).stream()
-                .allMatch(host ->
-                        host instanceof HostView.Unreached gone && gone.obstacle() == HostView.Obstacle.NOT_CONFIGURED);
+                .allMatch(host -> host.pod().isPresent()
+                        || (host instanceof HostView.Unreached gone
+                                && gone.obstacle() == HostView.Obstacle.NOT_CONFIGURED));
     }
 
     /// Adds what the first answer could not wait for. A member that defragments serves its metrics and nothing else.

@@ -77,7 +77,8 @@ final class AdvicePlanner implements Planner {
                     Grammar.fillSlots(runbook.phrase(), command),
                     Optional.empty(),
                     "nobody");
-            return Optional.of(ClusterIdGuard.refuseIfForeign(runbook.plan(ask, readFacts(runbook, seen)), seen));
+            return Optional.of(ClusterIdGuard.refuseIfForeign(
+                    StatefulSetGuard.planOrRefuse(runbook, ask, readFacts(runbook, seen)), seen));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();

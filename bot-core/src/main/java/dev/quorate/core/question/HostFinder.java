@@ -1,13 +1,16 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Target;
 import java.util.List;
@@ -52,8 +55,10 @@ public final class HostFinder {
     }
 
     private static boolean hasNameOrId(HostView host, String word, Optional<MemberId> id) {
-        var names =
-                Stream.of(host.seen().map(HostView.Facts::hostName), host.unit().map(HostView.UnitFacts::memberName));
+        var names = Stream.of(
+                host.seen().map(HostView.Facts::hostName),
+                host.unit().map(HostView.UnitFacts::memberName),
+                host.pod().flatMap(PodFacts::status).flatMap(PodFacts.Status::node));
         var wal = host.wal();
         return names.flatMap(Optional::stream).anyMatch(word::equalsIgnoreCase)
                 || (id.isPresent() && id.equals(wal.map(HostView.WalIdentity::member)));
@@ -61,6 +66,13 @@ public final class HostFinder {
 
     /// Says that the word means nobody, and who there is.
     static Report.Row describeUnknown(ClusterState seen, Target target) {
+        var pods = ObservedPod.all(seen)
+                .map(pod -> pod.name() + pod.node().map(" on "::concat).orElse(""))
+                .toList();
+        if (!pods.isEmpty()) {
+            return Report.Row.text("No pod of etcd is called `" + target.word()
+                    + "`, and none is on a node of that name. The pods are " + Amounts.list(pods) + ".");
+        }
         return Report.Row.text("No member is called `" + target.word() + "`. The hosts that I know are "
                 + knownHosts(seen).map(Address::value).distinct().sorted().collect(Collectors.joining(", ")) + ".");
     }

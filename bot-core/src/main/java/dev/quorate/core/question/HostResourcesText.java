@@ -16,6 +16,13 @@ public final class HostResourcesText {
 
     /// Says so if neither could be read.
     public static List<Report.Row> of(Address host, ClusterState seen) {
+        var pod = seen.pod(host).filter(facts -> facts.status().isPresent());
+        if (pod.isPresent()) {
+            var status = pod.get().status().orElseThrow();
+            return List.of(Report.Row.text("The pod " + pod.get().name() + " is on "
+                    + status.node().orElse("no node") + ", and has restarted "
+                    + Amounts.count(status.restarts(), "time") + "."));
+        }
         var rows = new ArrayList<Report.Row>();
         seen.exam().of(host).ifPresent(exam -> {
             exam.disks().forEach(disk -> rows.add(Report.Row.text(describeDisk(host, disk))));

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.host.DiskUsage;
@@ -26,6 +27,9 @@ record HostSpaceText(ClusterState seen) {
 
     List<Row> rows() {
         var disks = listDisks();
+        if (KubernetesAccessDetector.isStatefulSet(seen)) {
+            return List.of(Row.GAP, Row.text("I do not see how full the volumes of the pods are."));
+        }
         if (disks.isEmpty()) {
             return List.of(
                     Row.GAP,

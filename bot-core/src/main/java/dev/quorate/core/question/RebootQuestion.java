@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -41,10 +42,18 @@ public record RebootQuestion() implements Question {
                 .orElseGet(() -> reportUnknownHost(target, List.of(seen)));
     }
 
-    /// Empty if the word names no host, or several. Without a member list the word stands for itself, because it
+    /// A pod stands for its node. Empty if the word names no host, or several. Without a member list the word stands
+    /// for itself, because it
     /// may well be a member's name, and the answer is no for every host.
     public static Optional<Address> findHost(Target target, ClusterState seen) {
         var hosts = HostFinder.findMeant(seen, target);
+        var nodes = hosts.stream()
+                .map(host -> ObservedPod.at(host, seen).flatMap(ObservedPod::node))
+                .distinct()
+                .toList();
+        if (nodes.size() == 1 && nodes.getFirst().isPresent()) {
+            return nodes.getFirst().map(Address::new);
+        }
         if (hosts.size() == 1) {
             return Optional.of(hosts.getFirst());
         }

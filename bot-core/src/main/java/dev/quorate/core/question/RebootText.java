@@ -10,7 +10,10 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.reboot.NodeRebootCheck;
 import dev.quorate.core.detect.reboot.RebootCode;
 import dev.quorate.core.detect.reboot.RebootReason;
 import dev.quorate.core.detect.reboot.RebootVerdict;
@@ -32,8 +35,8 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
                 ? adviseHandover(advisor)
                 : adviseOn(verdict.reasons().getFirst(), advisor);
         if (verdict.isYes() && verdict.has(RebootCode.KEEPS_QUORUM) && !verdict.has(RebootCode.ALREADY_DOWN)) {
-            rows.add(Row.text("To keep me from calling people about this member meanwhile, say `quiet member " + host()
-                    + " 30m`."));
+            rows.add(Row.text("To keep me from calling people about this member meanwhile, say `quiet member "
+                    + memberName() + " 30m`."));
         }
         if (!cures.isEmpty()) {
             rows.add(Row.GAP);
@@ -119,11 +122,14 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
                 host() + " is not a member of " + seen.name() + ", so the quorum does not depend on it.";
             case LEARNER -> host() + " is a learner, so the quorum of " + seen.name() + " does not depend on it.";
             case START_CHECKED ->
-                seen.unit(host()).filter(HostView.UnitFacts::isPod).isPresent()
-                        ? "etcd should come back: I found nothing wrong with kubelet, or with its manifest, files or"
-                                + " data."
-                        : "etcd should come back: it starts at boot, and I found nothing wrong with its settings,"
-                                + " files or data.";
+                KubernetesAccessDetector.isStatefulSet(seen)
+                        ? "etcd should come back with its data, also after a drain. I cannot see the node's own disks"
+                                + " and its kubelet."
+                        : seen.unit(host()).filter(HostView.UnitFacts::isPod).isPresent()
+                                ? "etcd should come back: I found nothing wrong with kubelet, or with its manifest,"
+                                        + " files or data."
+                                : "etcd should come back: it starts at boot, and I found nothing wrong with its"
+                                        + " settings, files or data.";
             case NO_STORE -> "I cannot tell whether a plan is open, because I have no store of a bot here.";
         };
     }
@@ -240,6 +246,14 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
         var down = votes.down().getFirst().address();
         return new Cure.Command(
                 "Wait until " + down + " is back, or find out why it is down.", BotCommand.diagnose(down));
+    }
+
+    /// A node is no member.
+    private String memberName() {
+        return NodeRebootCheck.listPods(host(), seen).stream()
+                .map(ObservedPod::name)
+                .findFirst()
+                .orElse(host().value());
     }
 
     private static String mountPoint(HostExam.FileSystem disk) {

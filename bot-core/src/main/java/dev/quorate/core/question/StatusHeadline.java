@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.members.MissingMembersDetector;
 import dev.quorate.core.finding.Finding;
@@ -87,6 +88,9 @@ public final class StatusHeadline {
         }
         if (quorum.healthy() < quorum.voters() && SlowBotDetector.missedAnyAnswer(seen)) {
             return " has a quorum, and at least " + count + " My own machine is too slow to check the others.";
+        }
+        if (quorum.healthy() < quorum.voters() && KubernetesAccessDetector.hidesMembers(findings)) {
+            return " has a quorum, and at least " + count + " Kubernetes does not let me check the others.";
         }
         var access = new ClientAccess(seen);
         var closed = access.closedHosts();

@@ -179,6 +179,8 @@ record DefragmentSchedule(PlanContext now, List<MemberPause> all, boolean areSur
             case RKE2 ->
                 "Raise the failure threshold of etcd's liveness probe in RKE2's configuration, and restart RKE2 there."
                         + online;
+            case POD_PROBE ->
+                "Raise the probe's `failureThreshold` in the StatefulSet, wait for its rollout, and ask again.";
             case K3S -> offline;
             case K3S_OR_RKE2 ->
                 offline + " For RKE2, set `managed-by: rke2` in my configuration instead, and ask again.";

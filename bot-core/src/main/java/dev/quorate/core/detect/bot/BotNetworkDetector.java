@@ -65,7 +65,7 @@ public final class BotNetworkDetector implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         var silent = ObservedMember.all(seen).stream()
-                .filter(member -> !member.isAnswering())
+                .filter(member -> !member.isAnswering() && !isUnreadyPod(member))
                 .toList();
         if (silent.isEmpty()) {
             return List.of();
@@ -77,6 +77,16 @@ public final class BotNetworkDetector implements Detector {
                         .map(found -> found.as(Severity.WARNING))
                         .toList()
                 : explainSilence(seen, silent).toList();
+    }
+
+    /// It may have no address and no DNS name, and Kubernetes tells why.
+    private static boolean isUnreadyPod(ObservedMember member) {
+        return member.seen()
+                .pod(member.host())
+                .filter(pod -> pod.status()
+                        .filter(status -> status.isReady() && status.deleted().isEmpty())
+                        .isEmpty())
+                .isPresent();
     }
 
     private static Stream<Finding> explainSilence(ClusterState seen, List<ObservedMember> silent) {

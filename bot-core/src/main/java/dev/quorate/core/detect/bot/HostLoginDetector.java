@@ -34,6 +34,7 @@ public final class HostLoginDetector implements Detector {
             if (host instanceof HostView.Unreached gone
                     && gone.obstacle() != HostView.Obstacle.NOT_CONFIGURED
                     && gone.obstacle() != HostView.Obstacle.JUMP_HOST
+                    && gone.obstacle() != HostView.Obstacle.KUBERNETES_API
                     && AbsentHostCures.isAnswering(gone.address(), seen)) {
                 var summary = "I could not check the host " + gone.address() + ": " + gone.why() + ".";
                 found.add(HOST_NOT_CHECKED.on(gone.address(), summary).curedBy(new Cure.ByHand(gone.instead())));

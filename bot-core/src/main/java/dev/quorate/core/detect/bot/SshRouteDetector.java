@@ -47,6 +47,9 @@ public final class SshRouteDetector implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
+        if (KubernetesAccessDetector.isStatefulSet(seen)) {
+            return List.of();
+        }
         var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
         var groups = new LinkedHashMap<Subject, List<CutOffHost>>();
         for (var one : findCutOffHosts(seen)) {
@@ -68,8 +71,11 @@ public final class SshRouteDetector implements Detector {
                 var host = view.endpoint().address();
                 var instead = seen.host(host).orElse(null) instanceof HostView.Unreached gone
                         ? gone.instead()
-                        : "Allow port forwarding in sshd_config (AllowTcpForwarding, PermitOpen), and for my key in"
-                                + " authorized_keys (port-forwarding, permitopen). If it is allowed, read sshd's log.";
+                        : seen.hosts().isEmpty()
+                                ? "Ask `diagnose` for the cause."
+                                : "Allow port forwarding in sshd_config (AllowTcpForwarding, PermitOpen), and for my"
+                                      + " key in authorized_keys (port-forwarding, permitopen). If it is allowed, read"
+                                      + " sshd's log.";
                 hidden.put(host, new CutOffHost(host, TUNNEL_CLOSED, silent.why(), instead));
             }
         }
@@ -93,7 +99,7 @@ public final class SshRouteDetector implements Detector {
         var isJump = first.code().equals(JUMP_HOST);
         var summary = isJump
                 ? "I cannot reach " + hosts + ", because the SSH connection through the jump host fails."
-                : "I cannot open an SSH tunnel to etcd on " + hosts + ".";
+                : "I cannot open " + (seen.hosts().isEmpty() ? "a" : "an SSH") + " tunnel to etcd on " + hosts + ".";
         var meaning = hidden.stream().anyMatch(one -> isSilent(one.host(), seen))
                 ? "The problem is on my side. etcd may be healthy there, so do not stop or replace any" + " member."
                 : "etcd is not affected, but I cannot check or repair these hosts.";

@@ -9,6 +9,8 @@ import java.util.Optional;
 
 /// Names the settings that keep a database from filling up again, and where a member has them.
 public final class CompactionAdvice {
+    private static final String RETENTION = "ETCD_AUTO_COMPACTION_RETENTION";
+
     private CompactionAdvice() {}
 
     /// Returns whole sentences. The observation must have an endpoint.
@@ -44,8 +46,11 @@ public final class CompactionAdvice {
 
     public static Optional<String> findRetention(ClusterState seen) {
         return seen.hosts().stream()
-                .flatMap(host -> host.unit().stream())
-                .flatMap(unit -> unit.setting("ETCD_AUTO_COMPACTION_RETENTION").stream())
+                .flatMap(host -> host
+                        .unit()
+                        .flatMap(unit -> unit.setting(RETENTION))
+                        .or(() -> host.pod().flatMap(pod -> pod.template().setting(RETENTION)))
+                        .stream())
                 .filter(retention -> retention.matches(".*[1-9].*"))
                 .findFirst();
     }

@@ -26,26 +26,30 @@ public record DataLossCures(ObservedHost host) {
     }
 
     /// Adds meaning and cures to a finding.
-    Finding addCures(Finding finding) {
+    public Finding addCures(Finding finding) {
         return host.quorum()
                 .map(clear -> addCuresWithQuorum(finding, clear))
                 .orElseGet(() -> addCuresWithoutQuorum(finding));
     }
 
-    private Finding addCuresWithQuorum(Finding finding, ClusterHealth.Clear clear) {
+    /// Whether the healthy members may lack data that this host has, or had.
+    public boolean isDataInDoubt(ClusterHealth.Clear clear) {
         var copies = new Copies(host.seen(), clear);
-        var isDoubtful = (copies.lost().isPresent() && !(copies.standing(host.address()) instanceof Copies.Covered))
+        return (copies.lost().isPresent() && !(copies.standing(host.address()) instanceof Copies.Covered))
                 || !copies.unique().isEmpty()
                 || copies.standing(host.address()) instanceof Copies.Unsure
                 || BesideDisk.in(host.seen(), clear).isMajority()
                 || DataComparison.of(host.seen(), clear) instanceof DataComparison.Different;
-        if (isDoubtful) {
+    }
+
+    private Finding addCuresWithQuorum(Finding finding, ClusterHealth.Clear clear) {
+        if (isDataInDoubt(clear)) {
             return finding.as(Severity.CRITICAL)
                     .meaning("The healthy members may not have all of the cluster's data. Do not replace any member"
                             + " until you know which data is complete.")
                     .curedBy(adviseStop("Keep etcd stopped on " + host.address() + ", and keep its files."));
         }
-        var reason = copies.lost().isPresent()
+        var reason = new Copies(host.seen(), clear).lost().isPresent()
                 ? "This host has no data that the other members lack"
                 : "The healthy members have the cluster's data";
         return finding.meaning(reason + ", so a replacement loses nothing.")

@@ -23,7 +23,7 @@ import java.util.Optional;
 /// another history of this one.
 
 public final class ForeignDataCause implements HostCause {
-    static final LogPattern REMOVED_LINE =
+    public static final LogPattern REMOVED_LINE =
             LogPattern.of("has been permanently removed", "data-dir used by this member must be removed");
     private static final LogPattern ID_MISMATCH_LINE = LogPattern.of("cluster ID mismatch");
     private static final LogPattern RAFT_CONFLICT_LINE =

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /// because it has forgotten what it acknowledged.
 
 public final class WipedDataCause implements HostCause {
-    private static final LogPattern BOOTSTRAPPED_LINE = LogPattern.of("has already been bootstrapped")
+    public static final LogPattern BOOTSTRAPPED_LINE = LogPattern.of("has already been bootstrapped")
             .orFrom("etcd v3.4.23 etcdmain/etcd.go", "previously registered with discovery")
             .orFrom(
                     "etcd v3.4.23 etcdserver/api/v2discovery/discovery.go",

@@ -217,7 +217,10 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
         var variable = SettingNames.toVariable(flag);
         var unit = unit().orElse(null);
         if (unit == null) {
-            return "--" + flag;
+            return "--" + flag
+                    + seen.pod(host())
+                            .map(pod -> " in the StatefulSet " + pod.set().name())
+                            .orElse("");
         }
         if (unit.configFile().isPresent()) {
             return SettingNames.toConfigKey(flag) + " in "

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.finding.Clue;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,8 @@ public record StartLog(List<LogLine> lines) {
                 .filter(pattern -> lastIndexOf(pattern, log) >= 0)
                 .findFirst()
                 .orElse(START_MARKERS.getFirst());
-        var running = host.unit().filter(UnitFacts::running).isPresent();
+        var running = host.unit().filter(UnitFacts::running).isPresent()
+                || host.pod().filter(PodFacts::isRunning).isPresent();
         if (AbsentHostCures.isAnswering(host.address(), seen)
                 || (running && lastIndexOf(marker, sinceReady) < 0 && lastIndexOf(EXIT_LINE, sinceReady) < 0)) {
             // This etcd has come up. Whatever it has complained about since did not keep it from starting.

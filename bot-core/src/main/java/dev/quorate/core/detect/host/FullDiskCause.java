@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// The disk under the data has no space or no inodes left.
 public final class FullDiskCause implements HostCause {
-    static final LogPattern NO_SPACE_LINE = LogPattern.of("(?i)no space left on device");
+    public static final LogPattern NO_SPACE_LINE = LogPattern.of("(?i)no space left on device");
 
     /// etcd allocates each file of its log in advance.
     static final long WAL_FILE_BYTES = 64L << 20;
@@ -32,7 +32,7 @@ public final class FullDiskCause implements HostCause {
     /// A file is named if it takes up this fraction of the disk.
     private static final int LARGE_FILE_DIVISOR = 50;
 
-    private static final Code CODE = new Code(
+    public static final Code CODE = new Code(
             "disk-full",
             Layer.HOST,
             Severity.WARNING,

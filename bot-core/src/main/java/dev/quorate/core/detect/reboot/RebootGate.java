@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.data.DataLossDetector;
 import dev.quorate.core.detect.data.InconsistencyDetector;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -69,7 +70,10 @@ public final class RebootGate {
                 .map(Alarm::kind)
                 .distinct()
                 .forEach(kind -> reasons.add(new RebootReason.RaisedAlarm(kind)));
-        reasons.addAll(new NextBootCheck(host, members, seen, health).listReasons());
+        reasons.addAll(
+                KubernetesAccessDetector.isStatefulSet(seen)
+                        ? NodeRebootCheck.listReasons(host, seen)
+                        : new NextBootCheck(host, members, seen, health).listReasons());
         return reasons;
     }
 
@@ -141,6 +145,10 @@ public final class RebootGate {
     private boolean isOnMachine(Member member) {
         var answersAt =
                 seen.answeringAs(member.id()).map(view -> view.endpoint().address());
+        if (NodeRebootCheck.listPods(host, seen).stream()
+                .anyMatch(pod -> member.isAt(pod.host().address()))) {
+            return true;
+        }
         var holdsLog = Whereabouts.of(seen, health.id(), member).map(Whereabouts::host);
         return Stream.concat(Stream.of(host), seen.addresses().stream().filter(this::isSameMachine))
                 .anyMatch(address ->

@@ -1,0 +1,135 @@
+package dev.quorate.core.detect.bot;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Kubernetes does not show the pods, or opens no port-forward. That says nothing about etcd.
+public final class KubernetesAccessDetector implements Detector {
+    private static final Code API_FAILS = new Code(
+            "bot-kubernetes-api",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Quorate cannot read the pods of a StatefulSet.",
+            "The API server is away or throttles, the token has expired, or the Role lacks a right.",
+            "Repair the access to Kubernetes. Do not restart any pod.");
+    private static final Code PORT_FORWARD_FAILS = new Code(
+            "bot-port-forward",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Quorate cannot reach etcd through a port-forward.",
+            "The Role lacks `pods/portforward`, or the API server does not reach the node's kubelet.",
+            "Repair the port-forward. Do not restart the pod.");
+
+    /// Whether the hosts of this observation are pods. One without hosts does not tell.
+    public static boolean isStatefulSet(ClusterState seen) {
+        return seen.hosts().stream().anyMatch(host -> host.pod().isPresent())
+                || !findHiddenPods(seen).isEmpty();
+    }
+
+    public static List<HostView.Unreached> findHiddenPods(ClusterState seen) {
+        return seen.hosts().stream()
+                .filter(HostView.Unreached.class::isInstance)
+                .map(HostView.Unreached.class::cast)
+                .filter(host -> host.obstacle() == HostView.Obstacle.KUBERNETES_API)
+                .toList();
+    }
+
+    /// Whether the bot's own way to some members is closed, so that they must not be called down.
+    public static boolean hidesMembers(List<Finding> findings) {
+        return findings.stream()
+                .anyMatch(finding -> finding.matters()
+                        && List.of(API_FAILS, PORT_FORWARD_FAILS).contains(finding.code()));
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(API_FAILS, PORT_FORWARD_FAILS);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var hidden = findHiddenPods(seen);
+        var found = new ArrayList<Finding>();
+        var closed = ObservedMember.all(seen).stream()
+                .filter(member -> member.isSilent(EndpointView.Silence.TUNNEL))
+                .toList();
+        var unread = closed.stream()
+                .filter(member ->
+                        hidden.stream().anyMatch(host -> host.address().equals(member.host())))
+                .toList();
+        if (!hidden.isEmpty()) {
+            var finding = API_FAILS
+                    .at(new Subject.Bot(), "I cannot read the pods from Kubernetes.")
+                    .shownBy(hidden.stream()
+                            .map(HostView.Unreached::why)
+                            .distinct()
+                            .map(why -> new Clue(seen.at(), why, true))
+                            .toList())
+                    .curedBy(new Cure.ByHand(hidden.getFirst().instead()));
+            found.addAll(
+                    unread.isEmpty()
+                            ? List.of(finding.as(Severity.NOTE)
+                                    .meaning("I still reach etcd, but cannot tell why a pod is down."))
+                            : weigh(finding, unread, seen));
+        }
+        var running = closed.stream()
+                .filter(member -> ObservedPod.at(member.host(), seen)
+                        .filter(pod -> !pod.isNodeLost() && pod.hasRun())
+                        .isPresent())
+                .toList();
+        if (!running.isEmpty()) {
+            found.addAll(weigh(portForwardFinding(running, seen), running, seen));
+        }
+        return found;
+    }
+
+    private static Finding portForwardFinding(List<ObservedMember> closed, ClusterState seen) {
+        var pods = closed.stream()
+                .flatMap(member -> ObservedPod.at(member.host(), seen).stream())
+                .toList();
+        var names = Amounts.list(pods.stream().map(ObservedPod::name).toList());
+        return PORT_FORWARD_FAILS
+                .at(new Subject.Bot(), "Kubernetes gives me no port-forward to " + names + ".")
+                .shownBy(closed.stream()
+                        .flatMap(member -> member.silence().stream())
+                        .map(EndpointView.Silent::why)
+                        .distinct()
+                        .map(why -> new Clue(seen.at(), why, true))
+                        .toList())
+                .curedBy(new Cure.ByHand(
+                        "Check my Role and the nodes. Kubernetes needs about a minute to notice a lost node:",
+                        pods.getFirst().facts().set().kubectl("get nodes")));
+    }
+
+    /// Beside a quorum, the finding is why each of these members counts as down.
+    private static List<Finding> weigh(Finding finding, List<ObservedMember> closed, ClusterState seen) {
+        var told = finding.meaning("So I cannot check etcd there. It may be healthy, so restart and replace nothing.");
+        return seen.health() instanceof ClusterHealth.Clear
+                ? closed.stream()
+                        .map(member -> new Finding(
+                                told.code(),
+                                Severity.WARNING,
+                                new Subject.Host(member.host()),
+                                told.summary(),
+                                told.evidence(),
+                                told.meaning(),
+                                told.cures()))
+                        .toList()
+                : List.of(told);
+    }
+}

@@ -1,0 +1,47 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/// Reports one cause for each pod whose etcd is down. A pod that cannot run comes first, since its log is old. The
+/// data comes before the probes and the rollout, because a member without data fails those too.
+public final class DownPodDetector implements Detector {
+    private static final List<PodCause> CAUSES = List.of(
+            new LostNodeCause(), new PendingPodCause(), new PodDataCause(), new KilledPodCause(), new RolloutCause());
+
+    @Override
+    public List<Code> codes() {
+        return CAUSES.stream().flatMap(cause -> cause.codes().stream()).toList();
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedPod.all(seen)
+                .filter(pod -> !pod.host().isUp() && isMeantToRun(pod))
+                .flatMap(pod -> findCause(pod).stream().map(finding -> addCautions(finding, pod)))
+                .toList();
+    }
+
+    /// A pod that was scaled away after its member had left is no fault.
+    private static boolean isMeantToRun(ObservedPod pod) {
+        return pod.host().isMember()
+                || pod.facts().status().isPresent()
+                || pod.facts().ordinal() < pod.set().replicas();
+    }
+
+    static Optional<Finding> findCause(ObservedPod pod) {
+        return CAUSES.stream().flatMap(cause -> cause.detect(pod).stream()).findFirst();
+    }
+
+    private static Finding addCautions(Finding finding, ObservedPod pod) {
+        var scripts = pod.template().isBitnami() && pod.hasRun()
+                ? " Bitnami's scripts start this etcd. They delete its data directory by themselves if they take the"
+                        + " member for removed, and newer ones after any fatal error."
+                : "";
+        return pod.leaveToOperator(finding.meaning((finding.meaning() + scripts).strip()));
+    }
+}

@@ -1,0 +1,118 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Commands for one pod, to be pasted into bash or zsh as a whole. They run in a subshell that ends at the first
+/// failure, so a part of them does nothing. Whatever comes from Kubernetes is a valid name, or is quoted.
+final class KubectlScript {
+    /// A function that repeats a command for ten minutes, and shows its last failure.
+    private static final String RETRY =
+            "retry() { for i in $(seq 600); do \"$@\" >/dev/null 2>&1 && return; sleep 1; done; \"$@\"; }";
+
+    private final ObservedPod pod;
+    private final List<String> lines = new ArrayList<>();
+
+    KubectlScript(ObservedPod pod) {
+        this.pod = pod;
+        add("( set -eo pipefail", "k() { " + pod.set().kubectl("\"$@\"") + "; }", RETRY);
+    }
+
+    KubectlScript add(String... more) {
+        lines.addAll(List.of(more));
+        return this;
+    }
+
+    /// Ends the script unless the pod is still the one that was observed. The same name may be in another cluster.
+    KubectlScript requireSamePod() {
+        return add("[ \"$(k get pod " + pod.name() + " -o 'jsonpath={.metadata.uid}')\" = " + uid(pod)
+                + " ] || { echo 'This is another pod now. Ask diagnose again.'; exit 1; }");
+    }
+
+    KubectlScript patchStrategy(String json) {
+        return add("k patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"updateStrategy\":" + json
+                + "}}'");
+    }
+
+    /// Lets a rolling update replace the pods from this ordinal up.
+    KubectlScript rollFrom(int ordinal) {
+        return patchStrategy("{\"type\":\"RollingUpdate\",\"rollingUpdate\":{\"partition\":" + ordinal + "}}");
+    }
+
+    /// `words` are whole sentences.
+    Cure toCure(String words) {
+        add("echo Done )");
+        return new Cure.ByHand(words + " Paste all of these lines into bash or zsh at once:", lines);
+    }
+
+    /// A changed template makes Kubernetes delete a healthy pod while this one is down, which can cost the quorum. So
+    /// this pod gets the new template first, and the others only when it is ready.
+    static Cure changeTemplate(ObservedPod pod, String words, String command) {
+        var script = new KubectlScript(pod).requireSamePod();
+        var partition = pod.set().partition();
+        partition.ifPresent(_ -> script.patchStrategy("{\"type\":\"OnDelete\",\"rollingUpdate\":null}"));
+        script.add(
+                command,
+                "k delete pod " + pod.name(),
+                "retry k wait --for=condition=Ready --timeout=0 pod/" + pod.name());
+        partition.ifPresent(script::rollFrom);
+        return script.toCure(words + " The commands change " + pod.name()
+                + " first, so that no healthy pod restarts while it is down. Make the same change in your chart or"
+                + " manifest, or the next deployment undoes it.");
+    }
+
+    /// Returns the arguments of kubectl that stop etcd, and keep the pod with its name and its volume.
+    static String hold(ObservedPod pod) {
+        return "patch pod " + pod.name() + " -p '{\"metadata\":{\"uid\":\"" + uid(pod)
+                + "\"},\"spec\":{\"containers\":[{\"name\":\"" + pod.template().container() + "\",\"image\":\""
+                + ObservedPod.HELD_IMAGE + "\"}]}}'";
+    }
+
+    static String uid(ObservedPod pod) {
+        return pod.facts().status().map(PodFacts.Status::uid).orElse("none");
+    }
+
+    /// Defines `ctl`, which runs etcdctl in a healthy pod with that pod's own files, and tries its rights. etcdctl
+    /// refuses a flag whose variable is set too.
+    KubectlScript defineEtcdctl(ObservedPod via) {
+        var template = via.template();
+        var flags = new LinkedHashMap<String, String>();
+        var endpoint = via.host().endpoints().findFirst().orElseThrow().endpoint();
+        flags.put("endpoints", endpoint.toString());
+        if (endpoint.scheme().equals("https")) {
+            template.setting("ETCD_TRUSTED_CA_FILE")
+                    .or(() -> template.setting("ETCD_PEER_TRUSTED_CA_FILE"))
+                    .or(() -> template.setting("ETCD_CERT_FILE"))
+                    .ifPresent(file -> flags.put("cacert", Formats.quoteForShell(file)));
+            template.setting("ETCD_CERT_FILE").ifPresent(file -> flags.put("cert", Formats.quoteForShell(file)));
+            template.setting("ETCD_KEY_FILE").ifPresent(file -> flags.put("key", Formats.quoteForShell(file)));
+        }
+        findUser(via).map(Formats::quoteForShell).ifPresent(user -> {
+            add("printf 'Password of the etcd user %s: ' " + user + "; read -rs password; echo");
+            flags.put("user", user + ":\"$password\"");
+        });
+        var words = flags.entrySet().stream()
+                .filter(flag -> !template.environment()
+                        .containsKey("ETCDCTL_" + flag.getKey().toUpperCase(Locale.ROOT)))
+                .map(flag -> " --" + flag.getKey() + "=" + flag.getValue())
+                .collect(Collectors.joining());
+        return add(
+                "ctl() { k exec " + via.name() + " -c " + template.container() + " -- etcdctl" + words + " \"$@\"; }",
+                "ctl user list >/dev/null");
+    }
+
+    /// The bot's own login shows that etcd asks for one.
+    private static Optional<String> findUser(ObservedPod via) {
+        return via.seen().exam().endpoints().values().stream()
+                .flatMap(vitals -> vitals.credentials().user().stream())
+                .findFirst()
+                .filter(_ -> !via.template().environment().containsKey("ETCDCTL_USER"));
+    }
+}

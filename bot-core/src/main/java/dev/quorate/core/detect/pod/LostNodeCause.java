@@ -1,0 +1,51 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+
+/// The node of a pod no longer reports to Kubernetes.
+final class LostNodeCause implements PodCause {
+    private static final Code CODE = new Code(
+            "pod-node-lost",
+            Layer.HOST,
+            Severity.WARNING,
+            "A pod stays `Running` or `Terminating`, and its etcd does not answer.",
+            "Its node is off, hangs, or is cut off from Kubernetes.",
+            "Bring the node back. Delete the pod by force only if the node is off for good.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedPod pod) {
+        return pod.node()
+                .filter(_ -> pod.isNodeLost())
+                .map(node -> pod.toFinding(CODE, pod.name() + " does not answer, and its node " + node + " is lost.")
+                        .shownBy(pod.quoteEvent("NodeNotReady"))
+                        .meaning("Kubernetes does not move the pod by itself. Its data is probably intact.")
+                        .curedBy(advise(pod, node)));
+    }
+
+    /// A forced deletion does not stop a node that is only cut off, and two etcds must never share a member's data.
+    private static Cure advise(ObservedPod pod, String node) {
+        var back = new Cure.ByHand("Check the power, the network and the kubelet of " + node + ".");
+        var move = new KubectlScript(pod)
+                .requireSamePod()
+                .add(
+                        "k taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+                                + " --overwrite",
+                        "k delete pod " + pod.name() + " --force --grace-period=0 --ignore-not-found")
+                .toCure("Make sure that " + node + " is off and stays off. The commands then mark it as out of"
+                        + " service, which frees the volumes of all its pods, and delete " + pod.name()
+                        + ". They delete no data. Ask `diagnose` afterwards, because a local volume cannot follow"
+                        + " the pod.");
+        return new Cure.Choice("Can " + node + " be brought back online?", List.of(back), List.of(move));
+    }
+}

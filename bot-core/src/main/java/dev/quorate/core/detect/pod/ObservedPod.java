@@ -1,0 +1,190 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.StatefulSetFacts;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// A host that is a pod of a StatefulSet.
+public record ObservedPod(ObservedHost host, PodFacts facts) {
+    /// The image of a held pod. kubelet ends etcd, and asks no registry, because a name with capitals is invalid.
+    static final String HELD_IMAGE = "HELD-FOR-REPAIR";
+
+    /// kubelet repeats an event at least every five minutes while its cause lasts.
+    private static final Duration RECENT = Duration.ofMinutes(10);
+
+    public static Optional<ObservedPod> of(ObservedHost host) {
+        return host.view().pod().map(facts -> new ObservedPod(host, facts));
+    }
+
+    public static Stream<ObservedPod> all(ClusterState seen) {
+        return ObservedHost.all(seen).flatMap(host -> of(host).stream());
+    }
+
+    public static Optional<ObservedPod> at(Address address, ClusterState seen) {
+        return ObservedHost.at(address, seen).flatMap(ObservedPod::of);
+    }
+
+    public String name() {
+        return facts.name();
+    }
+
+    public Optional<String> node() {
+        return facts.status().flatMap(PodFacts.Status::node);
+    }
+
+    StatefulSetFacts set() {
+        return facts.set();
+    }
+
+    PodTemplate template() {
+        return facts.template();
+    }
+
+    ClusterState seen() {
+        return host.seen();
+    }
+
+    boolean hasStatus(Predicate<PodFacts.Status> test) {
+        return facts.status().filter(test).isPresent();
+    }
+
+    /// Whether the printed commands have stopped etcd's container.
+    boolean isHeld() {
+        return template().image().equals(HELD_IMAGE);
+    }
+
+    /// A lost node's kubelet reports nothing, so the pod still seems to run. Kubernetes only takes away its `Ready`,
+    /// which a readiness gate can do too, and records an event.
+    public boolean isNodeLost() {
+        return !host.isUp()
+                && hasStatus(status -> !status.isReady()
+                        && findEvent("NodeNotReady")
+                                .map(event -> status.areContainersReady() || isNewest(event, status))
+                                .orElse(status.areContainersReady()));
+    }
+
+    private boolean isNewest(PodFacts.Event event, PodFacts.Status status) {
+        return facts.events().getLast().equals(event)
+                && !(status.state() instanceof PodFacts.Running(var since) && since.isAfter(event.at()));
+    }
+
+    /// Whether etcd's container is known to run, or to have run, in this pod.
+    public boolean hasRun() {
+        return hasStatus(status -> !(status.state() instanceof PodFacts.Waiting) || status.restarts() > 0);
+    }
+
+    Optional<PodFacts.Waiting> waiting() {
+        return facts.status()
+                .flatMap(status ->
+                        status.state() instanceof PodFacts.Waiting waiting ? Optional.of(waiting) : Optional.empty());
+    }
+
+    /// How etcd's container ended the last time.
+    Optional<PodFacts.Exited> lastExit() {
+        return facts.status()
+                .flatMap(status ->
+                        status.state() instanceof PodFacts.Exited exit ? Optional.of(exit) : status.lastExit());
+    }
+
+    /// Returns the newest event with one of these reasons.
+    Optional<PodFacts.Event> findEvent(String... reasons) {
+        return facts.events().reversed().stream()
+                .filter(event -> List.of(reasons).contains(event.reason()))
+                .findFirst();
+    }
+
+    boolean isRecent(PodFacts.Event event) {
+        return isRecent(event.at());
+    }
+
+    boolean isRecent(Instant time) {
+        return time.isAfter(seen().at().minus(RECENT));
+    }
+
+    List<Clue> quoteEvent(String... reasons) {
+        return findEvent(reasons).map(ObservedPod::quote).stream().toList();
+    }
+
+    static Clue quote(PodFacts.Event event) {
+        return new Clue(event.at(), event.reason() + ": " + event.message(), true);
+    }
+
+    /// Quotes what Kubernetes says of the pod now; nothing if that is empty.
+    List<Clue> quoteStatus(String message) {
+        return message.isEmpty() ? List.of() : List.of(new Clue(seen().at(), message, true));
+    }
+
+    /// Whether it was made from the newest template.
+    boolean isUpdated() {
+        return hasStatus(status -> status.revision().equals(set().updateRevision()));
+    }
+
+    /// Whether a rolling update has yet to replace some pod.
+    public boolean isRolloutPending() {
+        return set().partition()
+                .filter(lowest -> all(seen())
+                        .anyMatch(pod -> pod.facts.ordinal() >= lowest
+                                && pod.facts.status().isPresent()
+                                && !pod.isUpdated()))
+                .isPresent();
+    }
+
+    /// Returns a pod in which etcd is up with an older template than this pod's.
+    Optional<ObservedPod> findWorkingOlderPod() {
+        return all(seen())
+                .filter(other -> isUpdated() && other.facts.status().isPresent() && !other.isUpdated())
+                .filter(other -> other.host.isUp())
+                .findFirst();
+    }
+
+    /// Whether Bitnami's hook removes the member whenever its container is stopped.
+    boolean leavesAtStop() {
+        return template().isBitnami() && template().preStop().stream().anyMatch(word -> word.contains("prestop"));
+    }
+
+    Finding toFinding(Code code, String summary) {
+        return code.on(host.address(), summary);
+    }
+
+    /// Returns one command of kubectl as a cure. `words` end with a colon.
+    Cure kubectl(String words, String arguments) {
+        return new Cure.ByHand(words, set().kubectl(arguments));
+    }
+
+    /// Deleting a pod restarts etcd from the template, and ends a hold.
+    Cure release() {
+        return kubectl(
+                "Delete the pod. Its volume stays, and the StatefulSet starts a new one:", "delete pod " + name());
+    }
+
+    /// Empty unless an operator owns the StatefulSet. It would fight any repair by hand.
+    public Optional<Cure> leaveToOperator() {
+        return set().owner()
+                .map(owner -> kubectl(
+                        "The StatefulSet belongs to " + Formats.sanitizeName(owner) + ". Leave the repair to its"
+                                + " operator, which would undo changes by hand. Read what it reports, and its manual:",
+                        "get events --sort-by=.lastTimestamp"));
+    }
+
+    Finding leaveToOperator(Finding finding) {
+        return leaveToOperator().map(cure -> finding.withCures(List.of(cure))).orElse(finding);
+    }
+
+    public Cure describe(String words) {
+        return kubectl(words, "describe pod " + name());
+    }
+}

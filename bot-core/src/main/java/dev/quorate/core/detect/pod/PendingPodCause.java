@@ -1,0 +1,215 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.detect.data.DataLossCures;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// Kubernetes cannot start etcd's container: there is no pod, no node, no volume or no image.
+final class PendingPodCause implements PodCause {
+    private static final Code MISSING = newCode(
+            "pod-missing",
+            "A member has no pod.",
+            "The StatefulSet was scaled down, waits for an earlier pod, or may not create the pod.",
+            "Scale it up again, or remove what the events name.");
+    private static final Code CLAIM_UNBOUND = newCode(
+            "pod-claim-unbound",
+            "A pod stays `Pending`, and so does its claim.",
+            "No volume fits the claim, or its provisioner fails.",
+            "Provide a volume.");
+    private static final Code UNSCHEDULABLE = newCode(
+            "pod-unschedulable",
+            "A pod stays `Pending`.",
+            "No node can take it, often because its volume is on a node that is cordoned, full or gone.",
+            "Make room on that node. Give up the claim only if its volume is lost.");
+    private static final Code VOLUME_UNATTACHED = newCode(
+            "pod-volume-unattached",
+            "A pod stays `ContainerCreating`, with `FailedAttachVolume` or `FailedMount`.",
+            "Its volume is still attached to another node, or is not there.",
+            "Repair the volume. Do not delete the claim.");
+    private static final Code IMAGE = newCode(
+            "pod-image-unavailable",
+            "A pod is in `ImagePullBackOff` or `ErrImagePull`.",
+            "The image's name is wrong, it has left the registry, or the node cannot pull it.",
+            "Correct the image, or take the rollout back.");
+    private static final Code CANNOT_START = newCode(
+            "pod-cannot-start",
+            "A pod is in `CreateContainerConfigError`, or its init container fails.",
+            "A Secret, a ConfigMap, the pod's network or an init container keeps etcd from starting.",
+            "Repair what kubelet names.");
+
+    private static final Set<String> IMAGE_REASONS =
+            Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
+    private static final String DATA_UNHARMED = "Its data is not the problem, and a new member would not help.";
+
+    private static Code newCode(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(MISSING, CLAIM_UNBOUND, UNSCHEDULABLE, VOLUME_UNATTACHED, IMAGE, CANNOT_START);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedPod pod) {
+        var status = pod.facts().status().orElse(null);
+        if (status == null) {
+            return detectMissing(pod);
+        }
+        if (status.node().isEmpty()) {
+            return status.unschedulable().map(why -> explainUnscheduled(pod, why));
+        }
+        return pod.waiting().filter(_ -> !pod.isHeld()).flatMap(waiting -> detectWaiting(pod, waiting));
+    }
+
+    /// Between two pods of a rolling update there is none for a moment, which [RolloutCause] explains.
+    private static Optional<Finding> detectMissing(ObservedPod pod) {
+        var set = pod.set();
+        if (pod.facts().ordinal() >= set.replicas()) {
+            var wanted = ObservedPod.all(pod.seen())
+                    .filter(other -> other.host().isMember())
+                    .count();
+            return Optional.of(pod.toFinding(
+                            MISSING,
+                            pod.name() + " has no pod, because the StatefulSet has "
+                                    + Amounts.count(set.replicas(), "replica") + ".")
+                    .meaning("Scaling down removes no member, so it still counts toward the quorum.")
+                    .curedBy(pod.kubectl(
+                            "Unless somebody has scaled it down for a repair, scale it up again:",
+                            "scale statefulset " + set.name().name() + " --replicas=" + wanted)));
+        }
+        var blocker = ObservedPod.all(pod.seen())
+                .filter(other ->
+                        set.isOrdered() && other.facts().ordinal() < pod.facts().ordinal())
+                .filter(other -> !other.hasStatus(PodFacts.Status::isReady))
+                .findFirst();
+        if (blocker.isPresent()) {
+            return Optional.of(pod.toFinding(
+                            MISSING,
+                            pod.name() + " has no pod, because " + blocker.get().name() + " is not ready.")
+                    .meaning("With the policy OrderedReady, Kubernetes makes one pod after the other. If a pod is"
+                            + " ready only with a quorum, it waits for ever.")
+                    .curedBy(adviseParallel(pod)));
+        }
+        return pod.findEvent("FailedCreate")
+                .filter(pod::isRecent)
+                .map(event -> pod.toFinding(MISSING, pod.name() + " has no pod, because Kubernetes cannot create it.")
+                        .shownBy(ObservedPod.quote(event))
+                        .curedBy(pod.kubectl(
+                                "Remove the obstacle that the events name:",
+                                "describe statefulset " + set.name().name())));
+    }
+
+    /// The policy cannot be changed, so the StatefulSet is made anew around its pods.
+    private static List<Cure> adviseParallel(ObservedPod pod) {
+        var name = pod.set().name().name();
+        var file = name + "-statefulset.json";
+        var cure = new KubectlScript(pod)
+                .add(
+                        "k get statefulset " + name + " -o json | jq -e 'select(.status.updateRevision =="
+                                + " .status.currentRevision and .spec.persistentVolumeClaimRetentionPolicy.whenDeleted"
+                                + " != \"Delete\") | del(.status, .metadata.uid, .metadata.resourceVersion) |"
+                                + " .spec.podManagementPolicy = \"Parallel\"' >" + file,
+                        "k delete statefulset " + name + " --cascade=orphan",
+                        "k create -f " + file)
+                .toCure("Create the StatefulSet again with the policy Parallel, and set that in your chart too. Its"
+                        + " pods and claims stay.");
+        return pod.host().quorum().isPresent() ? List.of() : List.of(cure);
+    }
+
+    private static Finding explainUnscheduled(ObservedPod pod, String why) {
+        var claim = pod.facts().claim().orElse(null);
+        var events = pod.quoteEvent("ProvisioningFailed", "FailedBinding", "ExternalProvisioning", "ClaimLost");
+        // A claim also waits for its first consumer while the pod waits for something else.
+        var isAboutVolumes = !events.isEmpty() || why.toLowerCase(Locale.ROOT).matches(".*persistent ?volume.*");
+        if (claim != null && !claim.phase().equals("Bound") && isAboutVolumes) {
+            return pod.toFinding(
+                            CLAIM_UNBOUND,
+                            pod.name() + " cannot start, because its claim " + claim.name() + " has no volume.")
+                    .shownBy(pod.quoteStatus(why))
+                    .shownBy(events)
+                    .meaning("If the claim is new, the old volume may still have the member's data.")
+                    .curedBy(new Cure.ByHand(
+                            "Provide a volume, or repair the provisioner of its storage class. An old volume shows"
+                                    + " as Released:",
+                            pod.set().kubectl("describe pvc " + claim.name()),
+                            pod.set().kubectl("get pv")));
+        }
+        var makeRoom = pod.describe("Uncordon that node, or make room on it. The scheduler's reasons are in:");
+        var finding = pod.toFinding(UNSCHEDULABLE, pod.name() + " cannot start, because no node can take it.")
+                .shownBy(pod.quoteStatus(why));
+        return claim != null && claim.volume().isPresent() && why.contains("node affinity")
+                ? finding.meaning("Its volume " + claim.volume().get() + " can be used only on certain nodes.")
+                        .curedBy(adviseNewClaim(pod, claim, makeRoom))
+                : finding.curedBy(pod.describe("Make room on a node. The scheduler's reasons are in:"));
+    }
+
+    /// One pod without data only crashes, but two could found an empty cluster.
+    private static Cure adviseNewClaim(ObservedPod pod, PodFacts.Claim claim, Cure makeRoom) {
+        var othersAreUp = pod.host()
+                .quorum()
+                .filter(clear -> clear.members().stream()
+                        .allMatch(member ->
+                                clear.healthy(member) || member.isAt(pod.host().address())))
+                .filter(clear -> !new DataLossCures(pod.host()).isDataInDoubt(clear))
+                .isPresent();
+        if (!othersAreUp) {
+            return makeRoom.withPrefix("Do not delete the claim, because its data may be needed. ");
+        }
+        var volume = claim.volume().orElseThrow();
+        var giveUp = new KubectlScript(pod)
+                .requireSamePod()
+                .add(
+                        "k patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'",
+                        "k delete pvc " + claim.name() + " --wait=false",
+                        "k delete pod " + pod.name())
+                .toCure("Give the pod a new, empty volume. The old one is kept. Then ask `diagnose` for the"
+                        + " commands that make it a member again.");
+        return new Cure.Choice(
+                "Does the node with the volume " + volume + " still exist, or come back?",
+                List.of(makeRoom),
+                List.of(giveUp));
+    }
+
+    private static Optional<Finding> detectWaiting(ObservedPod pod, PodFacts.Waiting waiting) {
+        var cannotStart = pod.name() + " cannot start, because ";
+        if (IMAGE_REASONS.contains(waiting.reason())) {
+            return Optional.of(pod.toFinding(IMAGE, cannotStart + "its image cannot be pulled.")
+                    .shownBy(pod.quoteStatus(waiting.reason() + ": " + waiting.message()))
+                    .meaning(DATA_UNHARMED)
+                    .curedBy(RolloutCause.adviseUndo(pod)
+                            .orElseGet(() -> pod.describe("Check the image's name, the pull secret, and whether "
+                                    + pod.node().orElse("its node") + " reaches the registry:"))));
+        }
+        var volume = pod.findEvent("FailedAttachVolume").or(() -> pod.findEvent("FailedMount"));
+        if (!pod.hasRun() && volume.filter(pod::isRecent).isPresent()) {
+            return volume.map(event -> pod.toFinding(
+                            VOLUME_UNATTACHED, cannotStart + "a volume cannot be attached or mounted.")
+                    .shownBy(ObservedPod.quote(event))
+                    .meaning("Do not delete the claim. The member catches up by itself when it has its volume.")
+                    .curedBy(new Cure.ByHand(
+                            "Repair the volume, or see which node still holds it:",
+                            pod.set().kubectl("describe pod " + pod.name()),
+                            pod.set().kubectl("get volumeattachments"))));
+        }
+        var sandbox = pod.findEvent("FailedCreatePodSandBox").filter(pod::isRecent);
+        var isStuck = waiting.reason().endsWith("Error")
+                || (!pod.hasRun() && (sandbox.isPresent() || waiting.reason().equals("CrashLoopBackOff")));
+        return Optional.of(pod.toFinding(CANNOT_START, cannotStart + "kubelet cannot set it up.")
+                        .shownBy(pod.quoteStatus(waiting.message()))
+                        .shownBy(sandbox.map(ObservedPod::quote).stream().toList())
+                        .meaning(DATA_UNHARMED)
+                        .curedBy(RolloutCause.adviseUndo(pod)
+                                .orElseGet(() -> pod.describe("Repair what kubelet names:"))))
+                .filter(_ -> isStuck);
+    }
+}

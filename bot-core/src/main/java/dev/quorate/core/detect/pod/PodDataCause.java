@@ -1,0 +1,131 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.detect.data.DamagedDataCause;
+import dev.quorate.core.detect.data.DataLossCures;
+import dev.quorate.core.detect.data.ForeignDataCause;
+import dev.quorate.core.detect.data.WipedDataCause;
+import dev.quorate.core.detect.host.FullDiskCause;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The volume of a pod is full or empty, or its data is damaged or no member's. Only etcd's log tells, because the
+/// volume is not read. Most codes are those of the same faults on a host.
+final class PodDataCause implements PodCause {
+    private static final Code REPAIR_UNFINISHED = new Code(
+            "pod-repair-unfinished",
+            Layer.PROCESS,
+            Severity.WARNING,
+            "A pod has the image `" + ObservedPod.HELD_IMAGE + "`.",
+            "The commands that Quorate has printed are still running, or were not run to their end.",
+            "Run the commands that `diagnose` prints now.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(REPAIR_UNFINISHED);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedPod pod) {
+        var host = pod.host();
+        if (pod.isHeld()
+                && host.member().filter(Member::voter).isEmpty()
+                && host.quorum().isPresent()) {
+            return Optional.of(detectUnfinished(pod));
+        }
+        return detectFullVolume(pod)
+                .or(() -> detectRemoved(pod))
+                .or(() -> detectEmpty(pod))
+                .or(() -> Stream.of(new WipedDataCause(), new ForeignDataCause(), new DamagedDataCause())
+                        .flatMap(cause -> cause.detect(host).stream())
+                        .findFirst())
+                .or(() -> Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnfinished));
+    }
+
+    /// etcd says so only if it has found no write-ahead log.
+    static boolean isEmpty(ObservedPod pod) {
+        return !pod.isHeld()
+                && pod.host().lastStart().find(WipedDataCause.BOOTSTRAPPED_LINE).isPresent();
+    }
+
+    private static Optional<Finding> detectEmpty(ObservedPod pod) {
+        return pod.host()
+                .lastStart()
+                .find(WipedDataCause.BOOTSTRAPPED_LINE)
+                .map(line -> pod.toFinding(
+                                WipedDataCause.DATA_WIPED,
+                                "etcd is down in " + pod.name() + " because its volume is empty.")
+                        .shownBy(line.toEvidence()))
+                .map(new DataLossCures(pod.host())::addCures);
+    }
+
+    /// A script may loop without starting etcd, so with a quorum the member list is proof enough once the pod has
+    /// failed.
+    private static Optional<Finding> detectRemoved(ObservedPod pod) {
+        var host = pod.host();
+        var logged = host.lastStart().findEvidence(ForeignDataCause.REMOVED_LINE);
+        var isUnlisted = host.quorum().isPresent() && !host.isMember();
+        if (logged.isEmpty() && !(isUnlisted && pod.lastExit().isPresent())) {
+            return Optional.empty();
+        }
+        var finding = pod.toFinding(
+                        ForeignDataCause.REMOVED_MEMBER_DATA,
+                        logged.isEmpty()
+                                ? pod.name() + " is not a member of the cluster, but its pod lives on."
+                                : "The member of " + pod.name()
+                                        + " was removed from the cluster, but its pod lives on.")
+                .shownBy(logged)
+                .shownBy(isUnlisted ? List.of(host.evidence("The member list does not have it.")) : List.of());
+        var cured = new DataLossCures(host).addCures(finding);
+        return Optional.of(cured.meaning(
+                "A removed member cannot rejoin with its old data, so restarts do not help. " + cured.meaning()));
+    }
+
+    private static Optional<Finding> detectFullVolume(ObservedPod pod) {
+        var claim = pod.template().dataVolume().flatMap(PodTemplate.Volume::claim);
+        return pod.host()
+                .lastStart()
+                .find(FullDiskCause.NO_SPACE_LINE)
+                .map(line -> pod.toFinding(
+                                FullDiskCause.CODE, "etcd is down in " + pod.name() + ", and its volume is full.")
+                        .shownBy(line.toEvidence())
+                        .meaning("Do not delete any of etcd's files.")
+                        .curedBy(claim.map(name -> pod.kubectl(
+                                        "Raise spec.resources.requests.storage of its claim:", "edit pvc " + name))
+                                .orElse(new Cure.ByHand("Make room on the disk of its node."))));
+    }
+
+    /// A pod that is still a voter was held before anything else was changed, or only to stop it.
+    private static Finding detectUnfinished(ObservedPod pod) {
+        var finding = pod.toFinding(
+                        REPAIR_UNFINISHED, "etcd is held down in " + pod.name() + " for a repair that has not ended.")
+                .meaning("If somebody is running its commands right now, wait for them.");
+        var host = pod.host();
+        if (host.quorum().isEmpty()) {
+            return finding.meaning("Do not release it before you know that it has its data.");
+        }
+        return finding.curedBy(
+                host.member().filter(Member::voter).isPresent()
+                        ? pod.release()
+                        : new Cure.Command("Make it a member again.", BotCommand.replace(host.address())));
+    }
+
+    /// For a held pod whose etcd is up, in the ephemeral container of a repair.
+    static Finding detectUnreleased(ObservedPod pod) {
+        return pod.toFinding(
+                        REPAIR_UNFINISHED,
+                        "etcd runs in a temporary container of " + pod.name() + ", which nothing would restart.")
+                .meaning("If somebody is running the commands of its repair right now, wait for them.")
+                .curedBy(new Cure.Command(
+                        "Restart it in a new pod.",
+                        BotCommand.restart(pod.host().address())));
+    }
+}

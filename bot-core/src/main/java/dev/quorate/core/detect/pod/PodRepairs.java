@@ -1,0 +1,158 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.data.DataLossCures;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Layer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a person does in place of a plan that would change the members or the pods of a StatefulSet.
+public record PodRepairs(ObservedPod pod) {
+
+    /// Makes the pod a new member. The guard and the doubts about the data are those of the plan on a host.
+    public Remedy replace() {
+        var host = pod.host();
+        var health = host.quorum().orElse(null);
+        if (health == null) {
+            return Remedy.diagnose().withCaution("A member can be replaced only while the cluster has a quorum.");
+        }
+        if (new DataLossCures(host).isDataInDoubt(health)
+                && host.member().stream().noneMatch(this::isDivergent)) {
+            return Remedy.diagnose().withCaution("The other members may not have all of the cluster's data.");
+        }
+        var cause = DownPodDetector.findCause(pod).filter(_ -> !host.isUp());
+        if (!pod.hasRun() || cause.filter(found -> found.layer() == Layer.HOST).isPresent()) {
+            return Remedy.diagnose(host.address()).withCaution("A new member would fail in the same way.");
+        }
+        // etcd adds no member while another is down, so those that have lost their data too leave first.
+        var removed = health.members().stream()
+                .filter(member -> member.isAt(host.address()) || (!health.healthy(member) && hasLostData(member)))
+                .toList();
+        var others = health.members().stream()
+                .filter(member -> !removed.contains(member))
+                .toList();
+        var via = ObservedPod.all(pod.seen())
+                .filter(other ->
+                        other.host().isUp() && !other.isHeld() && !other.name().equals(pod.name()))
+                .findFirst();
+        if (via.isEmpty() || !others.stream().allMatch(other -> other.voter() && health.healthy(other))) {
+            return Remedy.diagnose().withCaution("etcd adds a member only while all others are healthy voters.");
+        }
+        var script = new RejoinScript(pod, via.get(), health, removed);
+        return host.member()
+                .flatMap(member -> findObjection(new Change.RemoveMember(member.id()), health))
+                .or(() -> Optional.of(BotCommand.FREE_SPACE)
+                        .filter(_ -> health.isFull())
+                        .map(command -> Remedy.ofCommand("etcd adds no member while it is full.", command)))
+                .or(() -> script.findMisfit()
+                        .map(why -> Remedy.byHand("I have no safe commands for " + pod.name() + ", because " + why
+                                + ". Follow your chart's manual for one member, and keep a copy of its volume.")))
+                .orElseGet(() -> Remedy.of(List.of(script.toCure(PodDataCause.isEmpty(pod)))));
+    }
+
+    public Remedy restart() {
+        return findObstacleToStop().orElseGet(() -> Remedy.of(List.of(pod.release())));
+    }
+
+    public Remedy stop() {
+        return findObstacleToStop()
+                .orElseGet(() -> Remedy.of(List.of(hold("This keeps etcd down, and keeps its data:"))));
+    }
+
+    /// Kubernetes waits for each pod to be ready, which is all the care that it takes.
+    public Remedy restartAll() {
+        if (!ObservedPod.all(pod.seen()).allMatch(other -> other.host().isUp())) {
+            return Remedy.diagnose().withCaution("A rolling restart needs all members to be healthy.");
+        }
+        return findLossAtRestart()
+                .orElseGet(() -> Remedy.of(List.of(pod.kubectl(
+                        "Kubernetes restarts one pod at a time, and waits until each is ready:",
+                        "rollout restart statefulset " + pod.set().name().name()))));
+    }
+
+    public Remedy remove() {
+        var health = pod.host().quorum().orElse(null);
+        var member = pod.host().member().orElse(null);
+        var via = ObservedPod.all(pod.seen())
+                .filter(other ->
+                        other.host().isUp() && !other.isHeld() && !other.name().equals(pod.name()))
+                .findFirst();
+        if (health == null || member == null || via.isEmpty()) {
+            return Remedy.diagnose().withCaution("Only a member of a cluster with a quorum can be removed.");
+        }
+        return findObjection(new Change.RemoveMember(member.id()), health)
+                .orElseGet(() -> Remedy.of(List.of(new KubectlScript(pod)
+                        .defineEtcdctl(via.get())
+                        .add("ctl member remove " + member.id())
+                        .toCure("These commands remove the member. Its pod then crashes until you scale it away or"
+                                + " make it a member again."))));
+    }
+
+    /// Pods without data could found an empty cluster as soon as no member with data answers them.
+    public Remedy protectData() {
+        var holds = ObservedPod.all(pod.seen())
+                .filter(other -> !other.isHeld() && !other.host().isUp() && hasLostData(other))
+                .map(other -> new PodRepairs(other)
+                        .hold("Hold " + other.name() + " down now, so that it cannot found an empty cluster:"));
+        var rest = new Cure.ByHand("I have no tested commands to rebuild a cluster of pods. Delete no claim, and do not"
+                + " scale or restart the StatefulSet. Copy every volume that still has data. Then follow your chart's"
+                + " manual for disaster recovery.");
+        return Remedy.of(Stream.concat(holds, Stream.of(rest)).toList());
+    }
+
+    private Cure hold(String words) {
+        return pod.kubectl(words, KubectlScript.hold(pod));
+    }
+
+    private Optional<Remedy> findObstacleToStop() {
+        var host = pod.host();
+        if (host.quorum().isEmpty() && !pod.isHeld() && !hasLostData(pod)) {
+            return Optional.of(Remedy.diagnose().withCaution("Without a quorum, any pod may hold the newest data."));
+        }
+        return findLossAtRestart()
+                .or(() -> host.quorum()
+                        .flatMap(health -> host.member()
+                                .filter(member -> member.voter() && health.healthy(member))
+                                .flatMap(member -> findObjection(new Change.Stop(member.id()), health))));
+    }
+
+    private Optional<Remedy> findLossAtRestart() {
+        return PodRiskDetector.findLossAtRestart(pod)
+                .filter(_ -> pod.host().isUp() && !pod.isHeld())
+                .map(finding -> Remedy.of(finding.cures()).withCaution(finding.summary()));
+    }
+
+    private Optional<Remedy> findObjection(Change change, ClusterHealth.Clear health) {
+        return pod.host()
+                .member()
+                .flatMap(member ->
+                        Guard.objection(change, health, member.peerUrls().getFirst()))
+                .map(objection -> objection.remedy().withCaution(objection.why()));
+    }
+
+    private boolean isDivergent(Member member) {
+        return pod.host()
+                .quorum()
+                .filter(health -> health.isOutsideMajority(member.id()))
+                .isPresent();
+    }
+
+    private boolean hasLostData(Member member) {
+        return ObservedPod.at(member.address(), pod.seen())
+                .filter(PodRepairs::hasLostData)
+                .isPresent();
+    }
+
+    private static boolean hasLostData(ObservedPod other) {
+        return DownPodDetector.findCause(other)
+                .filter(finding -> finding.layer() == Layer.DATA)
+                .isPresent();
+    }
+}

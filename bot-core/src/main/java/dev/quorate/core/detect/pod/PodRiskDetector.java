@@ -1,0 +1,111 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What threatens a member whose pod works now.
+public final class PodRiskDetector implements Detector {
+    private static final Code NOT_DURABLE = new Code(
+            "pod-data-not-durable",
+            Layer.HOST,
+            Severity.NOTE,
+            "No symptom, until the pod is deleted or its node is drained.",
+            "The data is on an `emptyDir`, or its claim was deleted and only waits for the pod's end.",
+            "Save a snapshot, and give the member a lasting volume.");
+    private static final Code SCRIPTS_DELETE_DATA = new Code(
+            "bitnami-deletes-data",
+            Layer.HOST,
+            Severity.NOTE,
+            "A pod loses its data after a restart, or the cluster goes back to a snapshot.",
+            "Bitnami's scripts remove the member at each stop, or restore a snapshot when they see no quorum.",
+            "Turn off `removeMemberOnContainerTermination` and `disasterRecovery.enabled` in the chart.");
+
+    /// So many kills are a pattern, also if etcd happens to be up between two of them.
+    private static final int REPEATED_KILLS = 3;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(NOT_DURABLE, SCRIPTS_DELETE_DATA);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var pods = ObservedPod.all(seen).toList();
+        var ofPods = pods.stream()
+                .filter(pod -> pod.host().isUp())
+                .flatMap(pod -> Stream.of(
+                                Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnreleased),
+                                detectRecentKill(pod),
+                                detectFleetingData(pod))
+                        .flatMap(Optional::stream)
+                        .map(pod::leaveToOperator));
+        var ofScripts =
+                pods.stream().flatMap(pod -> detectScripts(pod).stream()).limit(1);
+        return Stream.concat(ofPods, ofScripts).toList();
+    }
+
+    /// Why the member would not come back with its data if its pod were deleted, as by a drain.
+    public static Optional<Finding> findLossAtRestart(ObservedPod pod) {
+        return detectFleetingData(pod).or(() -> detectScripts(pod).filter(_ -> pod.leavesAtStop()));
+    }
+
+    private static Optional<Finding> detectRecentKill(ObservedPod pod) {
+        var isRepeated = pod.hasStatus(status -> status.restarts() >= REPEATED_KILLS);
+        return pod.lastExit()
+                .filter(exit -> pod.isRecent(exit.ended()))
+                .flatMap(_ -> new KilledPodCause().detect(pod))
+                .map(finding -> finding.meaning("It is up again now. " + finding.meaning()))
+                .map(finding -> isRepeated ? finding : finding.as(Severity.NOTE).withCures(List.of()));
+    }
+
+    private static Optional<Finding> detectFleetingData(ObservedPod pod) {
+        var deleted = pod.facts().claim().filter(PodFacts.Claim::isDeleted);
+        if (deleted.isPresent() && !pod.hasStatus(status -> status.deleted().isPresent())) {
+            var keep = deleted.flatMap(PodFacts.Claim::volume)
+                    .map(volume -> pod.kubectl(
+                            "Keep the volume beyond its claim:",
+                            "patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'"));
+            return Optional.of(pod.toFinding(
+                            NOT_DURABLE,
+                            "The claim of " + pod.name() + " was deleted, so its next pod gets an empty volume.")
+                    .as(Severity.WARNING)
+                    .curedBy(keep.stream().toList()));
+        }
+        return pod.template()
+                .dataVolume()
+                .filter(PodTemplate.Volume::isEmptyDir)
+                .map(_ -> pod.toFinding(
+                                NOT_DURABLE, "The data of " + pod.name() + " is on an emptyDir, and ends with the pod.")
+                        .curedBy(new Cure.ByHand("Give the StatefulSet a volumeClaimTemplate for its data.")));
+    }
+
+    private static Optional<Finding> detectScripts(ObservedPod pod) {
+        var restores = pod.template().isBitnami()
+                && pod.template().setting("ETCD_DISASTER_RECOVERY").orElse("").matches("(?i)yes|true|1");
+        if (restores) {
+            return Optional.of(SCRIPTS_DELETE_DATA
+                    .inCluster("Bitnami's scripts delete the data of any pod that starts without a quorum, and restore"
+                            + " their last snapshot.")
+                    .as(pod.host().quorum().isPresent() ? Severity.NOTE : Severity.CRITICAL)
+                    .meaning("All writes since that snapshot would be lost. Restart no pod while there is no quorum.")
+                    .curedBy(new Cure.ByHand("While the cluster is healthy, set disasterRecovery.enabled=false.")));
+        }
+        return Optional.of(SCRIPTS_DELETE_DATA
+                        .inCluster("Bitnami's preStop hook removes a member whenever its pod stops, and the next start"
+                                + " deletes its data.")
+                        .meaning("If two pods stop together, or one cannot add itself again, the cluster shrinks.")
+                        .curedBy(new Cure.ByHand(
+                                "While the cluster is healthy, set removeMemberOnContainerTermination=false.")))
+                .filter(_ -> pod.leavesAtStop());
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.FatalLine;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// A new template does not work, or Kubernetes is only just replacing the pod.
+final class RolloutCause implements PodCause {
+    private static final Code STUCK = new Code(
+            "pod-rollout-stuck",
+            Layer.HOST,
+            Severity.WARNING,
+            "`kubectl rollout status` waits for ever, and the newest pod is not ready.",
+            "etcd does not come up with the new template.",
+            "Take the rollout back, for that pod first.");
+    private static final Code STARTING = new Code(
+            "pod-starting",
+            Layer.PROCESS,
+            Severity.WARNING,
+            "A member is down while its pod is terminating, or is new.",
+            "A rolling update, a drain or a person is replacing the pod.",
+            "Wait. Restart no other pod meanwhile.");
+
+    /// A start that takes longer is no longer just a start.
+    private static final Duration USUAL_START = Duration.ofMinutes(3);
+
+    @Override
+    public List<Code> codes() {
+        return List.of(STUCK, STARTING);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedPod pod) {
+        if (isBeingReplaced(pod)) {
+            return Optional.of(pod.toFinding(
+                            STARTING,
+                            "Kubernetes is replacing the pod " + pod.name()
+                                    + (pod.isRolloutPending() ? ", in a rolling update." : "."))
+                    .curedBy(new Cure.ByHand("Wait a minute, and ask again. Restart no other pod meanwhile.")));
+        }
+        return adviseUndo(pod)
+                .map(undo -> pod.toFinding(
+                                STUCK,
+                                "The rollout is stuck, because etcd does not come up in " + pod.name()
+                                        + " with the new template.")
+                        .shownBy(FatalLine.in(pod.host().logLines()).map(Clue::logged).stream()
+                                .toList())
+                        .meaning("The pods with the old template work. Do not delete them, because they would get"
+                                + " the new one.")
+                        .curedBy(undo));
+    }
+
+    /// An etcd that answers has started, and whatever keeps it from serving is another fault.
+    private static boolean isBeingReplaced(ObservedPod pod) {
+        var since = pod.seen().at().minus(USUAL_START);
+        return pod.facts()
+                .status()
+                .map(status -> status.deleted()
+                        .map(since::isBefore)
+                        .orElseGet(() -> status.created().isAfter(since)
+                                && !status.isReady()
+                                && pod.lastExit().isEmpty()
+                                && !AbsentHostCures.isAnswering(pod.host().address(), pod.seen())))
+                .orElse(true);
+    }
+
+    /// Empty unless an older template works in another pod.
+    static Optional<Cure> adviseUndo(ObservedPod pod) {
+        return pod.findWorkingOlderPod()
+                .flatMap(older -> older.facts().status())
+                .map(PodFacts.Status::revision)
+                .filter(StatefulSetName::isValid)
+                .map(revision -> KubectlScript.changeTemplate(
+                        pod,
+                        "Go back to the template that works.",
+                        "k rollout undo statefulset " + pod.set().name().name()
+                                + " --to-revision=\"$(k get controllerrevision " + revision
+                                + " -o 'jsonpath={.revision}')\""));
+    }
+}
