@@ -28,6 +28,7 @@ record StatefulSetObject(StatefulSetName name, JsonNode json) {
         return new StatefulSetFacts(
                 name,
                 context,
+                firstOrdinal(),
                 replicas(),
                 findOwner(),
                 !"Parallel".equals(json.at("/spec/podManagementPolicy").asText()),

@@ -38,6 +38,7 @@ final class PodHostsTest {
                 .isEqualTo(new StatefulSetFacts(
                         InMemoryKubernetes.SET,
                         Optional.of("prod"),
+                        0,
                         3,
                         Optional.empty(),
                         true,

@@ -14,6 +14,7 @@ import java.util.Optional;
 public record StatefulSetFacts(
         StatefulSetName name,
         Optional<String> context,
+        int firstOrdinal,
         int replicas,
         Optional<String> owner,
         boolean isOrdered,
@@ -22,6 +23,11 @@ public record StatefulSetFacts(
         String updateRevision,
         String service,
         Optional<Boolean> publishesUnready) {
+
+    /// Returns the lowest ordinal that gets no pod.
+    public int endOrdinal() {
+        return firstOrdinal + replicas;
+    }
 
     /// Returns the command that runs kubectl in its namespace.
     public String kubectl(String arguments) {

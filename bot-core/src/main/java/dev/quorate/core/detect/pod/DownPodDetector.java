@@ -30,7 +30,7 @@ public final class DownPodDetector implements Detector {
     private static boolean isMeantToRun(ObservedPod pod) {
         return pod.host().isMember()
                 || pod.facts().status().isPresent()
-                || pod.facts().ordinal() < pod.set().replicas();
+                || pod.facts().ordinal() < pod.set().endOrdinal();
     }
 
     static Optional<Finding> findCause(ObservedPod pod) {

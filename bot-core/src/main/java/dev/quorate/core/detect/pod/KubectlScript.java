@@ -43,7 +43,8 @@ final class KubectlScript {
 
     /// Lets a rolling update replace the pods from this ordinal up.
     KubectlScript rollFrom(int ordinal) {
-        return patchStrategy("{\"type\":\"RollingUpdate\",\"rollingUpdate\":{\"partition\":" + ordinal + "}}");
+        return patchStrategy("{\"type\":\"RollingUpdate\",\"rollingUpdate\":{\"partition\":"
+                + (ordinal - pod.set().firstOrdinal()) + "}}");
     }
 
     /// `words` are whole sentences.

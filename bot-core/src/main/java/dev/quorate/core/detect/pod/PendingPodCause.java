@@ -74,7 +74,7 @@ final class PendingPodCause implements PodCause {
     /// Between two pods of a rolling update there is none for a moment, which [RolloutCause] explains.
     private static Optional<Finding> detectMissing(ObservedPod pod) {
         var set = pod.set();
-        if (pod.facts().ordinal() >= set.replicas()) {
+        if (pod.facts().ordinal() >= set.endOrdinal()) {
             var wanted = ObservedPod.all(pod.seen())
                     .filter(other -> other.host().isMember())
                     .count();

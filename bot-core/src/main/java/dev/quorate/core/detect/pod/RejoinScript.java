@@ -93,7 +93,7 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
                 "new_id() { ctl member list | grep -F \", started, " + memberName() + ", \" | cut -d, -f1; }",
                 "pod . >/dev/null");
         if (pod.isRolloutPending()) {
-            script.rollFrom(pod.isUpdated() ? pod.facts().ordinal() : Integer.MAX_VALUE);
+            script.rollFrom(pod.isUpdated() ? pod.facts().ordinal() : pod.set().endOrdinal());
         }
         if (pod.set().publishesUnready().equals(Optional.of(false))) {
             script.add(
