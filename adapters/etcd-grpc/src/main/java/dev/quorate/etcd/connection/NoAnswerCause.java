@@ -14,6 +14,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
@@ -157,7 +158,10 @@ public record NoAnswerCause(Silence kind, String clause) {
     /// No exception distinguishes these cases. Over TLS 1.3 a member rejects our certificate after we consider the
     /// handshake done, and whether its reason still reaches us is a race.
     private static Optional<NoAnswerCause> findDisconnect(CallFailure failure, Url endpoint) {
-        if (failure.code() != Status.Code.UNAVAILABLE || failure.isFromEtcd()) {
+        // In a tunnel, a write may still be under way when the connection closes. gRPC has no code for that.
+        var isClosed = failure.code() == Status.Code.UNAVAILABLE
+                || failure.findCause(ClosedChannelException.class).isPresent();
+        if (!isClosed || failure.isFromEtcd()) {
             return Optional.empty();
         }
         return Optional.of(

@@ -114,6 +114,9 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
             var _ = secured.getInputStream().read();
         } catch (SocketTimeoutException | GeneralSecurityException _) {
             // What was shown until now still counts.
+        } catch (ConnectException | SshTunnelPort.TunnelClosed late) {
+            // A tunnel may learn only at the first read that it has not connected.
+            throw late;
         } catch (IOException e) {
             // etcd reads its certificate and key at each handshake, and sends this alert if it cannot use them.
             if (notes.serverChain().isEmpty() && String.valueOf(e.getMessage()).contains("internal_error")) {
