@@ -89,8 +89,9 @@ final class PermitRulesTest {
                         .anyMatch(field ->
                                 field.getAllInvolvedRawTypes().stream().anyMatch(PermitRulesTest::isActingPort)));
 
-        // The first keeps the adapters to close them, and the last its simulated cluster.
-        assertThat(namesOf(holders)).containsExactly("ClusterConnections", "ClusterPorts", "OpenPorts", "RehearsalBot");
+        // KubernetesConnection keeps the pods, which refuse every action, and RehearsalBot its simulated cluster.
+        assertThat(namesOf(holders))
+                .containsExactly("ClusterPorts", "KubernetesConnection", "OpenPorts", "RehearsalBot");
     }
 
     @Test

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostTimes;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Past;
@@ -24,6 +26,7 @@ import dev.quorate.core.detect.bot.BotLoginDetector;
 import dev.quorate.core.detect.bot.BotNetworkDetector;
 import dev.quorate.core.detect.bot.DamagedSnapshotDetector;
 import dev.quorate.core.detect.bot.HostLoginDetector;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.OpenRunDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.detect.bot.SshRouteDetector;
@@ -53,6 +56,8 @@ import dev.quorate.core.detect.load.OpenFilesDetector;
 import dev.quorate.core.detect.load.PacketDropDetector;
 import dev.quorate.core.detect.load.SlowDiskDetector;
 import dev.quorate.core.detect.load.SlowNetworkDetector;
+import dev.quorate.core.detect.pod.DownPodDetector;
+import dev.quorate.core.detect.pod.PodRiskDetector;
 import dev.quorate.core.detect.start.RepairLeftoverDetector;
 import dev.quorate.core.detect.start.RestartRiskDetector;
 import dev.quorate.core.finding.Finding;
@@ -81,6 +86,8 @@ final class OrdinaryLifeTest {
             JsonGatewayDetector.class,
             UnreachableHostDetector.class,
             DownMemberDetector.class,
+            DownPodDetector.class,
+            PodRiskDetector.class,
             ReadyNotificationCause.WhileUpDetector.class,
             UnmountedDiskDetector.class,
             RepairLeftoverDetector.class,
@@ -279,7 +286,15 @@ final class OrdinaryLifeTest {
                         minute < 5 ? 1 : 1500L << 20,
                         1))
                 .toList();
+        var throttled = new HostView.Unreached(
+                Scene.address(2),
+                new Evidence(Scene.AT, "Kubernetes", Duration.ZERO),
+                HostView.Obstacle.KUBERNETES_API,
+                "it has too many requests",
+                "Try again.");
         return Map.of(
+                KubernetesAccessDetector.class,
+                new Ward().seen().with(throttled),
                 SshRouteDetector.class,
                 restarting,
                 BotLoginDetector.class,
