@@ -23,7 +23,8 @@ fetch_browser() { need_program "${QUORATE_CHROMIUM:-chromium}" chromium; }
 # For a class that is tagged `programs` and runs outside its suite.
 fetch_programs() {
   { deploy/tools/prometheus-binary prometheus && deploy/tools/prometheus-binary promtool; } >/dev/null \
-    && need_program ansible-inventory ansible-core && need_program systemd-analyze systemd && fetch_browser
+    && need_program ansible-inventory ansible-core && need_program systemd-analyze systemd \
+    && need_program jq && fetch_browser
 }
 
 fetch_kubernetes() (

@@ -52,9 +52,13 @@ public final class RecordedKubernetes implements KubernetesReader {
         return new PodHosts(this, SET, Optional.empty(), Optional.empty(), clock, new Redactor());
     }
 
+    public String read(String document) {
+        return findText(document).orElseThrow();
+    }
+
     /// Changes a JSON document, as in `edit("statefulset", set -> set.withObject("/spec").put("replicas", 5))`.
     public RecordedKubernetes edit(String document, Consumer<ObjectNode> change) {
-        var json = parse(findText(document).orElseThrow());
+        var json = parse(read(document));
         change.accept(json);
         return replace(document, json.toString());
     }

@@ -1,0 +1,187 @@
+package dev.quorate.deploy.statefulset;
+
+import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.kubernetes.api.KubernetesException.Kind;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Which cause `diagnose` names for a pod.
+final class PodCausesTest {
+    private static final String CONTAINER = "/status/containerStatuses/0";
+
+    @ParameterizedTest
+    @CsvSource({
+        "wiped, etcd-1, data-wiped",
+        "removed, etcd-1, data-of-removed-member",
+        "damaged, etcd-1, database-damaged",
+        "damaged-wal, etcd-1, wal-damaged",
+        "unbound-claim, etcd-1, pod-claim-unbound",
+        "unmountable-volume, etcd-1, pod-volume-unattached",
+        "lost-node, etcd-1, pod-node-lost",
+        "lost-node-evicted, etcd-1, pod-node-lost",
+        "liveness, etcd-1, pod-killed-by-probe",
+        "image, etcd-1, pod-image-unavailable",
+        "stuck-rollout, etcd-2, pod-rollout-stuck"
+    })
+    void namesOneCauseForEachRecordedFault(String fault, String broken, String code) {
+        var answer = new RecordedCluster(fault).diagnose();
+
+        assertThat(ScriptedEtcd.PODS)
+                .allSatisfy(pod ->
+                        assertThat(answer.causesIn(pod)).isEqualTo(pod.equals(broken) ? List.of(code) : List.of()));
+        assertThat(answer.text())
+                .containsOnlyOnce(answer.finding(code).summary())
+                .contains("kubectl");
+        assertThat(answer.script().contains("member add"))
+                .isEqualTo(answer.finding(code).layer() == Layer.DATA);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"healthy", "killed"})
+    void findsNothingInPodsThatWork(String recording) {
+        var answer = new RecordedCluster(recording).diagnose();
+
+        assertThat(answer.findings()).allMatch(Findings::isAboutSnapshots);
+        assertThat(answer.shell()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mid-rollout, etcd-2", "mid-rollout-2, etcd-1"})
+    void advisesOnlyToWaitDuringACorrectRollingUpdate(String recording, String pod) {
+        var answer = new RecordedCluster(recording).diagnose();
+
+        assertThat(answer.causesIn(pod)).containsExactly("pod-starting");
+        assertThat(answer.findings()).noneMatch(finding -> finding.layer() == Layer.DATA);
+        assertThat(answer.shell()).isEmpty();
+    }
+
+    @Test
+    void doublesTheLimitOfAnOomKilledPodBeforeAnyOtherPodRestarts() {
+        var answer = crash(killForMemory(1)).diagnose();
+
+        assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-oom-killed");
+        assertThat(answer.script())
+                .containsSubsequence("OnDelete", "--limits=memory=1024Mi", "delete pod etcd-1", "RollingUpdate");
+    }
+
+    @Test
+    void onlyNotesOneOomKillOfAMemberThatIsUpAgain() {
+        var answer = killForMemory(1).diagnose();
+
+        assertThat(answer.finding("pod-oom-killed").severity()).isEqualTo(Severity.NOTE);
+        assertThat(answer.shell()).isEmpty();
+    }
+
+    @Test
+    void warnsOfRepeatedOomKillsBetweenTwoOfThem() {
+        var answer = killForMemory(5).diagnose();
+
+        assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-oom-killed");
+        assertThat(answer.text()).contains("--limits=memory=1024Mi");
+    }
+
+    @Test
+    void blamesNeitherMemoryNorAProbeForAPlainSigkill() {
+        var answer = crash(new RecordedCluster("killed")).diagnose();
+
+        assertThat(answer.causesIn(MIDDLE)).hasSize(1).doesNotContain("pod-oom-killed", "pod-killed-by-probe");
+        assertThat(answer.script()).doesNotContain("member remove");
+    }
+
+    @Test
+    void deletesThePodOfALostNodeOnlyAfterAQuestionAndKeepsItsClaim() {
+        var answer = new RecordedCluster("lost-node").diagnose();
+
+        assertThat(answer.finding("pod-node-lost").cures()).singleElement().isInstanceOf(Cure.Choice.class);
+        assertThat(answer.script())
+                .containsSubsequence("taint node node2", "delete pod etcd-1 --force")
+                .doesNotContain("pvc");
+    }
+
+    @Test
+    void keepsALocalVolumeBeforeItGivesUpTheClaim() {
+        var answer = strandOnLocalVolume().diagnose();
+
+        assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-unschedulable");
+        assertThat(answer.script()).containsSubsequence("patch pv disk-2", "Retain", "delete pvc data-etcd-1");
+    }
+
+    @Test
+    void givesUpNoClaimWithoutAQuorumOrAfterALossOfWrites() {
+        var withoutQuorum = strandOnLocalVolume();
+        withoutQuorum.etcd.silence(Silence.REFUSED, "etcd-2");
+
+        assertThat(List.of(
+                        withoutQuorum.diagnose(),
+                        strandOnLocalVolume().loseWrites().diagnose()))
+                .allSatisfy(answer -> {
+                    assertThat(answer.causesIn(MIDDLE)).contains("pod-unschedulable");
+                    assertThat(answer.script()).doesNotContain("delete pvc");
+                });
+    }
+
+    @Test
+    void scalesUpAStatefulSetThatHasFewerPodsThanMembers() {
+        var cluster = new RecordedCluster("healthy");
+        cluster.api
+                .edit("statefulset", set -> set.withObject("/spec").put("replicas", 2))
+                .fail("pod-etcd-2", Kind.NOT_FOUND);
+        cluster.etcd.silence(Silence.REFUSED, "etcd-2");
+
+        var answer = cluster.diagnose();
+        assertThat(answer.causesIn("etcd-2")).containsExactly("pod-missing");
+        assertThat(answer.shell()).singleElement().asString().endsWith("scale statefulset etcd --replicas=3");
+
+        cluster.etcd.remove("etcd-2");
+        var afterRemoval = cluster.diagnose();
+        assertThat(afterRemoval.causesIn("etcd-2")).isEmpty();
+        assertThat(afterRemoval.script()).doesNotContain("scale", "member add");
+    }
+
+    private static RecordedCluster killForMemory(int restarts) {
+        return new RecordedCluster("killed")
+                .editContainers(
+                        container -> container.withObject("/resources/limits").put("memory", "512Mi"))
+                .editPod(
+                        MIDDLE,
+                        pod -> pod.withObject(CONTAINER)
+                                .put("restartCount", restarts)
+                                .withObject("/lastState/terminated")
+                                .put("reason", "OOMKilled"));
+    }
+
+    private static RecordedCluster crash(RecordedCluster cluster) {
+        cluster.etcd.silence(Silence.REFUSED, MIDDLE);
+        return cluster.editPod(MIDDLE, pod -> {
+            pod.withObject("/status/conditions/2").put("status", "False");
+            pod.withObject("/status/conditions/3").put("status", "False");
+            pod.withObject(CONTAINER)
+                    .put("ready", false)
+                    .putObject("state")
+                    .putObject("waiting")
+                    .put("reason", "CrashLoopBackOff");
+        });
+    }
+
+    /// The pod that follows one whose node was lost.
+    private static RecordedCluster strandOnLocalVolume() {
+        var cluster = new RecordedCluster("unbound-claim");
+        cluster.api.replace("claim-etcd-1", new RecordedKubernetes("healthy").read("claim-etcd-1"));
+        return cluster.editPod(
+                MIDDLE,
+                pod -> pod.withObject("/status/conditions/0")
+                        .put(
+                                "message",
+                                "0/4 nodes are available: 3 node(s) didn't match PersistentVolume's node affinity."));
+    }
+}

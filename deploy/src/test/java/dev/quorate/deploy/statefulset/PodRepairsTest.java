@@ -1,0 +1,186 @@
+package dev.quorate.deploy.statefulset;
+
+import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.plan.Plan;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// When the commands that make a pod a new member are printed, and when they are withheld.
+final class PodRepairsTest {
+    private static final String REPLACE = "replace member etcd-1";
+    private static final String HOLD = "HELD-FOR-REPAIR";
+    private static final String REMOVE = "member remove " + ScriptedEtcd.idOf(MIDDLE);
+    private static final String ADD = "member add etcd-1 --learner";
+
+    @ParameterizedTest
+    @CsvSource({"wiped, false", "damaged, true"})
+    void holdsThePodAndKeepsItsDataBeforeItsMemberIsRemoved(String fault, boolean hasData) {
+        var cluster = new RecordedCluster(fault);
+        var script = cluster.diagnose().script();
+
+        assertThat(script)
+                .containsSubsequence(HOLD, REMOVE, ADD, "delete pod etcd-1", "member promote")
+                .doesNotContain("rm ", "delete pvc", "patch statefulset", "exec etcd-1 -c etcd -- etcdctl --");
+        assertThat(script.substring(script.indexOf(HOLD), script.indexOf(REMOVE))
+                        .contains("mv "))
+                .isEqualTo(hasData);
+        assertThat(cluster.refuse(REPLACE).script()).isEqualTo(script);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"image", "liveness", "lost-node", "unbound-claim", "unmountable-volume"})
+    void replacesNoMemberForAFaultOfItsPod(String fault) {
+        assertNoRejoin(new RecordedCluster(fault));
+    }
+
+    @Test
+    void replacesNoMemberWhileAnotherVoterIsDown() {
+        var cluster = new RecordedCluster("wiped");
+        cluster.etcd.silence(Silence.TIMEOUT, "etcd-2");
+        assertNoRejoin(cluster);
+
+        var degraded = new RecordedCluster("stuck-rollout");
+        assertNoRejoin(degraded);
+        assertThat(degraded.refuse("restart member etcd-1").shell()).isEmpty();
+        assertThat(degraded.refuse("stop member etcd-1").shell()).isEmpty();
+        assertThat(degraded.refuse("restart members").shell()).isEmpty();
+    }
+
+    @Test
+    void replacesNoMemberThatMayHaveWritesWhichTheClusterHasLost() {
+        var answer = new RecordedCluster("damaged").loseWrites().diagnose();
+
+        assertThat(answer.causesIn(MIDDLE)).containsExactly("database-damaged");
+        assertThat(answer.script()).doesNotContain(REMOVE, ADD);
+    }
+
+    @Test
+    void holdsTwoWipedPodsSoThatTheyFoundNoEmptyCluster() {
+        var cluster = new RecordedCluster("wiped").spreadFault();
+
+        assertNoRejoin(cluster);
+        assertThat(List.of(cluster.diagnose(), cluster.refuse("recover cluster from etcd-0")))
+                .allSatisfy(answer -> assertThat(answer.text())
+                        .contains("patch pod etcd-1", "patch pod etcd-2", HOLD)
+                        .doesNotContain("patch pod etcd-0", "delete pod"));
+    }
+
+    @Test
+    void hasNoCommandsForAnEmptyDirOrASubPath() {
+        var subPath = new RecordedCluster("wiped")
+                .editContainers(
+                        container -> container.withObject("/volumeMounts/0").put("subPath", "etcd"));
+
+        assertThat(assertNoRejoin(subPath).text()).contains("subPath");
+        assertThat(assertNoRejoin(new RecordedCluster("wiped").useEmptyDir()).text())
+                .contains("emptyDir");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/scripts/start.sh", "sh|-c|etcdctl member add $POD; exec etcd"})
+    void hasNoCommandsForAScriptOfItsOwn(String command) {
+        var cluster = new RecordedCluster("wiped")
+                .setVariable("ETCD_DATA_DIR", "/var/lib/etcd/data")
+                .setCommand(command.split("\\|"));
+
+        assertThat(assertNoRejoin(cluster).text()).contains("script");
+    }
+
+    @Test
+    void pausesAPendingRolloutAndResumesItLast() {
+        var cluster = new RecordedCluster("wiped");
+        cluster.api.edit("statefulset", set -> set.withObject("/status").put("updateRevision", "etcd-new"));
+
+        assertThat(cluster.diagnose().script())
+                .containsSubsequence("\"partition\":3", HOLD, "member promote", "\"partition\":0");
+    }
+
+    @Test
+    void startsAgainARepairThatEndedAfterTheHold() {
+        assertThat(hold("wiped").diagnose().script())
+                .containsSubsequence(REMOVE, ADD)
+                .doesNotContain(".image = \"" + HOLD);
+    }
+
+    @Test
+    void releasesAHeldVoterWhoseDataIsIntact() {
+        var answer = hold("healthy").diagnose();
+
+        assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-repair-unfinished");
+        assertThat(answer.shell()).singleElement().asString().endsWith("delete pod etcd-1");
+    }
+
+    @Test
+    void releasesNoHeldPodWithoutAQuorum() {
+        var cluster = hold("healthy");
+        cluster.etcd.silence(Silence.REFUSED, "etcd-2");
+
+        assertThat(cluster.diagnose().script()).doesNotContain("delete pod etcd-1", ADD);
+    }
+
+    @Test
+    void continuesARepairThatEndedAfterTheRemoval() {
+        var cluster = hold("wiped");
+        cluster.etcd.remove(MIDDLE);
+
+        var answer = cluster.diagnose();
+        assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-repair-unfinished");
+        assertThat(answer.script()).contains(ADD, "localhost/etcd:v3.6.17").doesNotContain("member remove");
+    }
+
+    @Test
+    void replacesTheLearnerOfARepairThatEndedBeforeItsStart() {
+        var cluster = hold("wiped");
+        cluster.etcd.list(MIDDLE, true);
+
+        var answer = cluster.diagnose();
+        assertThat(answer.causesIn(MIDDLE)).startsWith("pod-repair-unfinished");
+        assertThat(answer.text()).containsSubsequence(REMOVE, ADD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = false)
+    void deletesAHeldPodWhoseEtcdRunsInTheTemporaryContainer(boolean isLearner) {
+        var cluster = hold("wiped");
+        cluster.etcd.list(MIDDLE, isLearner);
+        cluster.etcd.start(MIDDLE);
+
+        var answer = cluster.diagnose();
+        assertThat(answer.causesIn(MIDDLE)).contains("pod-repair-unfinished");
+        assertThat(answer.text()).contains("delete pod etcd-1").doesNotContain("member remove");
+    }
+
+    @Test
+    void plansThePromotionOfTheLearnerInAReleasedPod() {
+        var cluster = new RecordedCluster("healthy");
+        cluster.etcd.list(MIDDLE, true);
+
+        assertThat(cluster.diagnose().text()).contains("promote member");
+        assertThat(cluster.plan("promote member etcd-1")).isInstanceOf(Plan.class);
+    }
+
+    private static Answer assertNoRejoin(RecordedCluster cluster) {
+        var diagnosis = cluster.diagnose();
+        assertThat(diagnosis.script() + cluster.refuse(REPLACE).script()).doesNotContain("member remove", "member add");
+        return diagnosis;
+    }
+
+    private static RecordedCluster hold(String recording) {
+        var cluster = new RecordedCluster(recording);
+        cluster.etcd.silence(Silence.REFUSED, MIDDLE);
+        return cluster.editPod(MIDDLE, pod -> {
+            pod.withObject("/spec/containers/0").put("image", HOLD);
+            pod.withObject("/status/conditions/2").put("status", "False");
+            pod.withObject("/status/conditions/3").put("status", "False");
+            var container = pod.withObject("/status/containerStatuses/0").put("ready", false);
+            container.putObject("state").putObject("waiting").put("reason", "InvalidImageName");
+            container.withObject("/lastState/terminated").put("exitCode", 0);
+        });
+    }
+}

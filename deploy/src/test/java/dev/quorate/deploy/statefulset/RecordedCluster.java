@@ -1,0 +1,174 @@
+package dev.quorate.deploy.statefulset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.observe.access.ReadOnlyCluster;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.question.DiagnoseQuestion;
+import dev.quorate.core.question.Questions;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.runbooks.Runbooks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// A recording that is observed, diagnosed and planned for as the bot does it. Every answer is checked for advice
+/// that fits only hosts, and for the syntax of its commands.
+final class RecordedCluster {
+    static final String MIDDLE = "etcd-1";
+
+    final RecordedKubernetes api;
+    final ScriptedEtcd etcd;
+
+    private final SettableClock clock;
+    private Optional<Sighting> before = Optional.empty();
+
+    RecordedCluster(String fault) {
+        api = new RecordedKubernetes(fault);
+        clock = new SettableClock(api.recordedAt());
+        etcd = new ScriptedEtcd(clock);
+        switch (fault) {
+            case "healthy", "killed" -> {}
+            case "stuck-rollout", "mid-rollout" -> etcd.silence(Silence.REFUSED, "etcd-2");
+            case "lost-node", "lost-node-evicted", "liveness" -> etcd.silence(Silence.TIMEOUT, MIDDLE);
+            default -> etcd.silence(Silence.REFUSED, MIDDLE);
+        }
+        if (fault.equals("removed")) {
+            etcd.remove(MIDDLE);
+        }
+    }
+
+    RecordedCluster editPod(String pod, Consumer<ObjectNode> change) {
+        api.edit("pod-" + pod, change);
+        return this;
+    }
+
+    /// Changes the `spec` of the template and of each pod.
+    RecordedCluster editSpecs(Consumer<ObjectNode> change) {
+        api.edit("statefulset", set -> change.accept(set.withObject("/spec/template/spec")));
+        ScriptedEtcd.PODS.forEach(name -> editPod(name, pod -> change.accept(pod.withObject("/spec"))));
+        return this;
+    }
+
+    RecordedCluster editContainers(Consumer<ObjectNode> change) {
+        return editSpecs(spec -> change.accept(spec.withObject("/containers/0")));
+    }
+
+    RecordedCluster setCommand(String... words) {
+        return editContainers(container -> List.of(words).forEach(container.putArray("command")::add));
+    }
+
+    RecordedCluster setVariable(String name, String value) {
+        return editContainers(container ->
+                container.withArray("/env").addObject().put("name", name).put("value", value));
+    }
+
+    RecordedCluster useEmptyDir() {
+        return editSpecs(spec -> spec.withArray("/volumes")
+                        .insertObject(0)
+                        .put("name", "scratch")
+                        .putObject("emptyDir"))
+                .editContainers(
+                        container -> container.withObject("/volumeMounts/0").put("name", "scratch"));
+    }
+
+    RecordedCluster useBitnami() {
+        return editContainers(container ->
+                        container.put("image", "docker.io/bitnami/etcd:3.6.4").remove("command"))
+                .setVariable("ETCD_DATA_DIR", "/var/lib/etcd/data");
+    }
+
+    RecordedCluster addPreStopHook() {
+        return editContainers(container ->
+                container.withArray("/lifecycle/preStop/exec/command").add("/opt/bitnami/scripts/etcd/prestop.sh"));
+    }
+
+    /// Gives etcd-2 the status and the logs of the broken etcd-1.
+    RecordedCluster spreadFault() {
+        editPod(MIDDLE, broken -> editPod("etcd-2", pod -> pod.set("status", broken.get("status"))));
+        api.replace("log-etcd-2", api.read("log-etcd-1")).replace("previous-etcd-2", api.read("previous-etcd-1"));
+        etcd.silence(Silence.REFUSED, "etcd-2");
+        return this;
+    }
+
+    /// Lets the bot remember writes that the cluster no longer has.
+    RecordedCluster loseWrites() {
+        var earlier = clock.now().minus(Duration.ofMinutes(1));
+        before = Optional.of(new Sighting(ScriptedEtcd.CLUSTER, 10 * ScriptedEtcd.REVISION, 6000, earlier));
+        return this;
+    }
+
+    Answer diagnose() {
+        return check(Answer.of(ask("diagnose", Optional.empty())));
+    }
+
+    Report ask(String head, Optional<Target> member) {
+        var question = Questions.all().stream()
+                .filter(one -> one.phrase().head().equals(head))
+                .findFirst()
+                .orElseThrow();
+        var reader = connect();
+        var planner = new PlanFactory(Runbooks.all()).plannerForAnswer(reader, clock, question);
+        var report = question.answer(member, observe(reader, question.details()), planner);
+        checkWords(report.text());
+        return report;
+    }
+
+    Planned plan(String command) {
+        var reader = connect();
+        return new PlanFactory(Runbooks.all())
+                .plannerForAdvice(reader, clock, Purpose.Effort.FULL)
+                .plan(command, observe(reader, new DiagnoseQuestion().details()))
+                .orElseThrow();
+    }
+
+    Answer refuse(String command) {
+        var planned = plan(command);
+        assertThat(planned).as(command).isInstanceOf(Refusal.class);
+        return check(Answer.of((Refusal) planned));
+    }
+
+    private static Answer check(Answer answer) {
+        checkWords(answer.text() + answer.script());
+        if (!answer.shell().isEmpty()) {
+            Bash.checkSyntax(answer.script());
+        }
+        return answer;
+    }
+
+    private static void checkWords(String text) {
+        assertThat(text).doesNotContainPattern("(?i)\\b(ssh|systemd|systemctl|journalctl)\\b");
+    }
+
+    private ClusterReader connect() {
+        var endpoints = ScriptedEtcd.PODS.stream().map(ScriptedEtcd::endpointOf).toList();
+        var inventory = new Inventory(new ClusterName("store"), endpoints, List.of(), List.of());
+        return new ReadOnlyCluster(inventory, etcd, api.hosts(clock));
+    }
+
+    private ClusterState observe(ClusterReader reader, Set<Detail> details) {
+        try {
+            return new Observer(clock)
+                    .observe(reader, new Purpose.ForAnswer(List.of(), seen -> seen.with(before)), details);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.quorate.deploy.statefulset;
+
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.history.KeySpace;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.ChangeWatch;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.SnapshotReader;
+import dev.quorate.kubernetes.PodHosts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The etcd side of a recording: three members that serve as long as most voters answer. It takes no orders.
+final class ScriptedEtcd implements SnapshotReader {
+    static final List<String> PODS = List.of("etcd-0", "etcd-1", "etcd-2");
+    static final ClusterId CLUSTER = new ClusterId(0xfcb1ca8b895c900eL);
+    static final long REVISION = 500;
+
+    private static final Map<String, Long> IDS =
+            Map.of("etcd-0", 0x8b7e8b017e729c78L, "etcd-1", 0xe6ee9f5035e2e508L, "etcd-2", 0xee8c6e2be3197b13L);
+
+    private final Clock clock;
+    private final Map<String, Member> members = new ConcurrentHashMap<>();
+    private final Map<String, EndpointView.Silence> silences = new ConcurrentHashMap<>();
+    private long usedBytes = 1L << 20;
+
+    ScriptedEtcd(Clock clock) {
+        this.clock = clock;
+        PODS.forEach(pod -> list(pod, false));
+    }
+
+    static Url endpointOf(String pod) {
+        return new Url("https", RecordedKubernetes.addressOf(pod).value(), 2379);
+    }
+
+    static MemberId idOf(String pod) {
+        return new MemberId(Objects.requireNonNull(IDS.get(pod)));
+    }
+
+    void silence(EndpointView.Silence kind, String... pods) {
+        Stream.of(pods).forEach(pod -> silences.put(pod, kind));
+    }
+
+    void start(String pod) {
+        silences.remove(pod);
+    }
+
+    void remove(String pod) {
+        members.remove(pod);
+    }
+
+    void list(String pod, boolean isLearner) {
+        var peer = new Url("https", endpointOf(pod).host(), 2380);
+        members.put(pod, new Member(idOf(pod), pod, List.of(peer), List.of(endpointOf(pod)), isLearner));
+    }
+
+    /// Each database file is twice as large as its data.
+    void fill(long bytes) {
+        usedBytes = bytes;
+    }
+
+    @Override
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        var pod = PodHosts.podOf(endpoint);
+        var evidence = new Evidence(clock.now(), endpoint.brief(), Duration.ZERO);
+        var silence = silences.get(pod);
+        if (silence != null) {
+            return new EndpointView.Silent(endpoint, evidence, silence, "the connection fails");
+        }
+        var listed = List.copyOf(members.values());
+        var voters =
+                listed.stream().filter(Member::voter).map(Member::name).sorted().toList();
+        var voting = voters.stream().filter(this::isRunning).toList();
+        var leader = 2 * voting.size() > voters.size() ? idOf(voting.getFirst()) : MemberId.NOBODY;
+        var isLearner = !voters.contains(pod);
+        var status = new EndpointView.Status(
+                CLUSTER,
+                idOf(pod),
+                new Version(3, 6, 17),
+                leader,
+                2,
+                600,
+                600,
+                2 * usedBytes,
+                usedBytes,
+                isLearner,
+                REVISION);
+        return new EndpointView.Answered(
+                endpoint,
+                evidence,
+                status,
+                leader.isNobody() || isLearner
+                        ? new EndpointView.NotCurrent("it cannot read through a quorum", listed)
+                        : new EndpointView.Current(REVISION, listed, List.of()));
+    }
+
+    /// A closed port-forward hides a member only from the bot.
+    private boolean isRunning(String pod) {
+        return silences.getOrDefault(pod, EndpointView.Silence.TUNNEL) == EndpointView.Silence.TUNNEL;
+    }
+
+    @Override
+    public EndpointView poll(Url endpoint, Duration deadline) {
+        return observe(endpoint, deadline);
+    }
+
+    @Override
+    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
+        return new DataHash.Hashed(revision, 0, 1);
+    }
+
+    @Override
+    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+        return Optional.empty();
+    }
+
+    @Override
+    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
+        return new StoredMembers.Unread("the test has no database");
+    }
+
+    @Override
+    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
+        return new Probe.Result.Met();
+    }
+
+    @Override
+    public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return Vitals.NONE;
+    }
+
+    @Override
+    public List<Snapshot> listSnapshots() {
+        return List.of();
+    }
+
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return false;
+    }
+
+    @Override
+    public Optional<StoredChange> readLastChange(Snapshot snapshot) {
+        return Optional.empty();
+    }
+
+    @Override
+    public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
+        return new CallOutcome.Refused("the test has no database");
+    }
+
+    @Override
+    public ChangeWatch openChangeWatch(Url endpoint) throws IOException {
+        throw new IOException("the test has no database");
+    }
+}
