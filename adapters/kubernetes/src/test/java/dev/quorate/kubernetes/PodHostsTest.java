@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.testing.Await;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.time.Duration;
@@ -174,7 +175,7 @@ final class PodHostsTest {
     private static String meet(CountDownLatch both, String answer) throws KubernetesException {
         both.countDown();
         try {
-            if (both.await(10, TimeUnit.SECONDS)) {
+            if (both.await(Await.DEADLINE.toMillis(), TimeUnit.MILLISECONDS)) {
                 return answer;
             }
         } catch (InterruptedException _) {
