@@ -178,6 +178,7 @@ record UnexplainedFaults(ClusterState seen, List<Finding> found) {
         }
         return finding.shownBy(
                         ObservedMember.at(host, seen).map(this::quoteLastErrors).orElse(List.of()))
+                .shownBy(pod.describeLastExit())
                 .meaning("Do not replace the member before you know the cause: a new member may fail in the same way.")
                 .curedBy(pod.leaveToOperator().orElseGet(() -> pod.describe("Read the pod's state and its events:")));
     }

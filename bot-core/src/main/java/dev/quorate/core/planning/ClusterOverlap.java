@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.access.MachineIdentity;
@@ -73,6 +74,9 @@ public sealed interface ClusterOverlap {
 
     /// Two etcds on one machine differ in their unit or their data directory. A masked unit shows no directory.
     private static boolean isSameEtcd(HostView.Reached one, HostView.Reached other) {
+        if (one.pod().flatMap(PodFacts::status).isPresent()) {
+            return isSameMachine(one, other);
+        }
         return isSameMachine(one, other)
                 && one.unit().isPresent()
                 && one.unit().map(HostView.UnitFacts::name).equals(other.unit().map(HostView.UnitFacts::name))

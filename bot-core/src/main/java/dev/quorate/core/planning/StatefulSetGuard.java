@@ -38,7 +38,9 @@ final class StatefulSetGuard {
                     Remedy.beforeAskingAgain(gone.instead()));
         }
         var operator = pod.leaveToOperator();
-        if (operator.isEmpty() && runbook.name().equals("promote-member")) {
+        if (operator.isEmpty()
+                && runbook.name().equals("promote-member")
+                && ObservedPod.all(seen).noneMatch(ObservedPod::isHeld)) {
             return runbook.plan(ask, seen);
         }
         return new Refusal(
@@ -57,6 +59,7 @@ final class StatefulSetGuard {
             case "restart-member", "start-member" -> forPod(ask.target("X"), seen, PodRepairs::restart);
             case "stop-member" -> forPod(ask.target("X"), seen, PodRepairs::stop);
             case "remove-member" -> forPod(ask.target("X"), seen, PodRepairs::remove);
+            case "promote-member" -> Remedy.diagnose().withCaution("A pod is still held for a repair.");
             case "restart-members" -> new PodRepairs(any).restartAll();
             case "recover-cluster" ->
                 hasQuorum

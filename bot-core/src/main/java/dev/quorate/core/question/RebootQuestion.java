@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.detect.reboot.RebootGate;
 import dev.quorate.core.finding.Question;
@@ -72,7 +73,11 @@ public record RebootQuestion() implements Question {
                             ? HostFinder.describeUnknown(seen, target)
                             : Report.Row.text("`" + target + "` can mean " + Amounts.list(hosts) + "."));
         }
-        rows.add(Report.Row.text("Ask again with the address of the host that you mean."));
+        rows.add(Report.Row.text(
+                clusters.stream().anyMatch(KubernetesAccessDetector::isStatefulSet)
+                        ? "If the node's name is right, no member of this cluster depends on it. I may not list the"
+                                + " nodes to check that."
+                        : "Ask again with the address of the host that you mean."));
         return Report.of(rows).judging(false);
     }
 }

@@ -220,8 +220,10 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
             case RebootReason.Mount _ -> List.of(new Cure.ByHand("Move the data to a disk first."));
             case RebootReason.UnsafeStart _ -> List.of(diagnoseHost);
             case RebootReason.NotInspected _, RebootReason.StartUnchecked _ ->
-                List.of(new Cure.ByHand(
-                        "Before you reboot " + host() + ", check yourself that etcd is enabled there and can start."));
+                List.of(new Cure.ByHand("Before you reboot " + host() + ", check yourself that etcd "
+                        + (KubernetesAccessDetector.isStatefulSet(seen)
+                                ? "can come back."
+                                : "is enabled there and can start.")));
             case RebootReason.StoreUnreadable _ ->
                 List.of(new Cure.Command("See whether a plan is open.", BotCommand.STATUS));
             case RebootReason.Plain plain -> List.of(plain == RebootReason.Plain.NOT_SERVING ? diagnoseHost : diagnose);

@@ -11,7 +11,9 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Report;
@@ -78,14 +80,14 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
                 ? "Reads and writes work, but may be slow"
                 : "Reads and writes work";
         var unusable = unusableHosts(clear);
-        return unusable.isEmpty() || SlowBotDetector.missedAnyAnswer(seen)
+        return unusable.isEmpty() || mayMissMembers()
                 ? works + "."
                 : works + ", except for clients that use only " + Amounts.list(unusable)
                         + (anyFault(Findings::isMassDeletion) ? "." : ". I see no lost writes.");
     }
 
     private String describeUrgency(ClusterHealth.Clear clear) {
-        if (SlowBotDetector.missedAnyAnswer(seen)) {
+        if (mayMissMembers()) {
             return "";
         }
         if (!clear.alarms().isEmpty()
@@ -94,6 +96,9 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
                 || new ClientAccess(seen).isOutage()
                 || anyFault(finding -> finding.severity() == Severity.CRITICAL && finding.layer() != Layer.BOT)) {
             return unlessRepairing(URGENT);
+        }
+        if (anyFault(DownPodDetector::isPodStarting) && !anyFault(finding -> !DownPodDetector.isPodStarting(finding))) {
+            return "";
         }
         var unusable = unusableHosts(clear);
         var left = new Quorum(
@@ -109,6 +114,10 @@ public record UrgencyText(ClusterState seen, List<Finding> findings) {
         return unusable.isEmpty()
                 ? ""
                 : unlessRepairing("The repair can wait for some hours, because the cluster can lose another member.");
+    }
+
+    private boolean mayMissMembers() {
+        return SlowBotDetector.missedAnyAnswer(seen) || KubernetesAccessDetector.hidesMembers(findings);
     }
 
     /// A running plan stops members on purpose, and asks nothing of people.

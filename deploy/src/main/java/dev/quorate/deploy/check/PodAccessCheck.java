@@ -2,6 +2,7 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.PodFacts;
@@ -33,7 +34,7 @@ record PodAccessCheck(ClusterName cluster, HostReader pods) {
                     name + "I can read it, " + reached.evidence().took().toMillis() + " ms"));
             findLogFailure(reached, pod, deadline)
                     .ifPresent(why -> lines.add(CheckLine.warn(
-                            name + "its log cannot be read: " + why,
+                            name + why,
                             "allow `get` on pods/log in my Role; if that is there, run `quorate diagnose`")));
         }
         for (var why : pod.unread()) {
@@ -44,14 +45,12 @@ record PodAccessCheck(ClusterName cluster, HostReader pods) {
         return lines;
     }
 
-    /// In place of a log that cannot be read, there is one line that says why.
+    /// A running etcd has logged something. In place of a log that cannot be read, the last line says why.
     private Optional<String> findLogFailure(HostView.Reached reached, PodFacts pod, Duration deadline) {
-        var prefix = "The log of " + pod.name() + " cannot be read: ";
-        return pods.readDiagnostics(reached, deadline).stream()
-                .flatMap(exam -> exam.log().stream())
-                .filter(line ->
-                        line.source() == LogLine.Source.KUBELET && line.text().startsWith(prefix))
-                .map(line -> line.text().substring(prefix.length()).replaceFirst("\\.$", ""))
-                .findFirst();
+        return pods.readDiagnostics(reached, deadline)
+                .map(HostExam::log)
+                .filter(log -> pod.isRunning() && !log.isEmpty())
+                .filter(log -> log.stream().allMatch(line -> line.source() == LogLine.Source.KUBELET))
+                .map(log -> log.getLast().text());
     }
 }

@@ -167,6 +167,6 @@ public final class DamagedDataCause implements HostCause {
     }
 
     private static Finding downFinding(ObservedHost host, Code code, String why) {
-        return code.on(host.address(), "etcd is down on " + host.address() + " because " + why + ".");
+        return code.on(host.address(), "etcd is down " + host.place() + " because " + why + ".");
     }
 }

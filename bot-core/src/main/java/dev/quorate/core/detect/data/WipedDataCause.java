@@ -109,7 +109,7 @@ public final class WipedDataCause implements HostCause {
 
     private static Optional<Finding> detectLostRaftEntries(ObservedHost host) {
         var at = host.address();
-        var down = "etcd is down on " + at + " because its data is ";
+        var down = "etcd is down " + host.place() + " because its data is ";
         return host.lastStart()
                 .find(TOCOMMIT_LINE)
                 .filter(line -> DamagedDataCause.isAboutPresentFiles(line, host))

@@ -49,6 +49,11 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
         return view.address();
     }
 
+    /// Returns where etcd runs, for a sentence: `on 10.0.1.2`, or `in etcd-1`.
+    public String place() {
+        return view.pod().map(pod -> "in " + pod.name()).orElse("on " + address());
+    }
+
     public Optional<UnitFacts> unit() {
         return view.unit();
     }

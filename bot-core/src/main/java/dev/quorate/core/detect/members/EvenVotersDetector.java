@@ -51,6 +51,9 @@ public final class EvenVotersDetector implements Detector {
     }
 
     private static Cure adviseAdding(ClusterState seen) {
+        if (seen.hosts().stream().anyMatch(host -> host.pod().isPresent())) {
+            return new Cure.ByHand("Make every pod a member, or change the size of the cluster with its chart.");
+        }
         for (var host : Spares.in(seen)) {
             var name = seen.unit(host).map(HostView.UnitFacts::memberName).filter(Address::isValid);
             if (name.isPresent()) {

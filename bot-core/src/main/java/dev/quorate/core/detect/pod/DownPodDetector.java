@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +34,11 @@ public final class DownPodDetector implements Detector {
                 || pod.facts().ordinal() < pod.set().endOrdinal();
     }
 
+    /// Whether the finding only says that Kubernetes is replacing a pod, which needs no repair.
+    public static boolean isPodStarting(Finding finding) {
+        return finding.code().equals(RolloutCause.STARTING);
+    }
+
     static Optional<Finding> findCause(ObservedPod pod) {
         return CAUSES.stream().flatMap(cause -> cause.detect(pod).stream()).findFirst();
     }
@@ -42,6 +48,13 @@ public final class DownPodDetector implements Detector {
                 ? " Bitnami's scripts start this etcd. They delete its data directory by themselves if they take the"
                         + " member for removed, and newer ones after any fatal error."
                 : "";
-        return pod.leaveToOperator(finding.meaning((finding.meaning() + scripts).strip()));
+        var mustStayDown = finding.layer() == Layer.DATA
+                && !pod.isHeld()
+                && pod.host().quorum().isEmpty()
+                && pod.seen().endpoints().size() > 1;
+        var cured = mustStayDown
+                ? finding.curedBy(new PodRepairs(pod).hold("Hold " + pod.name() + " down, with its data:"))
+                : finding;
+        return pod.leaveToOperator(cured.meaning((finding.meaning() + scripts).strip()));
     }
 }

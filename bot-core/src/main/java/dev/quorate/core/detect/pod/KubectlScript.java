@@ -65,7 +65,7 @@ final class KubectlScript {
                 "retry k wait --for=condition=Ready --timeout=0 pod/" + pod.name());
         partition.ifPresent(script::rollFrom);
         return script.toCure(words + " The commands change " + pod.name()
-                + " first, so that no healthy pod restarts while it is down. Make the same change in your chart or"
+                + " first, so that no other pod restarts before it is ready. Make the same change in your chart or"
                 + " manifest, or the next deployment undoes it.");
     }
 

@@ -45,7 +45,7 @@ final class LostNodeCause implements PodCause {
                 .toCure("Make sure that " + node + " is off and stays off. The commands then mark it as out of"
                         + " service, which frees the volumes of all its pods, and delete " + pod.name()
                         + ". They delete no data. Ask `diagnose` afterwards, because a local volume cannot follow"
-                        + " the pod.");
+                        + " the pod. If the node ever returns, remove that taint.");
         return new Cure.Choice("Can " + node + " be brought back online?", List.of(back), List.of(move));
     }
 }

@@ -63,7 +63,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     }
 
     /// Whether the printed commands have stopped etcd's container.
-    boolean isHeld() {
+    public boolean isHeld() {
         return template().image().equals(HELD_IMAGE);
     }
 
@@ -98,6 +98,14 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return facts.status()
                 .flatMap(status ->
                         status.state() instanceof PodFacts.Exited exit ? Optional.of(exit) : status.lastExit());
+    }
+
+    /// Returns the exit code of etcd's container as evidence, if it has ended lately.
+    public List<Clue> describeLastExit() {
+        return lastExit().stream()
+                .filter(exit -> isRecent(exit.ended()))
+                .map(exit -> Clue.read(exit.ended(), "Its container ended with the code " + exit.code() + "."))
+                .toList();
     }
 
     /// Returns the newest event with one of these reasons.

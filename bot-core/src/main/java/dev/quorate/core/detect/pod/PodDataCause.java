@@ -110,7 +110,10 @@ final class PodDataCause implements PodCause {
                 .meaning("If somebody is running its commands right now, wait for them.");
         var host = pod.host();
         if (host.quorum().isEmpty()) {
-            return finding.meaning("Do not release it before you know that it has its data.");
+            return finding.curedBy(new Cure.Choice(
+                    "Was it held only to stop it, with its data untouched?",
+                    List.of(pod.release()),
+                    List.of(new Cure.ByHand("Keep it held, and bring back the other members."))));
         }
         return finding.curedBy(
                 host.member().filter(Member::voter).isPresent()

@@ -3,10 +3,13 @@ package dev.quorate.core.detect.pod;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.data.DataLossCures;
+import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Layer;
 import java.util.List;
@@ -23,13 +26,18 @@ public record PodRepairs(ObservedPod pod) {
         if (health == null) {
             return Remedy.diagnose().withCaution("A member can be replaced only while the cluster has a quorum.");
         }
-        if (new DataLossCures(host).isDataInDoubt(health)
-                && host.member().stream().noneMatch(this::isDivergent)) {
+        if (new DataLossCures(host).isDataInDoubt(health) && !isDivergent(health)) {
             return Remedy.diagnose().withCaution("The other members may not have all of the cluster's data.");
         }
         var cause = DownPodDetector.findCause(pod).filter(_ -> !host.isUp());
         if (!pod.hasRun() || cause.filter(found -> found.layer() == Layer.HOST).isPresent()) {
             return Remedy.diagnose(host.address()).withCaution("A new member would fail in the same way.");
+        }
+        var isHidden = ObservedMember.at(host.address(), pod.seen())
+                .filter(member -> member.isSilent(EndpointView.Silence.TUNNEL))
+                .isPresent();
+        if (isHidden && cause.isEmpty()) {
+            return Remedy.diagnose().withCaution("I cannot check etcd in " + pod.name() + ". It may be healthy.");
         }
         // etcd adds no member while another is down, so those that have lost their data too leave first.
         var removed = health.members().stream()
@@ -38,10 +46,7 @@ public record PodRepairs(ObservedPod pod) {
         var others = health.members().stream()
                 .filter(member -> !removed.contains(member))
                 .toList();
-        var via = ObservedPod.all(pod.seen())
-                .filter(other ->
-                        other.host().isUp() && !other.isHeld() && !other.name().equals(pod.name()))
-                .findFirst();
+        var via = findHealthyPeer();
         if (via.isEmpty() || !others.stream().allMatch(other -> other.voter() && health.healthy(other))) {
             return Remedy.diagnose().withCaution("etcd adds a member only while all others are healthy voters.");
         }
@@ -71,7 +76,9 @@ public record PodRepairs(ObservedPod pod) {
         if (!ObservedPod.all(pod.seen()).allMatch(other -> other.host().isUp())) {
             return Remedy.diagnose().withCaution("A rolling restart needs all members to be healthy.");
         }
-        return findLossAtRestart()
+        return ObservedPod.all(pod.seen())
+                .flatMap(other -> new PodRepairs(other).findLossAtRestart().stream())
+                .findFirst()
                 .orElseGet(() -> Remedy.of(List.of(pod.kubectl(
                         "Kubernetes restarts one pod at a time, and waits until each is ready:",
                         "rollout restart statefulset " + pod.set().name().name()))));
@@ -80,10 +87,7 @@ public record PodRepairs(ObservedPod pod) {
     public Remedy remove() {
         var health = pod.host().quorum().orElse(null);
         var member = pod.host().member().orElse(null);
-        var via = ObservedPod.all(pod.seen())
-                .filter(other ->
-                        other.host().isUp() && !other.isHeld() && !other.name().equals(pod.name()))
-                .findFirst();
+        var via = findHealthyPeer();
         if (health == null || member == null || via.isEmpty()) {
             return Remedy.diagnose().withCaution("Only a member of a cluster with a quorum can be removed.");
         }
@@ -107,7 +111,7 @@ public record PodRepairs(ObservedPod pod) {
         return Remedy.of(Stream.concat(holds, Stream.of(rest)).toList());
     }
 
-    private Cure hold(String words) {
+    Cure hold(String words) {
         return pod.kubectl(words, KubectlScript.hold(pod));
     }
 
@@ -137,11 +141,19 @@ public record PodRepairs(ObservedPod pod) {
                 .map(objection -> objection.remedy().withCaution(objection.why()));
     }
 
-    private boolean isDivergent(Member member) {
-        return pod.host()
-                .quorum()
-                .filter(health -> health.isOutsideMajority(member.id()))
-                .isPresent();
+    /// A member that is down is outside every majority, so only one that answers can be proven to be the odd one.
+    private boolean isDivergent(ClusterHealth.Clear health) {
+        return new Copies(pod.seen(), health).lost().isEmpty()
+                && pod.host().member().stream()
+                        .anyMatch(member -> pod.seen().answeringAs(member.id()).isPresent()
+                                && health.isOutsideMajority(member.id()));
+    }
+
+    private Optional<ObservedPod> findHealthyPeer() {
+        return ObservedPod.all(pod.seen())
+                .filter(other ->
+                        other.host().isUp() && !other.isHeld() && !other.name().equals(pod.name()))
+                .findFirst();
     }
 
     private boolean hasLostData(Member member) {

@@ -93,12 +93,15 @@ public final class PodRiskDetector implements Detector {
         var restores = pod.template().isBitnami()
                 && pod.template().setting("ETCD_DISASTER_RECOVERY").orElse("").matches("(?i)yes|true|1");
         if (restores) {
-            return Optional.of(SCRIPTS_DELETE_DATA
+            var finding = SCRIPTS_DELETE_DATA
                     .inCluster("Bitnami's scripts delete the data of any pod that starts without a quorum, and restore"
                             + " their last snapshot.")
-                    .as(pod.host().quorum().isPresent() ? Severity.NOTE : Severity.CRITICAL)
-                    .meaning("All writes since that snapshot would be lost. Restart no pod while there is no quorum.")
-                    .curedBy(new Cure.ByHand("While the cluster is healthy, set disasterRecovery.enabled=false.")));
+                    .meaning("All writes since that snapshot would be lost. Restart no pod while there is no quorum.");
+            return Optional.of(
+                    pod.host().quorum().isEmpty()
+                            ? finding.as(Severity.CRITICAL)
+                            : finding.curedBy(new Cure.ByHand(
+                                    "While the cluster is healthy, set disasterRecovery.enabled=false.")));
         }
         return Optional.of(SCRIPTS_DELETE_DATA
                         .inCluster("Bitnami's preStop hook removes a member whenever its pod stops, and the next start"

@@ -23,7 +23,7 @@ final class RolloutCause implements PodCause {
             "`kubectl rollout status` waits for ever, and the newest pod is not ready.",
             "etcd does not come up with the new template.",
             "Take the rollout back, for that pod first.");
-    private static final Code STARTING = new Code(
+    static final Code STARTING = new Code(
             "pod-starting",
             Layer.PROCESS,
             Severity.WARNING,
