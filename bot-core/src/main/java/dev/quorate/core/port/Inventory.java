@@ -19,7 +19,20 @@ public record Inventory(
         List<String> rooms,
         Optional<ClusterId> id,
         Optional<Distribution> manager,
-        Optional<String> renewalCommand) {
+        Optional<String> renewalCommand,
+        boolean isStatefulSet) {
+
+    /// The inventory of a cluster on machines.
+    public Inventory(
+            ClusterName name,
+            List<Url> endpoints,
+            List<Address> moreHosts,
+            List<String> rooms,
+            Optional<ClusterId> id,
+            Optional<Distribution> manager,
+            Optional<String> renewalCommand) {
+        this(name, endpoints, moreHosts, rooms, id, manager, renewalCommand, false);
+    }
     /// The inventory of a cluster without a command that renews its certificates.
     public Inventory(
             ClusterName name,

@@ -50,9 +50,10 @@ final class FaultDiagnoser {
     /// Returns the advice with the causes on the hosts, for as long as the same members are down.
     Advice currentAdvice(PollResult poll) {
         var seen = poll.seen();
-        var valid = cached.filter(withHosts -> !PollResult.areAllHealthy(seen)
-                && seen.exam().underWay().isEmpty()
-                && withHosts.signs().equals(poll.signs()));
+        var valid = cached.filter(withHosts ->
+                !(PollResult.areAllHealthy(seen) && poll.removedPods().isEmpty())
+                        && seen.exam().underWay().isEmpty()
+                        && withHosts.signs().equals(poll.signs()));
         if (valid.isEmpty()) {
             return new Advisor(environment.planners().apply(cluster.inventory()), seen).adviseOn(poll.findings());
         }

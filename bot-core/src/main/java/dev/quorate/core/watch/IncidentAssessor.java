@@ -44,7 +44,8 @@ final class IncidentAssessor {
                 || Findings.isLostData(finding)
                 || (finding.matters()
                         && finding.subject() instanceof Subject.Host(var host)
-                        && PollResult.downHosts(seen).contains(host.value()));
+                        && (PollResult.downHosts(seen).contains(host.value())
+                                || (seen.pod(host).isPresent() && !seen.isServingAt(host))));
     }
 
     /// The first finding is the one that the notice gives as the cause. An alarm has an incident of its own.

@@ -48,7 +48,8 @@ public record ClusterSettings(
                 inventory.rooms(),
                 inventory.id(),
                 inventory.manager(),
-                inventory.renewalCommand());
+                inventory.renewalCommand(),
+                inventory.isStatefulSet());
         return new ClusterSettings(completed, tls, auth, ssh, hosts, snapshots, kubernetes);
     }
 

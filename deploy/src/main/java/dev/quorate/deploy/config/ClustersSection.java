@@ -144,7 +144,8 @@ final class ClustersSection {
                 rooms.get(),
                 id.get(),
                 manager.get(),
-                renewal.get());
+                renewal.get(),
+                kubernetes.get().isPresent());
         return new ClusterSettings(
                 inventory, tls.get(), auth.get(), ssh.get(), hosts.get(), snapshots.get(), kubernetes.get());
     }

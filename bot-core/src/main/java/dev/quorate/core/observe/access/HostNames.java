@@ -171,7 +171,8 @@ public final class HostNames {
                 configured.rooms(),
                 configured.id(),
                 configured.manager(),
-                configured.renewalCommand());
+                configured.renewalCommand(),
+                configured.isStatefulSet());
         return new NameTable(Map.copyOf(names), inventory, endpoints, logins);
     }
 

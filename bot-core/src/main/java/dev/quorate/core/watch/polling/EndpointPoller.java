@@ -213,7 +213,25 @@ public final class EndpointPoller {
             ClusterState seen, List<Finding> findings, String signature, Set<String> defragmenting) {
         var planned = environment.planned().apply(seen.name());
         var losses = revisions.noteLosses(seen, planned);
-        return new PollResult(seen, findings, signature, defragmenting, planned, losses, history.massDeletion());
+        return new PollResult(
+                seen,
+                findings,
+                signature,
+                defragmenting,
+                planned,
+                losses,
+                history.massDeletion(),
+                findRemovedPods(seen));
+    }
+
+    private Set<String> findRemovedPods(ClusterState seen) {
+        return cluster.inventory().isStatefulSet() && seen.health() instanceof ClusterHealth.Clear health
+                ? seen.endpoints().stream()
+                        .map(EndpointView::endpoint)
+                        .filter(url -> health.members().stream().noneMatch(member -> member.isAt(url.address())))
+                        .map(Url::host)
+                        .collect(Collectors.toUnmodifiableSet())
+                : Set.of();
     }
 
     /// Only the history has the exact revision, and a compaction may come at any moment.

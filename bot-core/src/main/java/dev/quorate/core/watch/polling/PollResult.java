@@ -1,5 +1,6 @@
 package dev.quorate.core.watch.polling;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -16,6 +17,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The result of polling the endpoints of a cluster, without any host.
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 /// - `defragmenting`: the hosts whose silence is put down to a defragmentation
 /// - `losses`: the fault keys of what the revision shows to be lost, unless a plan has given it up
 /// - `deletion`: the last mass deletion that the watch has seen itself
+/// - `removedPods`: the endpoints of a StatefulSet that are no members. Unlike a retired host, such a pod is a fault
 public record PollResult(
         ClusterState seen,
         List<Finding> findings,
@@ -31,7 +34,8 @@ public record PollResult(
         Set<String> defragmenting,
         ExpectedDisruption planned,
         Set<String> losses,
-        Optional<KeyFall> deletion) {
+        Optional<KeyFall> deletion,
+        Set<String> removedPods) {
 
     /// The same moment, as an observation of the hosts shows it.
     public PollResult withDiagnosis(ClusterState withHosts, List<Finding> causes) {
@@ -40,7 +44,11 @@ public record PollResult(
         if (!planned.lostWrites() && onHosts.anyMatch(Findings::isLostData)) {
             lost.add(FaultKeys.DATA_AHEAD);
         }
-        return new PollResult(withHosts, causes, signs, defragmenting, planned, lost, deletion);
+        // A pod that was scaled away has no finding.
+        var removed = removedPods.stream()
+                .filter(host -> causes.stream().anyMatch(cause -> cause.isOn(new Address(host))))
+                .collect(Collectors.toUnmodifiableSet());
+        return new PollResult(withHosts, causes, signs, defragmenting, planned, lost, deletion, removed);
     }
 
     /// Whether some member has read through a quorum.
@@ -90,6 +98,7 @@ public record PollResult(
     /// The addresses of the members that are down, or take no new client.
     public NavigableSet<String> unavailableHosts() {
         var hosts = downHosts(seen);
+        hosts.addAll(removedPods);
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             var access = new ClientAccess(seen);
             clear.members().stream()
