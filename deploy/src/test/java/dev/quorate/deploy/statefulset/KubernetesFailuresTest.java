@@ -79,6 +79,14 @@ final class KubernetesFailuresTest {
         assertThat(answer.text()).doesNotContain("is down");
     }
 
+    @Test
+    void printsNoCommandsThatReplaceAMemberBehindAClosedPortForward() {
+        var cluster = new RecordedCluster("healthy");
+        cluster.etcd.silence(Silence.TUNNEL, MIDDLE);
+
+        assertThat(cluster.refuse("replace member etcd-1").script()).doesNotContain("member remove");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {"unmountable-volume", "lost-node", "liveness", "image", "unbound-claim", "wiped", "stuck-rollout"

@@ -61,6 +61,11 @@ final class PodRepairsTest {
     }
 
     @Test
+    void doesNotTakeADownMemberForDivergentAfterALossOfWrites() {
+        assertNoRejoin(new RecordedCluster("damaged").loseWrites());
+    }
+
+    @Test
     void holdsTwoWipedPodsSoThatTheyFoundNoEmptyCluster() {
         var cluster = new RecordedCluster("wiped").spreadFault();
 
@@ -145,7 +150,7 @@ final class PodRepairsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = false)
+    @ValueSource(booleans = {true, false})
     void deletesAHeldPodWhoseEtcdRunsInTheTemporaryContainer(boolean isLearner) {
         var cluster = hold("wiped");
         cluster.etcd.list(MIDDLE, isLearner);

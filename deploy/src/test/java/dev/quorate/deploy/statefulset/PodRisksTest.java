@@ -73,6 +73,11 @@ final class PodRisksTest {
         assertThat(answer.text()).containsSubsequence("patch pv disk-2", "Retain");
     }
 
+    @Test
+    void restartsNoPodWhoseClaimIsDeleted() {
+        assertNoRestart(deleteClaim(), "claim of etcd-1");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"wiped", "removed", "damaged", "lost-node", "liveness", "image", "stuck-rollout"})
     void leavesEachFaultToTheOperatorThatOwnsTheStatefulSet(String fault) {
