@@ -159,6 +159,14 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 .findFirst();
     }
 
+    /// Returns another pod in which etcdctl can be run.
+    Optional<ObservedPod> findHealthyPeer() {
+        return all(seen())
+                .filter(other ->
+                        other.host.isUp() && !other.isHeld() && !other.name().equals(name()))
+                .findFirst();
+    }
+
     /// Whether Bitnami's hook removes the member whenever its container is stopped.
     boolean leavesAtStop() {
         return template().isBitnami() && template().preStop().stream().anyMatch(word -> word.contains("prestop"));

@@ -162,18 +162,22 @@ final class PendingPodCause implements PodCause {
                                 clear.healthy(member) || member.isAt(pod.host().address())))
                 .filter(clear -> !new DataLossCures(pod.host()).isDataInDoubt(clear))
                 .isPresent();
-        if (!othersAreUp) {
+        var via = pod.findHealthyPeer();
+        if (!othersAreUp || via.isEmpty()) {
             return makeRoom.withPrefix("Do not delete the claim, because its data may be needed. ");
         }
         var volume = claim.volume().orElseThrow();
-        var giveUp = new KubectlScript(pod)
-                .requireSamePod()
-                .add(
+        var script = new KubectlScript(pod).requireSamePod();
+        // With an empty volume, etcd can come back under its old id, and vote without knowing what it had promised.
+        pod.host()
+                .member()
+                .ifPresent(member -> script.defineEtcdctl(via.get()).add("ctl member remove " + member.id()));
+        var giveUp = script.add(
                         "k patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'",
                         "k delete pvc " + claim.name() + " --wait=false",
                         "k delete pod " + pod.name())
-                .toCure("Give the pod a new, empty volume. The old one is kept. Then ask `diagnose` for the"
-                        + " commands that make it a member again.");
+                .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Then ask"
+                        + " `diagnose` for the" + " commands that make it a member again.");
         return new Cure.Choice(
                 "Does the node with the volume " + volume + " still exist, or come back?",
                 List.of(makeRoom),

@@ -46,7 +46,7 @@ public record PodRepairs(ObservedPod pod) {
         var others = health.members().stream()
                 .filter(member -> !removed.contains(member))
                 .toList();
-        var via = findHealthyPeer();
+        var via = pod.findHealthyPeer();
         if (via.isEmpty() || !others.stream().allMatch(other -> other.voter() && health.healthy(other))) {
             return Remedy.diagnose().withCaution("etcd adds a member only while all others are healthy voters.");
         }
@@ -87,7 +87,7 @@ public record PodRepairs(ObservedPod pod) {
     public Remedy remove() {
         var health = pod.host().quorum().orElse(null);
         var member = pod.host().member().orElse(null);
-        var via = findHealthyPeer();
+        var via = pod.findHealthyPeer();
         if (health == null || member == null || via.isEmpty()) {
             return Remedy.diagnose().withCaution("Only a member of a cluster with a quorum can be removed.");
         }
@@ -147,13 +147,6 @@ public record PodRepairs(ObservedPod pod) {
                 && pod.host().member().stream()
                         .anyMatch(member -> pod.seen().answeringAs(member.id()).isPresent()
                                 && health.isOutsideMajority(member.id()));
-    }
-
-    private Optional<ObservedPod> findHealthyPeer() {
-        return ObservedPod.all(pod.seen())
-                .filter(other ->
-                        other.host().isUp() && !other.isHeld() && !other.name().equals(pod.name()))
-                .findFirst();
     }
 
     private boolean hasLostData(Member member) {
