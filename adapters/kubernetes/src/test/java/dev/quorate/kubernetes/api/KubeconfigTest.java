@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ final class KubeconfigTest extends ApiFixture {
     @ValueSource(strings = {"UTF-8", "UTF-16LE"})
     void a_file_from_windows_is_read_from_the_home_folder(String charset) throws IOException {
         var text = "\uFEFF" + server.kubeconfig(WITH_TOKEN).replace("\n", "\r\n");
-        Files.write(write(".kube/config", ""), text.getBytes(charset));
+        Files.write(write(".kube/config", ""), text.getBytes(Charset.forName(charset)));
         environment.put("HOME", folder.toString());
         assertReadsPod(clientOf(DEFAULT));
     }
