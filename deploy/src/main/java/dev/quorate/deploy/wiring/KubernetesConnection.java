@@ -18,6 +18,7 @@ import dev.quorate.kubernetes.StatefulSetLayout;
 import dev.quorate.kubernetes.api.KubernetesClient;
 import dev.quorate.kubernetes.api.KubernetesException;
 import dev.quorate.kubernetes.api.PortForwardTunnel;
+import java.io.Console;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -59,7 +60,8 @@ public final class KubernetesConnection implements AutoCloseable {
     }
 
     public void logIn() throws KubernetesException {
-        client.logIn(System.console() == null ? DEADLINE : ATTENDED_LOGIN_DEADLINE);
+        var terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        client.logIn(terminal.isPresent() ? ATTENDED_LOGIN_DEADLINE : DEADLINE);
     }
 
     public StatefulSetLayout readLayout() throws KubernetesException {
