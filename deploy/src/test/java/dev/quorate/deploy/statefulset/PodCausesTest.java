@@ -113,7 +113,21 @@ final class PodCausesTest {
         var answer = strandOnLocalVolume().diagnose();
 
         assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-unschedulable");
-        assertThat(answer.script()).containsSubsequence("patch pv disk-2", "Retain", "delete pvc data-etcd-1");
+        assertThat(answer.script())
+                .containsSubsequence("member remove", "patch pv disk-2", "Retain", "delete pvc data-etcd-1");
+    }
+
+    @Test
+    void printsTheRepairIfTheLogIsNewerThanTheStatus() {
+        var cluster = new RecordedCluster("wiped");
+        cluster.api.edit("pod-etcd-1", pod -> {
+            var container = pod.withObject("/status/containerStatuses/0").put("restartCount", 0);
+            container.remove("lastState");
+            container.putObject("state").putObject("waiting").put("reason", "ContainerCreating");
+        });
+        cluster.etcd.silence(Silence.REFUSED, MIDDLE);
+
+        assertThat(cluster.diagnose().script()).contains("member add etcd-1 --learner");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,9 @@ public record PodRepairs(ObservedPod pod) {
             return Remedy.diagnose().withCaution("The other members may not have all of the cluster's data.");
         }
         var cause = DownPodDetector.findCause(pod).filter(_ -> !host.isUp());
-        if (!pod.hasRun() || cause.filter(found -> found.layer() == Layer.HOST).isPresent()) {
+        // The log is read after the status, so it can show a fault of the data in a pod that seems not to have run.
+        var layer = cause.map(Finding::layer).orElse(Layer.UNKNOWN);
+        if (layer == Layer.HOST || (layer != Layer.DATA && !pod.hasRun())) {
             return Remedy.diagnose(host.address()).withCaution("A new member would fail in the same way.");
         }
         var isHidden = ObservedMember.at(host.address(), pod.seen())
