@@ -27,6 +27,9 @@ public record PodTemplate(
         List<String> preStop,
         Optional<Volume> dataVolume) {
 
+    /// The image of a held pod. kubelet ends etcd, and asks no registry, because a name with capitals is invalid.
+    public static final String HELD_IMAGE = "HELD-FOR-REPAIR";
+
     public PodTemplate {
         command = List.copyOf(command);
         environment = new TreeMap<>(environment);
@@ -60,6 +63,10 @@ public record PodTemplate(
     /// Returns the words of the command, with the text of `sh -c` split up.
     public List<String> words() {
         return ExecStartArguments.expandVariables(command, environment);
+    }
+
+    public boolean isHeld() {
+        return image.equals(HELD_IMAGE);
     }
 
     /// Whether Bitnami's scripts start etcd, whatever the image is called.

@@ -122,8 +122,18 @@ final class PodRepairsTest {
     }
 
     @Test
-    void releasesNoHeldPodWithoutAQuorum() {
+    void asksBeforeItReleasesAHeldPodWithoutAQuorum() {
         var cluster = hold("healthy");
+        cluster.etcd.silence(Silence.REFUSED, "etcd-2");
+
+        var answer = cluster.diagnose();
+        assertThat(answer.text()).containsSubsequence("with its data untouched?", "If so:", "delete pod etcd-1");
+        assertThat(answer.script()).doesNotContain(ADD);
+    }
+
+    @Test
+    void releasesNoEmptyPodWithoutAQuorum() {
+        var cluster = hold("wiped");
         cluster.etcd.silence(Silence.REFUSED, "etcd-2");
 
         assertThat(cluster.diagnose().script()).doesNotContain("delete pod etcd-1", ADD);

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.detect.pod.ObservedPod;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -51,8 +50,8 @@ public final class LearnerDetector implements Detector {
         return seen.health() instanceof ClusterHealth.Clear clear
                 ? clear.learners().stream()
                         // Its repair has to go on first, and has its own finding.
-                        .filter(learner -> ObservedPod.at(learner.address(), seen)
-                                .filter(ObservedPod::isHeld)
+                        .filter(learner -> seen.pod(learner.address())
+                                .filter(pod -> pod.template().isHeld())
                                 .isEmpty())
                         .map(learner -> toFinding(learner, clear, seen))
                         .toList()

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ final class KubectlScript {
     static String hold(ObservedPod pod) {
         return "patch pod " + pod.name() + " -p '{\"metadata\":{\"uid\":\"" + uid(pod)
                 + "\"},\"spec\":{\"containers\":[{\"name\":\"" + pod.template().container() + "\",\"image\":\""
-                + ObservedPod.HELD_IMAGE + "\"}]}}'";
+                + PodTemplate.HELD_IMAGE + "\"}]}}'";
     }
 
     static String uid(ObservedPod pod) {

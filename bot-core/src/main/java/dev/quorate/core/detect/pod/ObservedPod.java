@@ -20,9 +20,6 @@ import java.util.stream.Stream;
 
 /// A host that is a pod of a StatefulSet.
 public record ObservedPod(ObservedHost host, PodFacts facts) {
-    /// The image of a held pod. kubelet ends etcd, and asks no registry, because a name with capitals is invalid.
-    static final String HELD_IMAGE = "HELD-FOR-REPAIR";
-
     /// kubelet repeats an event at least every five minutes while its cause lasts.
     private static final Duration RECENT = Duration.ofMinutes(10);
 
@@ -64,7 +61,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
 
     /// Whether the printed commands have stopped etcd's container.
     public boolean isHeld() {
-        return template().image().equals(HELD_IMAGE);
+        return template().isHeld();
     }
 
     /// A lost node's kubelet reports nothing, so the pod still seems to run. Kubernetes only takes away its `Ready`,

@@ -24,7 +24,7 @@ final class PodDataCause implements PodCause {
             "pod-repair-unfinished",
             Layer.PROCESS,
             Severity.WARNING,
-            "A pod has the image `" + ObservedPod.HELD_IMAGE + "`.",
+            "A pod has the image `" + PodTemplate.HELD_IMAGE + "`.",
             "The commands that Quorate has printed are still running, or were not run to their end.",
             "Run the commands that `diagnose` prints now.");
 
