@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ record PodAccessCheck(ClusterName cluster, HostReader pods) {
         } else {
             lines.add(CheckLine.ok(
                     name + "I can read it, " + reached.evidence().took().toMillis() + " ms"));
-            findLogFailure(reached, pod, deadline)
+            findLogFailure(reached, deadline)
                     .ifPresent(why -> lines.add(CheckLine.warn(
                             name + why,
                             "allow `get` on pods/log in my Role; if that is there, run `quorate diagnose`")));
@@ -45,11 +44,11 @@ record PodAccessCheck(ClusterName cluster, HostReader pods) {
         return lines;
     }
 
-    /// A running etcd has logged something. In place of a log that cannot be read, the last line says why.
-    private Optional<String> findLogFailure(HostView.Reached reached, PodFacts pod, Duration deadline) {
+    /// A log that cannot be read has no line of etcd, and its last line says why.
+    private Optional<String> findLogFailure(HostView.Reached reached, Duration deadline) {
         return pods.readDiagnostics(reached, deadline)
                 .map(HostExam::log)
-                .filter(log -> pod.isRunning() && !log.isEmpty())
+                .filter(log -> !log.isEmpty())
                 .filter(log -> log.stream().allMatch(line -> line.source() == LogLine.Source.KUBELET))
                 .map(log -> log.getLast().text());
     }
