@@ -32,7 +32,6 @@ record PodStatusParser(String container, Redactor redaction) {
                 Fields.findTime(pod.at("/metadata/deletionTimestamp")),
                 Optional.of(scheduled).filter(one -> hasStatus(one, "False")).map(one -> clean(one, "message")),
                 hasStatus(ready, "True"),
-                Fields.findTime(ready.path("lastTransitionTime")).orElse(created),
                 hasStatus(findCondition(pod, "ContainersReady"), "True"),
                 parseState(pod, own.path("state"), created),
                 parseExit(own.at("/lastState/terminated"), created),

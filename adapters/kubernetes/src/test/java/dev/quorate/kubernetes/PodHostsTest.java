@@ -69,7 +69,6 @@ final class PodHostsTest {
                         Optional.empty(),
                         Optional.empty(),
                         false,
-                        at("10:05:00"),
                         false,
                         new PodFacts.Waiting("CrashLoopBackOff", "back-off 20s"),
                         Optional.of(new PodFacts.Exited(137, "OOMKilled", at("10:04:00"), at("10:05:00"))),

@@ -37,7 +37,7 @@ public record PodFacts(
     /// - `revision`: that of the template from which it was made
     /// - `deleted`: when its grace period ends, if somebody has deleted it
     /// - `unschedulable`: the scheduler's message, while it finds no node
-    /// - `isReady`, `readySince`: the pod's condition `Ready`, and when that last changed
+    /// - `isReady`: the pod's condition `Ready`
     /// - `areContainersReady`: what kubelet last said. On a lost node it stays true, and only `isReady` changes
     /// - `state`, `lastExit`, `restarts`: of etcd's container. While an init container keeps it from starting,
     ///   `state` is `Waiting` with that container's reason and message
@@ -49,7 +49,6 @@ public record PodFacts(
             Optional<Instant> deleted,
             Optional<String> unschedulable,
             boolean isReady,
-            Instant readySince,
             boolean areContainersReady,
             State state,
             Optional<Exited> lastExit,

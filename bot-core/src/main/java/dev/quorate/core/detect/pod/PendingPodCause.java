@@ -153,7 +153,7 @@ final class PendingPodCause implements PodCause {
                 : finding.curedBy(pod.describe("Make room on a node. The scheduler's reasons are in:"));
     }
 
-    /// One pod without data only crashes, but two could found an empty cluster.
+    /// Only while all others are up, because two pods without data could found an empty cluster.
     private static Cure adviseNewClaim(ObservedPod pod, PodFacts.Claim claim, Cure makeRoom) {
         var othersAreUp = pod.host()
                 .quorum()
@@ -177,7 +177,7 @@ final class PendingPodCause implements PodCause {
                         "k delete pvc " + claim.name() + " --wait=false",
                         "k delete pod " + pod.name())
                 .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Then ask"
-                        + " `diagnose` for the" + " commands that make it a member again.");
+                        + " `diagnose` for the commands that make it a member again.");
         return new Cure.Choice(
                 "Does the node with the volume " + volume + " still exist, or come back?",
                 List.of(makeRoom),
