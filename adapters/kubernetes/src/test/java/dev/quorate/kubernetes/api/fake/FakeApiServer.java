@@ -1,5 +1,6 @@
 package dev.quorate.kubernetes.api.fake;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
@@ -16,6 +17,7 @@ public final class FakeApiServer implements AutoCloseable {
 
     private final TestAuthority authority;
     private final SSLServerSocket listener;
+    private final Thread acceptor;
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
     private final List<FakeExchange> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger connections = new AtomicInteger();
@@ -33,7 +35,7 @@ public final class FakeApiServer implements AutoCloseable {
                 .createServerSocket(0, 0, InetAddress.getLoopbackAddress());
         listener.setWantClientAuth(true);
         on("/version", exchange -> exchange.answer(200, "{\"major\": \"1\"}"));
-        Thread.ofVirtual().start(this::accept);
+        acceptor = Thread.ofVirtual().start(this::accept);
     }
 
     /// `path` has no query. Any other path is not found.
@@ -98,9 +100,10 @@ public final class FakeApiServer implements AutoCloseable {
         }
     }
 
-    /// Accepts no more connections.
+    /// Accepts no more connections. The port stays open until the thread that accepts has noticed the close.
     @Override
     public void close() throws IOException {
         listener.close();
+        Await.until("a closed port", () -> !acceptor.isAlive());
     }
 }
