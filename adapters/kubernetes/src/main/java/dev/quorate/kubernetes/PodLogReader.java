@@ -35,7 +35,7 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
                     explain(pod, pod.status().isEmpty() ? "the pod does not exist" : "the pod is not scheduled"));
         }
         var status = pod.status().orElseThrow();
-        var isLost = seemsLost(status, pod.events());
+        var isLost = pod.isNodeSilent();
         var limit = isLost && deadline.compareTo(LOST_NODE_DEADLINE) > 0 ? LOST_NODE_DEADLINE : deadline;
         var requests = new Requests(api, pod.set().name().namespace(), clock, limit);
         var path = "pods/" + pod.name() + "/log?container=" + pod.template().container() + "&timestamps=true&tailLines="
@@ -66,13 +66,6 @@ record PodLogReader(KubernetesReader api, Clock clock, Redactor redaction) {
         } catch (KubernetesException _) {
             return List.of();
         }
-    }
-
-    private static boolean seemsLost(PodFacts.Status status, List<PodFacts.Event> events) {
-        return !status.isReady()
-                && (status.areContainersReady()
-                        || (!events.isEmpty()
-                                && "NodeNotReady".equals(events.getLast().reason())));
     }
 
     private LogLine explain(PodFacts pod, String why) {

@@ -33,6 +33,20 @@ public record PodFacts(
         return status.filter(now -> now.state() instanceof Running).isPresent();
     }
 
+    /// A lost node's kubelet reports nothing, so the pod still seems to run. Kubernetes only takes away its `Ready`,
+    /// which a readiness gate can do too, and records an event.
+    public boolean isNodeSilent() {
+        return status.filter(now -> !now.isReady() && (now.areContainersReady() || isNodeEventNewest(now)))
+                .isPresent();
+    }
+
+    private boolean isNodeEventNewest(Status now) {
+        return !events.isEmpty()
+                && "NodeNotReady".equals(events.getLast().reason())
+                && !(now.state() instanceof Running(var since)
+                        && since.isAfter(events.getLast().at()));
+    }
+
     /// - `node`: empty until the pod is scheduled
     /// - `revision`: that of the template from which it was made
     /// - `deleted`: when its grace period ends, if somebody has deleted it

@@ -3,6 +3,7 @@ package dev.quorate.deploy.statefulset;
 import static dev.quorate.deploy.statefulset.RecordedCluster.MIDDLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
@@ -131,12 +132,15 @@ final class PodCausesTest {
     }
 
     @Test
-    void givesUpNoClaimWithoutAQuorumOrAfterALossOfWrites() {
+    void givesUpNoClaimWithoutAQuorumUnderAnAlarmOrAfterALossOfWrites() {
+        var alarmed = strandOnLocalVolume();
+        alarmed.etcd.raise(Alarm.Kind.UNKNOWN);
         var withoutQuorum = strandOnLocalVolume();
         withoutQuorum.etcd.silence(Silence.REFUSED, "etcd-2");
 
         assertThat(List.of(
                         withoutQuorum.diagnose(),
+                        alarmed.diagnose(),
                         strandOnLocalVolume().loseWrites().diagnose()))
                 .allSatisfy(answer -> {
                     assertThat(answer.causesIn(MIDDLE)).contains("pod-unschedulable");

@@ -139,6 +139,40 @@ final class PodRepairsTest {
         assertThat(cluster.diagnose().script()).doesNotContain("delete pod etcd-1", ADD);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"restart member etcd-1", "start member etcd-1"})
+    void restartsNoPodThatHasLostItsDataOrItsMember(String command) {
+        var removed = hold("healthy");
+        removed.etcd.remove(MIDDLE);
+
+        for (var cluster : List.of(hold("wiped"), new RecordedCluster("wiped"), removed)) {
+            assertThat(cluster.refuse(command).shell()).isEmpty();
+            cluster.etcd.silence(Silence.REFUSED, "etcd-2");
+            assertThat(cluster.refuse(command).shell()).isEmpty();
+        }
+        assertThat(hold("healthy").refuse(command).script()).endsWith("delete pod etcd-1");
+    }
+
+    @Test
+    void stopsOnlyAPodWithoutDataWhileThereIsNoQuorum() {
+        var cluster = new RecordedCluster("wiped").spreadFault();
+
+        assertThat(cluster.refuse("stop member etcd-1").script()).contains(HOLD);
+        assertThat(cluster.refuse("stop member etcd-0").shell()).isEmpty();
+    }
+
+    @Test
+    void restartsOneOfTwoMembersAndWarnsOfTheOutage() {
+        var cluster = new RecordedCluster("healthy");
+        cluster.etcd.remove("etcd-2");
+        cluster.etcd.silence(Silence.REFUSED, "etcd-2");
+
+        var answer = cluster.refuse("restart member etcd-1");
+        assertThat(answer.text()).contains("serves no client");
+        assertThat(answer.script()).endsWith("delete pod etcd-1");
+        assertThat(cluster.refuse("stop member etcd-1").shell()).isEmpty();
+    }
+
     @Test
     void continuesARepairThatEndedAfterTheRemoval() {
         var cluster = hold("wiped");

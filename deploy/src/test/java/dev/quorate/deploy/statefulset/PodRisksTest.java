@@ -67,7 +67,7 @@ final class PodRisksTest {
 
     @Test
     void keepsTheVolumeOfADeletedClaim() {
-        var answer = deleteClaim().diagnose();
+        var answer = new RecordedCluster("healthy").deleteClaim().diagnose();
 
         assertThat(answer.causesIn(MIDDLE)).containsExactly(NOT_DURABLE);
         assertThat(answer.text()).containsSubsequence("patch pv disk-2", "Retain");
@@ -75,7 +75,53 @@ final class PodRisksTest {
 
     @Test
     void restartsNoPodWhoseClaimIsDeleted() {
-        assertNoRestart(deleteClaim(), "claim of etcd-1");
+        assertNoRestart(new RecordedCluster("healthy").deleteClaim(), "claim of etcd-1");
+        assertThat(new RecordedCluster("liveness")
+                        .deleteClaim()
+                        .refuse("restart member etcd-1")
+                        .text())
+                .contains("claim of etcd-1")
+                .doesNotContain("delete pod");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"damaged", "liveness"})
+    void removesTheMemberAndKeepsTheVolumeBeforeADownPodLosesItsDeletedClaim(String fault) {
+        var cluster = new RecordedCluster(fault).deleteClaim();
+        var answer = cluster.diagnose();
+
+        assertThat(answer.text()).contains("claim of etcd-1 was deleted");
+        assertThat(answer.script())
+                .containsSubsequence("member remove", "Retain", "delete pod etcd-1")
+                .containsOnlyOnce("delete pod")
+                .doesNotContain("member add");
+
+        cluster.etcd.silence(Silence.REFUSED, "etcd-2");
+        assertThat(cluster.diagnose().script()).contains("Retain").doesNotContain("delete pod");
+    }
+
+    @Test
+    void setsNoDataAsideOnAVolumeWhoseClaimIsDeleted() {
+        var answer = new RecordedCluster("healthy").deleteClaim().refuse("replace member etcd-1");
+
+        assertThat(answer.script())
+                .containsSubsequence("member remove", "Retain", "delete pod etcd-1")
+                .doesNotContain("member add");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lost-node", "lost-node-evicted"})
+    void keepsTheVolumeOfADeletedClaimBeforeItForcesAPodOffALostNode(String fault) {
+        assertThat(new RecordedCluster(fault).deleteClaim().diagnose().script())
+                .containsSubsequence("Retain", "delete pod etcd-1 --force");
+    }
+
+    @Test
+    void changesNoTemplateOfPodsWhoseDataIsOnAnEmptyDir() {
+        var answer = new RecordedCluster("liveness").useEmptyDir().diagnose();
+
+        assertThat(answer.causesIn(MIDDLE)).containsExactly("pod-killed-by-probe");
+        assertThat(answer.shell()).isEmpty();
     }
 
     @ParameterizedTest
@@ -121,13 +167,6 @@ final class PodRisksTest {
                 .isNotEmpty()
                 .allMatch(line -> line.matches("kubectl .*\\b(get|describe|logs) [^;|&]*"));
         assertThat(answer.findings()).flatMap(Finding::commands).noneMatch(command -> command.contains(" member"));
-    }
-
-    private static RecordedCluster deleteClaim() {
-        var cluster = new RecordedCluster("healthy");
-        var now = cluster.api.recordedAt().toString();
-        cluster.api.edit("claim-etcd-1", claim -> claim.withObject("/metadata").put("deletionTimestamp", now));
-        return cluster;
     }
 
     private static RecordedCluster own(RecordedCluster cluster) {

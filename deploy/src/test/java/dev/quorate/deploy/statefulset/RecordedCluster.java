@@ -88,6 +88,13 @@ final class RecordedCluster {
                         container -> container.withObject("/volumeMounts/0").put("name", "scratch"));
     }
 
+    /// The claim of etcd-1 then waits only for the end of its pod.
+    RecordedCluster deleteClaim() {
+        var now = api.recordedAt().toString();
+        api.edit("claim-etcd-1", claim -> claim.withObject("/metadata").put("deletionTimestamp", now));
+        return this;
+    }
+
     RecordedCluster useBitnami() {
         return editContainers(container ->
                         container.put("image", "docker.io/bitnami/etcd:3.6.4").remove("command"))

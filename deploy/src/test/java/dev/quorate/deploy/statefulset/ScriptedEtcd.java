@@ -1,5 +1,6 @@
 package dev.quorate.deploy.statefulset;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
@@ -43,6 +44,7 @@ final class ScriptedEtcd implements SnapshotReader {
     private final Clock clock;
     private final Map<String, Member> members = new ConcurrentHashMap<>();
     private final Map<String, EndpointView.Silence> silences = new ConcurrentHashMap<>();
+    private List<Alarm> alarms = List.of();
     private long usedBytes = 1L << 20;
 
     ScriptedEtcd(Clock clock) {
@@ -73,6 +75,10 @@ final class ScriptedEtcd implements SnapshotReader {
     void list(String pod, boolean isLearner) {
         var peer = new Url("https", endpointOf(pod).host(), 2380);
         members.put(pod, new Member(idOf(pod), pod, List.of(peer), List.of(endpointOf(pod)), isLearner));
+    }
+
+    void raise(Alarm.Kind kind) {
+        alarms = List.of(new Alarm(MemberId.NOBODY, kind));
     }
 
     /// Each database file is twice as large as its data.
@@ -112,7 +118,7 @@ final class ScriptedEtcd implements SnapshotReader {
                 status,
                 leader.isNobody() || isLearner
                         ? new EndpointView.NotCurrent("it cannot read through a quorum", listed)
-                        : new EndpointView.Current(REVISION, listed, List.of()));
+                        : new EndpointView.Current(REVISION, listed, alarms));
     }
 
     /// A closed port-forward hides a member only from the bot.

@@ -23,7 +23,8 @@ public final class DownPodDetector implements Detector {
     public List<Finding> in(ClusterState seen) {
         return ObservedPod.all(seen)
                 .filter(pod -> !pod.host().isUp() && isMeantToRun(pod))
-                .flatMap(pod -> findCause(pod).stream().map(finding -> addCautions(finding, pod)))
+                .flatMap(pod -> findCause(pod).map(new PodRepairs(pod)::heedDeletedClaim).stream()
+                        .map(finding -> addCautions(finding, pod)))
                 .toList();
     }
 

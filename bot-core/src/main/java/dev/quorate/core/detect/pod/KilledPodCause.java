@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -45,7 +46,12 @@ final class KilledPodCause implements PodCause {
         return pod.lastExit()
                 .filter(exit -> exit.reason().equals("OOMKilled"))
                 .map(exit -> outOfMemoryFinding(pod, exit))
-                .or(() -> findProbeKill(pod).map(event -> probeFinding(pod, event)));
+                .or(() -> findProbeKill(pod).map(event -> probeFinding(pod, event)))
+                .map(finding -> pod.isOnEmptyDir() && !finding.cures().isEmpty()
+                        ? finding.withCures(List.of(new Cure.ByHand("A new template replaces every pod, and their data"
+                                + " ends with them, because it is on an emptyDir. Save a snapshot, and move the"
+                                + " cluster to lasting volumes when you change the template.")))
+                        : finding);
     }
 
     private static Finding outOfMemoryFinding(ObservedPod pod, PodFacts.Exited exit) {

@@ -64,19 +64,16 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return template().isHeld();
     }
 
-    /// A lost node's kubelet reports nothing, so the pod still seems to run. Kubernetes only takes away its `Ready`,
-    /// which a readiness gate can do too, and records an event.
     public boolean isNodeLost() {
-        return !host.isUp()
-                && hasStatus(status -> !status.isReady()
-                        && findEvent("NodeNotReady")
-                                .map(event -> status.areContainersReady() || isNewest(event, status))
-                                .orElse(status.areContainersReady()));
+        return !host.isUp() && facts.isNodeSilent();
     }
 
-    private boolean isNewest(PodFacts.Event event, PodFacts.Status status) {
-        return facts.events().getLast().equals(event)
-                && !(status.state() instanceof PodFacts.Running(var since) && since.isAfter(event.at()));
+    boolean isTerminating() {
+        return hasStatus(status -> status.deleted().isPresent());
+    }
+
+    boolean isOnEmptyDir() {
+        return template().dataVolume().filter(PodTemplate.Volume::isEmptyDir).isPresent();
     }
 
     /// Whether etcd's container is known to run, or to have run, in this pod.

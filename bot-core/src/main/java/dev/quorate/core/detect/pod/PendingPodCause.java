@@ -2,7 +2,6 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -149,39 +148,18 @@ final class PendingPodCause implements PodCause {
                 .shownBy(pod.quoteStatus(why));
         return claim != null && claim.volume().isPresent() && why.contains("node affinity")
                 ? finding.meaning("Its volume " + claim.volume().get() + " can be used only on certain nodes.")
-                        .curedBy(adviseNewClaim(pod, claim, makeRoom))
+                        .curedBy(adviseNewClaim(pod, claim.volume().get(), makeRoom))
                 : finding.curedBy(pod.describe("Make room on a node. The scheduler's reasons are in:"));
     }
 
-    /// Only while all others are up, because two pods without data could found an empty cluster.
-    private static Cure adviseNewClaim(ObservedPod pod, PodFacts.Claim claim, Cure makeRoom) {
-        var othersAreUp = pod.host()
-                .quorum()
-                .filter(clear -> clear.members().stream()
-                        .allMatch(member ->
-                                clear.healthy(member) || member.isAt(pod.host().address())))
-                .filter(clear -> !new DataLossCures(pod.host()).isDataInDoubt(clear))
-                .isPresent();
-        var via = pod.findHealthyPeer();
-        if (!othersAreUp || via.isEmpty()) {
-            return makeRoom.withPrefix("Do not delete the claim, because its data may be needed. ");
-        }
-        var volume = claim.volume().orElseThrow();
-        var script = new KubectlScript(pod).requireSamePod();
-        // With an empty volume, etcd can come back under its old id, and vote without knowing what it had promised.
-        pod.host()
-                .member()
-                .ifPresent(member -> script.defineEtcdctl(via.get()).add("ctl member remove " + member.id()));
-        var giveUp = script.add(
-                        "k patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'",
-                        "k delete pvc " + claim.name() + " --wait=false",
-                        "k delete pod " + pod.name())
-                .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Then ask"
-                        + " `diagnose` for the commands that make it a member again.");
-        return new Cure.Choice(
-                "Does the node with the volume " + volume + " still exist, or come back?",
-                List.of(makeRoom),
-                List.of(giveUp));
+    private static Cure adviseNewClaim(ObservedPod pod, String volume, Cure makeRoom) {
+        return new PodRepairs(pod)
+                .giveUpClaim()
+                .<Cure>map(giveUp -> new Cure.Choice(
+                        "Does the node with the volume " + volume + " still exist, or come back?",
+                        List.of(makeRoom),
+                        List.of(giveUp)))
+                .orElseGet(() -> makeRoom.withPrefix("Do not delete the claim, because its data may be needed. "));
     }
 
     private static Optional<Finding> detectWaiting(ObservedPod pod, PodFacts.Waiting waiting) {

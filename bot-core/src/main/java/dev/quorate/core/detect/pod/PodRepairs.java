@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /// What a person does in place of a plan that would change the members or the pods of a StatefulSet.
 public record PodRepairs(ObservedPod pod) {
+    private static final String NO_QUORUM =
+            "Without a quorum, any pod may hold the newest data, or found an empty cluster.";
 
     /// Makes the pod a new member. The guard and the doubts about the data are those of the plan on a host.
     public Remedy replace() {
@@ -54,24 +56,53 @@ public record PodRepairs(ObservedPod pod) {
             return Remedy.diagnose().withCaution("etcd adds a member only while all others are healthy voters.");
         }
         var script = new RejoinScript(pod, via.get(), health, removed);
-        return host.member()
-                .flatMap(member -> findObjection(new Change.RemoveMember(member.id()), health))
+        return findObjectionToRemoval(health)
                 .or(() -> Optional.of(BotCommand.FREE_SPACE)
                         .filter(_ -> health.isFull())
                         .map(command -> Remedy.ofCommand("etcd adds no member while it is full.", command)))
+                .or(() -> PodRiskDetector.detectDeletedClaim(pod)
+                        .map(loss -> toRemedy(
+                                giveUpClaim().map(List::of).map(loss::withCures).orElse(loss))))
                 .or(() -> script.findMisfit()
                         .map(why -> Remedy.byHand("I have no safe commands for " + pod.name() + ", because " + why
                                 + ". Follow your chart's manual for one member, and keep a copy of its volume.")))
                 .orElseGet(() -> Remedy.of(List.of(script.toCure(PodDataCause.isEmpty(pod)))));
     }
 
+    /// Deletes the pod. That also ends a hold, so a pod without data would be free to found an empty cluster.
     public Remedy restart() {
-        return findObstacleToStop().orElseGet(() -> Remedy.of(List.of(pod.release())));
+        var host = pod.host();
+        if (host.quorum().isEmpty()) {
+            return Remedy.diagnose().withCaution(NO_QUORUM);
+        }
+        var isHalfReplaced = pod.isHeld() && host.member().filter(Member::voter).isEmpty();
+        if (!host.isUp() && (isHalfReplaced || hasLostData(pod))) {
+            return Remedy.diagnose(host.address()).withCaution("A restart does not bring back its data.");
+        }
+        var release = Remedy.of(List.of(pod.release()));
+        return findLossAtRestart()
+                .or(() -> findObjectionToStop()
+                        .map(objection -> objection.reason() == Guard.Reason.OUTAGE
+                                ? release.withCaution("The cluster serves no client until the new pod is up.")
+                                : toRemedy(objection)))
+                .orElse(release);
     }
 
     public Remedy stop() {
-        return findObstacleToStop()
-                .orElseGet(() -> Remedy.of(List.of(hold("This keeps etcd down, and keeps its data:"))));
+        var host = pod.host();
+        var hold = Remedy.of(List.of(hold("This keeps etcd down, and keeps its data:")));
+        if (pod.isHeld()) {
+            return Remedy.diagnose(host.address()).withCaution(pod.name() + " is already held.");
+        }
+        if (!host.isUp() && hasLostData(pod)) {
+            return hold;
+        }
+        if (host.quorum().isEmpty()) {
+            return Remedy.diagnose().withCaution(NO_QUORUM);
+        }
+        return findLossAtRestart()
+                .or(() -> findObjectionToStop().map(PodRepairs::toRemedy))
+                .orElse(hold);
     }
 
     /// Kubernetes waits for each pod to be ready, which is all the care that it takes.
@@ -94,7 +125,7 @@ public record PodRepairs(ObservedPod pod) {
         if (health == null || member == null || via.isEmpty()) {
             return Remedy.diagnose().withCaution("Only a member of a cluster with a quorum can be removed.");
         }
-        return findObjection(new Change.RemoveMember(member.id()), health)
+        return findObjectionToRemoval(health)
                 .orElseGet(() -> Remedy.of(List.of(new KubectlScript(pod)
                         .defineEtcdctl(via.get())
                         .add("ctl member remove " + member.id())
@@ -118,30 +149,78 @@ public record PodRepairs(ObservedPod pod) {
         return pod.kubectl(words, KubectlScript.hold(pod));
     }
 
-    private Optional<Remedy> findObstacleToStop() {
+    /// Removes the member, and gives the pod a new volume. Empty unless all others are up, because two pods without
+    /// data could found an empty cluster.
+    Optional<Cure> giveUpClaim() {
         var host = pod.host();
-        if (host.quorum().isEmpty() && !pod.isHeld() && !hasLostData(pod)) {
-            return Optional.of(Remedy.diagnose().withCaution("Without a quorum, any pod may hold the newest data."));
+        var claim = pod.facts().claim().orElse(null);
+        var via = pod.findHealthyPeer();
+        var canSpare = host.quorum()
+                .filter(health -> health.members().stream()
+                        .allMatch(member -> health.healthy(member) || member.isAt(host.address())))
+                .filter(health -> !new DataLossCures(host).isDataInDoubt(health))
+                .filter(health -> findObjectionToRemoval(health).isEmpty())
+                .isPresent();
+        if (claim == null || claim.volume().isEmpty() || via.isEmpty() || !canSpare) {
+            return Optional.empty();
         }
-        return findLossAtRestart()
-                .or(() -> host.quorum()
-                        .flatMap(health -> host.member()
-                                .filter(member -> member.voter() && health.healthy(member))
-                                .flatMap(member -> findObjection(new Change.Stop(member.id()), health))));
+        var script = new KubectlScript(pod).requireSamePod();
+        // With an empty volume, etcd can come back under its old id, and vote without knowing what it had promised.
+        host.member().ifPresent(member -> script.defineEtcdctl(via.get()).add("ctl member remove " + member.id()));
+        return Optional.of(script.add(
+                        "k " + KubectlScript.retain(claim.volume().get()),
+                        "k delete pvc " + claim.name() + " --wait=false",
+                        "k delete pod " + pod.name())
+                .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Then ask"
+                        + " `diagnose` for the commands that make it a member again."));
+    }
+
+    /// The cures for a pod that is down assume that its volume outlives it, which a deleted claim does not.
+    Finding heedDeletedClaim(Finding finding) {
+        return PodRiskDetector.detectDeletedClaim(pod)
+                .map(loss -> {
+                    var goesAnyway = pod.isNodeLost() || pod.isTerminating();
+                    var cures = goesAnyway
+                            ? Stream.concat(loss.cures().stream(), finding.cures().stream())
+                                    .toList()
+                            : giveUpClaim().map(List::of).orElse(loss.cures());
+                    return finding.meaning(loss.summary()).withCures(cures);
+                })
+                .orElse(finding);
     }
 
     private Optional<Remedy> findLossAtRestart() {
-        return PodRiskDetector.findLossAtRestart(pod)
-                .filter(_ -> pod.host().isUp() && !pod.isHeld())
-                .map(finding -> Remedy.of(finding.cures()).withCaution(finding.summary()));
+        return PodRiskDetector.findLossAtRestart(pod).map(PodRepairs::toRemedy);
     }
 
-    private Optional<Remedy> findObjection(Change change, ClusterHealth.Clear health) {
+    private Optional<Guard.Objection> findObjectionToStop() {
+        return pod.host()
+                .quorum()
+                .flatMap(health -> pod.host()
+                        .member()
+                        .filter(member -> member.voter() && health.healthy(member))
+                        .flatMap(member -> Guard.objection(
+                                new Change.Stop(member.id()),
+                                health,
+                                member.peerUrls().getFirst())));
+    }
+
+    private Optional<Remedy> findObjectionToRemoval(ClusterHealth.Clear health) {
         return pod.host()
                 .member()
-                .flatMap(member ->
-                        Guard.objection(change, health, member.peerUrls().getFirst()))
-                .map(objection -> objection.remedy().withCaution(objection.why()));
+                .flatMap(member -> Guard.objection(
+                        new Change.RemoveMember(member.id()),
+                        health,
+                        member.peerUrls().getFirst()))
+                .map(PodRepairs::toRemedy);
+    }
+
+    private static Remedy toRemedy(Guard.Objection objection) {
+        return objection.remedy().withCaution(objection.why());
+    }
+
+    private static Remedy toRemedy(Finding loss) {
+        return Remedy.of(loss.cures()).withCaution(loss.summary());
     }
 
     /// A member that is down is outside every majority, so only one that answers can be proven to be the odd one.

@@ -2,7 +2,6 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodFacts;
-import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -56,7 +55,9 @@ public final class PodRiskDetector implements Detector {
 
     /// Why the member would not come back with its data if its pod were deleted, as by a drain.
     public static Optional<Finding> findLossAtRestart(ObservedPod pod) {
-        return detectFleetingData(pod).or(() -> detectScripts(pod).filter(_ -> pod.leavesAtStop()));
+        return detectFleetingData(pod)
+                .or(() -> detectScripts(pod)
+                        .filter(_ -> pod.leavesAtStop() && pod.facts().isRunning()));
     }
 
     private static Optional<Finding> detectRecentKill(ObservedPod pod) {
@@ -69,24 +70,25 @@ public final class PodRiskDetector implements Detector {
     }
 
     private static Optional<Finding> detectFleetingData(ObservedPod pod) {
-        var deleted = pod.facts().claim().filter(PodFacts.Claim::isDeleted);
-        if (deleted.isPresent() && !pod.hasStatus(status -> status.deleted().isPresent())) {
-            var keep = deleted.flatMap(PodFacts.Claim::volume)
-                    .map(volume -> pod.kubectl(
-                            "Keep the volume beyond its claim:",
-                            "patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'"));
-            return Optional.of(pod.toFinding(
-                            NOT_DURABLE,
-                            "The claim of " + pod.name() + " was deleted, so its next pod gets an empty volume.")
-                    .as(Severity.WARNING)
-                    .curedBy(keep.stream().toList()));
-        }
-        return pod.template()
-                .dataVolume()
-                .filter(PodTemplate.Volume::isEmptyDir)
-                .map(_ -> pod.toFinding(
-                                NOT_DURABLE, "The data of " + pod.name() + " is on an emptyDir, and ends with the pod.")
-                        .curedBy(new Cure.ByHand("Give the StatefulSet a volumeClaimTemplate for its data.")));
+        return detectDeletedClaim(pod)
+                .or(() -> Optional.of(pod.toFinding(
+                                        NOT_DURABLE,
+                                        "The data of " + pod.name() + " is on an emptyDir, and ends with the pod.")
+                                .curedBy(new Cure.ByHand("Give the StatefulSet a volumeClaimTemplate for its data.")))
+                        .filter(_ -> pod.isOnEmptyDir()));
+    }
+
+    /// Kubernetes keeps a deleted claim only until its pod is gone.
+    static Optional<Finding> detectDeletedClaim(ObservedPod pod) {
+        return pod.facts()
+                .claim()
+                .filter(PodFacts.Claim::isDeleted)
+                .flatMap(PodFacts.Claim::volume)
+                .map(volume -> pod.toFinding(
+                                NOT_DURABLE,
+                                "The claim of " + pod.name() + " was deleted, so its next pod gets an empty volume.")
+                        .as(Severity.WARNING)
+                        .curedBy(pod.kubectl("Keep the volume beyond its claim:", KubectlScript.retain(volume))));
     }
 
     private static Optional<Finding> detectScripts(ObservedPod pod) {
