@@ -9,10 +9,19 @@ import java.nio.charset.StandardCharsets;
 
 /// Gives printed commands to a real shell.
 final class Bash {
+    private static final String USUAL_ALIASES = "alias k=used kc=used kctl=used ctl=used pod=used retry=used\n";
+
     private Bash() {}
 
     static void checkSyntax(String script) {
         run(new ProcessBuilder("bash", "-n", "-c", script));
+    }
+
+    /// bash expands aliases when it reads a function, and so shows them when it prints one.
+    static void checkUsualAliasesChangeNothing(String script) {
+        var print = "printed() {\n" + script + "\n}\ndeclare -f printed";
+        assertThat(run(new ProcessBuilder("bash", "-O", "expand_aliases", "-c", USUAL_ALIASES + print)))
+                .isEqualTo(run(new ProcessBuilder("bash", "-c", print)));
     }
 
     /// Returns the output of a process that must succeed.

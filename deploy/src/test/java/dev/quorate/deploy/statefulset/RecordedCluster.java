@@ -155,6 +155,7 @@ final class RecordedCluster {
         checkWords(answer.text() + answer.script());
         if (!answer.shell().isEmpty()) {
             Bash.checkSyntax(answer.script());
+            Bash.checkUsualAliasesChangeNothing(answer.script());
         }
         return answer;
     }

@@ -60,7 +60,8 @@ final class KilledPodCause implements PodCause {
                 .map(doubled -> KubectlScript.changeTemplate(
                         pod,
                         "Raise the limit to " + doubled + ".",
-                        "k set resources statefulset " + pod.set().name().name() + " -c "
+                        "q_kubectl set resources statefulset "
+                                + pod.set().name().name() + " -c "
                                 + pod.template().container() + " --limits=memory=" + doubled));
         return pod.toFinding(OUT_OF_MEMORY, "etcd in " + pod.name() + " was OOM-killed.")
                 .shownBy(Clue.read(
@@ -101,7 +102,7 @@ final class KilledPodCause implements PodCause {
                 .curedBy(KubectlScript.changeTemplate(
                         pod,
                         "Give the probe ten minutes.",
-                        "k patch statefulset " + pod.set().name().name()
+                        "q_kubectl patch statefulset " + pod.set().name().name()
                                 + " -p '{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\""
                                 + pod.template().container() + "\",\"" + kind
                                 + "Probe\":{\"periodSeconds\":10,\"timeoutSeconds\":10,"

@@ -13,17 +13,20 @@ import java.util.stream.Collectors;
 
 /// Commands for one pod, to be pasted into bash or zsh as a whole. They run in a subshell that ends at the first
 /// failure, so a part of them does nothing. Whatever comes from Kubernetes is a valid name, or is quoted.
+///
+/// The names of its functions begin with `q_`, so that they meet no alias. With `alias k=kubectl`, zsh would refuse a
+/// function `k`, and then run the remaining lines one by one, unchecked and in the user's own context.
 final class KubectlScript {
     /// A function that repeats a command for ten minutes, and shows its last failure.
     private static final String RETRY =
-            "retry() { for i in $(seq 600); do \"$@\" >/dev/null 2>&1 && return; sleep 1; done; \"$@\"; }";
+            "q_retry() { for i in $(seq 600); do \"$@\" >/dev/null 2>&1 && return; sleep 1; done; \"$@\"; }";
 
     private final ObservedPod pod;
     private final List<String> lines = new ArrayList<>();
 
     KubectlScript(ObservedPod pod) {
         this.pod = pod;
-        add("( set -eo pipefail", "k() { " + pod.set().kubectl("\"$@\"") + "; }", RETRY);
+        add("( set -eo pipefail", "q_kubectl() { " + pod.set().kubectl("\"$@\"") + "; }", RETRY);
     }
 
     KubectlScript add(String... more) {
@@ -33,13 +36,13 @@ final class KubectlScript {
 
     /// Ends the script unless the pod is still the one that was observed. The same name may be in another cluster.
     KubectlScript requireSamePod() {
-        return add("[ \"$(k get pod " + pod.name() + " -o 'jsonpath={.metadata.uid}')\" = " + uid(pod)
+        return add("[ \"$(q_kubectl get pod " + pod.name() + " -o 'jsonpath={.metadata.uid}')\" = " + uid(pod)
                 + " ] || { echo 'This is another pod now. Ask diagnose again.'; exit 1; }");
     }
 
     KubectlScript patchStrategy(String json) {
-        return add("k patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"updateStrategy\":" + json
-                + "}}'");
+        return add("q_kubectl patch statefulset " + pod.set().name().name() + " -p '{\"spec\":{\"updateStrategy\":"
+                + json + "}}'");
     }
 
     /// Lets a rolling update replace the pods from this ordinal up.
@@ -62,8 +65,8 @@ final class KubectlScript {
         partition.ifPresent(_ -> script.patchStrategy("{\"type\":\"OnDelete\",\"rollingUpdate\":null}"));
         script.add(
                 command,
-                "k delete pod " + pod.name(),
-                "retry k wait --for=condition=Ready --timeout=0 pod/" + pod.name());
+                "q_kubectl delete pod " + pod.name(),
+                "q_retry q_kubectl wait --for=condition=Ready --timeout=0 pod/" + pod.name());
         partition.ifPresent(script::rollFrom);
         return script.toCure(words + " The commands change " + pod.name()
                 + " first, so that no other pod restarts before it is ready. Make the same change in your chart or"
@@ -86,7 +89,7 @@ final class KubectlScript {
         return pod.facts().status().map(PodFacts.Status::uid).orElse("none");
     }
 
-    /// Defines `ctl`, which runs etcdctl in a healthy pod with that pod's own files, and tries its rights. etcdctl
+    /// Defines `q_etcdctl`, which runs etcdctl in a healthy pod with that pod's files, and tries its rights. etcdctl
     /// refuses a flag whose variable is set too.
     KubectlScript defineEtcdctl(ObservedPod via) {
         var template = via.template();
@@ -111,8 +114,9 @@ final class KubectlScript {
                 .map(flag -> " --" + flag.getKey() + "=" + flag.getValue())
                 .collect(Collectors.joining());
         return add(
-                "ctl() { k exec " + via.name() + " -c " + template.container() + " -- etcdctl" + words + " \"$@\"; }",
-                "ctl user list >/dev/null");
+                "q_etcdctl() { q_kubectl exec " + via.name() + " -c " + template.container() + " -- etcdctl" + words
+                        + " \"$@\"; }",
+                "q_etcdctl user list >/dev/null");
     }
 
     /// The bot's own login shows that etcd asks for one.

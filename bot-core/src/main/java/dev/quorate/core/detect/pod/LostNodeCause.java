@@ -39,9 +39,9 @@ final class LostNodeCause implements PodCause {
         var move = new KubectlScript(pod)
                 .requireSamePod()
                 .add(
-                        "k taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+                        "q_kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
                                 + " --overwrite",
-                        "k delete pod " + pod.name() + " --force --grace-period=0 --ignore-not-found")
+                        "q_kubectl delete pod " + pod.name() + " --force --grace-period=0 --ignore-not-found")
                 .toCure("Make sure that " + node + " is off and stays off. The commands then mark it as out of"
                         + " service, which frees the volumes of all its pods, and delete " + pod.name()
                         + ". They delete no data. Ask `diagnose` afterwards, because a local volume cannot follow"

@@ -114,12 +114,12 @@ final class PendingPodCause implements PodCause {
         var file = name + "-statefulset.json";
         var cure = new KubectlScript(pod)
                 .add(
-                        "k get statefulset " + name + " -o json | jq -e 'select(.status.updateRevision =="
+                        "q_kubectl get statefulset " + name + " -o json | jq -e 'select(.status.updateRevision =="
                                 + " .status.currentRevision and .spec.persistentVolumeClaimRetentionPolicy.whenDeleted"
                                 + " != \"Delete\") | del(.status, .metadata.uid, .metadata.resourceVersion) |"
                                 + " .spec.podManagementPolicy = \"Parallel\"' >" + file,
-                        "k delete statefulset " + name + " --cascade=orphan",
-                        "k create -f " + file)
+                        "q_kubectl delete statefulset " + name + " --cascade=orphan",
+                        "q_kubectl create -f " + file)
                 .toCure("Create the StatefulSet again with the policy Parallel, and set that in your chart too. Its"
                         + " pods and claims stay.");
         return pod.host().quorum().isPresent() ? List.of() : List.of(cure);

@@ -128,7 +128,7 @@ public record PodRepairs(ObservedPod pod) {
         return findObjectionToRemoval(health)
                 .orElseGet(() -> Remedy.of(List.of(new KubectlScript(pod)
                         .defineEtcdctl(via.get())
-                        .add("ctl member remove " + member.id())
+                        .add("q_etcdctl member remove " + member.id())
                         .toCure("These commands remove the member. Its pod then crashes until you scale it away or"
                                 + " make it a member again."))));
     }
@@ -166,11 +166,12 @@ public record PodRepairs(ObservedPod pod) {
         }
         var script = new KubectlScript(pod).requireSamePod();
         // With an empty volume, etcd can come back under its old id, and vote without knowing what it had promised.
-        host.member().ifPresent(member -> script.defineEtcdctl(via.get()).add("ctl member remove " + member.id()));
+        host.member()
+                .ifPresent(member -> script.defineEtcdctl(via.get()).add("q_etcdctl member remove " + member.id()));
         return Optional.of(script.add(
-                        "k " + KubectlScript.retain(claim.volume().get()),
-                        "k delete pvc " + claim.name() + " --wait=false",
-                        "k delete pod " + pod.name())
+                        "q_kubectl " + KubectlScript.retain(claim.volume().get()),
+                        "q_kubectl delete pvc " + claim.name() + " --wait=false",
+                        "q_kubectl delete pod " + pod.name())
                 .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Then ask"
                         + " `diagnose` for the commands that make it a member again."));
     }

@@ -83,49 +83,49 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
         var container = pod.template().container();
         var script = new KubectlScript(pod).requireSamePod().defineEtcdctl(via);
         script.add(
-                "pod() { k get pod " + pod.name() + " -o json | jq -e 'select(.metadata.uid == \""
+                "q_pod() { q_kubectl get pod " + pod.name() + " -o json | jq -e 'select(.metadata.uid == \""
                         + KubectlScript.uid(pod) + "\") | '\"$1\"; }",
-                "beside() { pod '.spec.ephemeralContainers += [.spec.containers[] | select(.name == \"" + container
+                "q_beside() { q_pod '.spec.ephemeralContainers += [.spec.containers[] | select(.name == \"" + container
                         + "\") | {command, args, env, envFrom, workingDir, securityContext, volumeMounts:"
-                        + " .volumeMounts | map(select(.subPath == null))} | '\"$1]\" | k replace --raw"
+                        + " .volumeMounts | map(select(.subPath == null))} | '\"$1]\" | q_kubectl replace --raw"
                         + " /api/v1/namespaces/" + pod.set().name().namespace() + "/pods/" + pod.name()
                         + "/ephemeralcontainers -f - >/dev/null; }",
-                "new_id() { ctl member list | grep -F \", started, " + memberName() + ", \" | cut -d, -f1; }",
-                "pod . >/dev/null");
+                "q_new_id() { q_etcdctl member list | grep -F \", started, " + memberName() + ", \" | cut -d, -f1; }",
+                "q_pod . >/dev/null");
         if (pod.isRolloutPending()) {
             script.rollFrom(pod.isUpdated() ? pod.facts().ordinal() : pod.set().endOrdinal());
         }
         if (pod.set().publishesUnready().equals(Optional.of(false))) {
-            script.add(
-                    "k patch service " + pod.set().service() + " -p '{\"spec\":{\"publishNotReadyAddresses\":true}}'");
+            script.add("q_kubectl patch service " + pod.set().service()
+                    + " -p '{\"spec\":{\"publishNotReadyAddresses\":true}}'");
         }
         // Before Kubernetes 1.34, nothing tells whether kubelet has seen the change.
         script.add(
-                "k " + KubectlScript.hold(pod),
+                "q_kubectl " + KubectlScript.hold(pod),
                 "sleep 5",
-                "retry pod '(.status.observedGeneration // .metadata.generation) == .metadata.generation and"
+                "q_retry q_pod '(.status.observedGeneration // .metadata.generation) == .metadata.generation and"
                         + " all(.status | .containerStatuses[], .ephemeralContainerStatuses[]? | select(.name |"
                         + " test(\"^(" + container + "$|join-)\")); .state.running == null)'");
         if (!isEmpty) {
             script.add(
-                    "beside '" + describeMove(stamp) + "'",
-                    "retry pod '.status.ephemeralContainerStatuses[] | select(.name == \"aside-" + stamp
+                    "q_beside '" + describeMove(stamp) + "'",
+                    "q_retry q_pod '.status.ephemeralContainerStatuses[] | select(.name == \"aside-" + stamp
                             + "\").state.terminated.exitCode == 0'");
         }
         // The hook may have removed the member already. If not, the add below fails.
         removed.forEach(member -> script.add(
                 pod.leavesAtStop()
-                        ? "ctl member remove " + member.id() + " || true"
-                        : "ctl member remove " + member.id()));
+                        ? "q_etcdctl member remove " + member.id() + " || true"
+                        : "q_etcdctl member remove " + member.id()));
         script.add(
-                "retry ctl member add " + memberName() + " --learner --peer-urls=" + peerUrl(),
-                "beside '" + describeJoin(stamp) + "'",
+                "q_retry q_etcdctl member add " + memberName() + " --learner --peer-urls=" + peerUrl(),
+                "q_beside '" + describeJoin(stamp) + "'",
                 "echo Waiting for etcd in the container join-" + stamp,
-                "retry new_id",
-                "k delete pod " + pod.name(),
-                "retry k exec " + pod.name() + " -c " + container + " -- etcdctl version",
+                "q_retry q_new_id",
+                "q_kubectl delete pod " + pod.name(),
+                "q_retry q_kubectl exec " + pod.name() + " -c " + container + " -- etcdctl version",
                 "sleep 5",
-                "retry ctl member promote \"$(new_id)\"");
+                "q_retry q_etcdctl member promote \"$(q_new_id)\"");
         pod.set().partition().filter(_ -> pod.isRolloutPending()).ifPresent(script::rollFrom);
         return script.toCure("These commands make " + pod.name() + " a new member, which gets its data from the others."
                 + (isEmpty ? "" : " The old data stays on the volume, under another name.")

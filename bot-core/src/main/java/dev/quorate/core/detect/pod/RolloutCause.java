@@ -83,8 +83,8 @@ final class RolloutCause implements PodCause {
                 .map(revision -> KubectlScript.changeTemplate(
                         pod,
                         "Go back to the template that works.",
-                        "k rollout undo statefulset " + pod.set().name().name()
-                                + " --to-revision=\"$(k get controllerrevision " + revision
+                        "q_kubectl rollout undo statefulset " + pod.set().name().name()
+                                + " --to-revision=\"$(q_kubectl get controllerrevision " + revision
                                 + " -o 'jsonpath={.revision}')\""));
     }
 }
