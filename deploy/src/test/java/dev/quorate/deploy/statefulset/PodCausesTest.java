@@ -166,6 +166,32 @@ final class PodCausesTest {
         assertThat(afterRemoval.script()).doesNotContain("scale", "member add");
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, Wait a minute", "45, Parallel", "600, Parallel"})
+    void endsTheDeadlockOfOrderedReadyOnceTheFirstPodHadTimeToGetReady(int seconds, String advice) {
+        var cluster = new RecordedCluster("healthy");
+        var started = cluster.api.recordedAt().minusSeconds(seconds).toString();
+        cluster.api
+                .edit("statefulset", set -> set.withObject("/spec").put("podManagementPolicy", "OrderedReady"))
+                .fail("pod-etcd-1", Kind.NOT_FOUND)
+                .fail("pod-etcd-2", Kind.NOT_FOUND);
+        cluster.editPod("etcd-0", pod -> {
+            pod.withObject("/metadata").put("creationTimestamp", started);
+            pod.withObject("/status/conditions/2").put("status", "False");
+            pod.withObject("/status/conditions/3").put("status", "False");
+            pod.withObject(CONTAINER)
+                    .put("ready", false)
+                    .withObject("/state/running")
+                    .put("startedAt", started);
+        });
+        cluster.etcd.silence(Silence.REFUSED, MIDDLE, "etcd-2");
+        cluster.etcd.silence(Silence.TIMEOUT, "etcd-0");
+
+        var answer = cluster.diagnose();
+        assertThat(answer.text()).contains(advice);
+        assertThat(answer.codes()).doesNotContain("down-cause-unknown");
+    }
+
     private static RecordedCluster killForMemory(int restarts) {
         return new RecordedCluster("killed")
                 .editContainers(

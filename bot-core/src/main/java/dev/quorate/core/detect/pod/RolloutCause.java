@@ -34,6 +34,9 @@ final class RolloutCause implements PodCause {
     /// A start that takes longer is no longer just a start.
     private static final Duration USUAL_START = Duration.ofMinutes(3);
 
+    /// A readiness probe that does not ask for a quorum has passed by then.
+    private static final Duration FIRST_PROBES = Duration.ofSeconds(30);
+
     @Override
     public List<Code> codes() {
         return List.of(STUCK, STARTING);
@@ -41,6 +44,9 @@ final class RolloutCause implements PodCause {
 
     @Override
     public Optional<Finding> detect(ObservedPod pod) {
+        if (awaitsLaterPods(pod)) {
+            return Optional.of(pod.toFinding(STARTING, "etcd runs in " + pod.name() + ", and waits for a quorum."));
+        }
         if (isBeingReplaced(pod)) {
             return Optional.of(pod.toFinding(
                             STARTING,
@@ -58,6 +64,20 @@ final class RolloutCause implements PodCause {
                         .meaning("The pods with the old template work. Do not delete them, because they would get"
                                 + " the new one.")
                         .curedBy(undo));
+    }
+
+    /// With `OrderedReady`, the later pods wait for this one in turn. [PendingPodCause] has the cure.
+    private static boolean awaitsLaterPods(ObservedPod pod) {
+        var since = pod.seen().at().minus(FIRST_PROBES);
+        var existing = ObservedPod.all(pod.seen())
+                .filter(other -> other.facts().status().isPresent())
+                .count();
+        return pod.set().isOrdered()
+                && pod.host().quorum().isEmpty()
+                && 2 * existing <= pod.set().replicas()
+                && pod.hasStatus(status -> !status.isReady()
+                        && status.state() instanceof PodFacts.Running(var started)
+                        && started.isBefore(since));
     }
 
     /// An etcd that answers has started, and whatever keeps it from serving is another fault.
