@@ -21,6 +21,7 @@ import dev.quorate.core.detect.data.WipedDataCause;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
+import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -183,7 +184,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     /// Whether the gate keeps a member down whose data is needed, and no member can be started instead.
     private boolean isStartBlocked() {
         var stopped = found.stream()
-                .filter(one -> one.matters() && one.layer() == Layer.PROCESS)
+                .filter(one -> one.matters() && one.layer() == Layer.PROCESS && !DownPodDetector.isPodStarting(one))
                 .toList();
         return !stopped.isEmpty()
                 && stopped.stream().allMatch(one -> one.cures().isEmpty());

@@ -24,6 +24,15 @@ final class Bash {
                 .isEqualTo(run(new ProcessBuilder("bash", "-c", print)));
     }
 
+    /// Runs the first block against a kubectl that knows other pods, and prints each call that is not a `get`.
+    static void checkOtherClusterStaysUntouched(String script) {
+        var kubectl = "kubectl() { case \"$*\" in *' get '*) echo other ;; *) echo \"CHANGED $*\" >&2 ;; esac; }\n";
+        var block = script.substring(script.indexOf("( set -e"), script.indexOf("echo Done )"));
+        assertThat(run(new ProcessBuilder("bash", "-c", kubectl + block + ")\necho status $?")))
+                .contains("another pod or cluster", "status 1")
+                .doesNotContain("CHANGED");
+    }
+
     /// Returns the output of a process that must succeed.
     static String run(ProcessBuilder command) {
         try {

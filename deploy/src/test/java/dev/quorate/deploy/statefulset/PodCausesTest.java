@@ -188,7 +188,7 @@ final class PodCausesTest {
         cluster.etcd.silence(Silence.TIMEOUT, "etcd-0");
 
         var answer = cluster.diagnose();
-        assertThat(answer.text()).contains(advice);
+        assertThat(answer.text()).contains(advice).doesNotContain("Do not start");
         assertThat(answer.codes()).doesNotContain("down-cause-unknown");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,14 @@ final class PodRepairsTest {
 
         assertThat(cluster.refuse("stop member etcd-1").script()).contains(HOLD);
         assertThat(cluster.refuse("stop member etcd-0").shell()).isEmpty();
+    }
+
+    @Test
+    void removesAMemberWhosePodIsGone() {
+        var cluster = new RecordedCluster("wiped");
+        cluster.api.fail("pod-etcd-1", Kind.NOT_FOUND);
+
+        assertThat(cluster.refuse("remove member etcd-1").script()).containsSubsequence("get pod etcd-0", REMOVE);
     }
 
     @Test

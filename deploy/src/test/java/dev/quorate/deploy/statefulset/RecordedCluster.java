@@ -155,7 +155,10 @@ final class RecordedCluster {
         checkWords(answer.text() + answer.script());
         if (!answer.shell().isEmpty()) {
             Bash.checkSyntax(answer.script());
+        }
+        if (answer.script().contains("( set -e")) {
             Bash.checkUsualAliasesChangeNothing(answer.script());
+            Bash.checkOtherClusterStaysUntouched(answer.script());
         }
         return answer;
     }

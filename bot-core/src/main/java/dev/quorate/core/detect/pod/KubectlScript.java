@@ -24,20 +24,19 @@ final class KubectlScript {
     private final ObservedPod pod;
     private final List<String> lines = new ArrayList<>();
 
+    /// The script ends unless this pod is still the one that was observed. kubectl may point at another cluster, with
+    /// the same names and even the same member ids.
     KubectlScript(ObservedPod pod) {
         this.pod = pod;
         add("( set -eo pipefail", "q_kubectl() { " + pod.set().kubectl("\"$@\"") + "; }", RETRY);
+        add("[ \"$(q_kubectl get pod " + pod.name() + " -o 'jsonpath={.metadata.uid}')\" = " + uid(pod)
+                + " ] || { echo 'This is another pod or cluster. Check your context, and ask diagnose again.';"
+                + " exit 1; }");
     }
 
     KubectlScript add(String... more) {
         lines.addAll(List.of(more));
         return this;
-    }
-
-    /// Ends the script unless the pod is still the one that was observed. The same name may be in another cluster.
-    KubectlScript requireSamePod() {
-        return add("[ \"$(q_kubectl get pod " + pod.name() + " -o 'jsonpath={.metadata.uid}')\" = " + uid(pod)
-                + " ] || { echo 'This is another pod now. Ask diagnose again.'; exit 1; }");
     }
 
     KubectlScript patchStrategy(String json) {
@@ -60,7 +59,7 @@ final class KubectlScript {
     /// A changed template makes Kubernetes delete a healthy pod while this one is down, which can cost the quorum. So
     /// this pod gets the new template first, and the others only when it is ready.
     static Cure changeTemplate(ObservedPod pod, String words, String command) {
-        var script = new KubectlScript(pod).requireSamePod();
+        var script = new KubectlScript(pod);
         var partition = pod.set().partition();
         partition.ifPresent(_ -> script.patchStrategy("{\"type\":\"OnDelete\",\"rollingUpdate\":null}"));
         script.add(

@@ -37,7 +37,6 @@ final class LostNodeCause implements PodCause {
     private static Cure advise(ObservedPod pod, String node) {
         var back = new Cure.ByHand("Check the power, the network and the kubelet of " + node + ".");
         var move = new KubectlScript(pod)
-                .requireSamePod()
                 .add(
                         "q_kubectl taint node " + node + " node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
                                 + " --overwrite",

@@ -97,7 +97,7 @@ final class PendingPodCause implements PodCause {
                             pod.name() + " has no pod, because " + blocker.get().name() + " is not ready.")
                     .meaning("With the policy OrderedReady, Kubernetes makes one pod after the other. If a pod is"
                             + " ready only with a quorum, it waits for ever.")
-                    .curedBy(adviseParallel(pod)));
+                    .curedBy(adviseParallel(blocker.get())));
         }
         return pod.findEvent("FailedCreate")
                 .filter(pod::isRecent)

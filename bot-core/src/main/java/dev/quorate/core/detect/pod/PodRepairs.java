@@ -126,7 +126,7 @@ public record PodRepairs(ObservedPod pod) {
             return Remedy.diagnose().withCaution("Only a member of a cluster with a quorum can be removed.");
         }
         return findObjectionToRemoval(health)
-                .orElseGet(() -> Remedy.of(List.of(new KubectlScript(pod)
+                .orElseGet(() -> Remedy.of(List.of(new KubectlScript(via.get())
                         .defineEtcdctl(via.get())
                         .add("q_etcdctl member remove " + member.id())
                         .toCure("These commands remove the member. Its pod then crashes until you scale it away or"
@@ -164,7 +164,7 @@ public record PodRepairs(ObservedPod pod) {
         if (claim == null || claim.volume().isEmpty() || via.isEmpty() || !canSpare) {
             return Optional.empty();
         }
-        var script = new KubectlScript(pod).requireSamePod();
+        var script = new KubectlScript(pod);
         // With an empty volume, etcd can come back under its old id, and vote without knowing what it had promised.
         host.member()
                 .ifPresent(member -> script.defineEtcdctl(via.get()).add("q_etcdctl member remove " + member.id()));

@@ -81,7 +81,7 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
     Cure toCure(boolean isEmpty) {
         var stamp = STAMP.format(pod.seen().at());
         var container = pod.template().container();
-        var script = new KubectlScript(pod).requireSamePod().defineEtcdctl(via);
+        var script = new KubectlScript(pod).defineEtcdctl(via);
         script.add(
                 "q_pod() { q_kubectl get pod " + pod.name() + " -o json | jq -e 'select(.metadata.uid == \""
                         + KubectlScript.uid(pod) + "\") | '\"$1\"; }",
