@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetFacts;
@@ -62,6 +63,13 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
     /// Whether the printed commands have stopped etcd's container.
     public boolean isHeld() {
         return template().isHeld();
+    }
+
+    /// Whether it is held, and its old member has left. The answer needs a quorum.
+    boolean isHalfReplaced() {
+        return isHeld()
+                && host.quorum().isPresent()
+                && host.member().filter(Member::voter).isEmpty();
     }
 
     public boolean isNodeLost() {

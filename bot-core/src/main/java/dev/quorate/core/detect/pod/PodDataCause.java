@@ -36,9 +36,7 @@ final class PodDataCause implements PodCause {
     @Override
     public Optional<Finding> detect(ObservedPod pod) {
         var host = pod.host();
-        if (pod.isHeld()
-                && host.member().filter(Member::voter).isEmpty()
-                && host.quorum().isPresent()) {
+        if (pod.isHalfReplaced()) {
             return Optional.of(detectUnfinished(pod));
         }
         return detectFullVolume(pod)

@@ -75,8 +75,7 @@ public record PodRepairs(ObservedPod pod) {
         if (host.quorum().isEmpty()) {
             return Remedy.diagnose().withCaution(NO_QUORUM);
         }
-        var isHalfReplaced = pod.isHeld() && host.member().filter(Member::voter).isEmpty();
-        if (!host.isUp() && (isHalfReplaced || hasLostData(pod))) {
+        if (!host.isUp() && (pod.isHalfReplaced() || hasLostData(pod))) {
             return Remedy.diagnose(host.address()).withCaution("A restart does not bring back its data.");
         }
         var release = Remedy.of(List.of(pod.release()));
