@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// What a person does in place of a plan that would change the members or the pods of a StatefulSet.
 public record PodRepairs(ObservedPod pod) {
     private static final String NO_QUORUM =
-            "Without a quorum, any pod may hold the newest data, or found an empty cluster.";
+            "Without a quorum, any pod may have the newest data, and an empty one could start a new cluster.";
 
     /// Makes the pod a new member. The guard and the doubts about the data are those of the plan on a host.
     public Remedy replace() {
@@ -137,7 +137,7 @@ public record PodRepairs(ObservedPod pod) {
         var holds = ObservedPod.all(pod.seen())
                 .filter(other -> !other.isHeld() && !other.host().isUp() && hasLostData(other))
                 .map(other -> new PodRepairs(other)
-                        .hold("Hold " + other.name() + " down now, so that it cannot found an empty cluster:"));
+                        .hold("Hold " + other.name() + " down now, so that it cannot start an empty cluster:"));
         var rest = new Cure.ByHand("I have no tested commands to rebuild a cluster of pods. Delete no claim, and do not"
                 + " scale or restart the StatefulSet. Copy every volume that still has data. Then follow your chart's"
                 + " manual for disaster recovery.");
