@@ -3,6 +3,7 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.host.reading.SystemdWarnings;
@@ -108,6 +109,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                         "I only move a duplicate manifest out of kubelet's directory, or back into it");
             case Action.OnCertificates certificates -> CertificateScript.validate(certificates);
             case Action.SendSnapshot sent -> validateSnapshot(sent);
+            case PodAction _ -> Optional.of("this host is not a pod");
             case Action.RestoreData restore -> validateRestore(restore);
             case Action.SetAside(_, var directory, var suffix) -> validateDataPath(directory, suffix);
             case Action.PutBack(_, var directory, var suffix) -> validateDataPath(directory, suffix);
@@ -145,6 +147,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                 ScriptCommand.of(HostScript.RECEIVE_SNAPSHOT, directory, name, sha256)
                         .withInput(new ScriptCommand.FileInput(Path.of(file)));
             case Action.OnCertificates certificates -> CertificateScript.buildCommand(certificates);
+            case PodAction _ -> throw new IllegalArgumentException("a pod is not reached over SSH");
             case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
             case Action.RestoreData restore -> ScriptCommand.of(HostScript.RESTORE_DATA, restoreArguments(restore));
             case Action.UnmaskAndReload(_, var unit) -> ScriptCommand.of(HostScript.RELOAD, unit, "lift");
@@ -217,6 +220,7 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
                     Action.MoveManifest _,
                     Action.Mount _,
                     Action.ChangeOwner _,
+                    PodAction _,
                     Action.OnCertificates _,
                     Action.LockStart _,
                     Action.Disable _,

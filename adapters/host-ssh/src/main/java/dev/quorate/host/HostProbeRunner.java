@@ -138,6 +138,7 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
                         program,
                         joinLines(words),
                         joinLines(variables));
+            case Probe.PodRights _, Probe.Admission _, Probe.RetainedVolume _ -> argumentsIfSafe(false, "");
             case Probe.BackupTool _ -> argumentsIfSafe(true, "backup_tool");
             case Probe.Connection(_, var to) ->
                 argumentsIfSafe(true, "connection", to.host(), Integer.toString(to.port()));

@@ -167,6 +167,10 @@ public record ClusterState(
         return host(address).flatMap(HostView::unit);
     }
 
+    public Optional<Supervisor> supervisor(Address address) {
+        return host(address).flatMap(HostView::supervisor);
+    }
+
     /// Empty unless the host is a pod of a StatefulSet.
     public Optional<PodFacts> pod(Address address) {
         return host(address).flatMap(HostView::pod);

@@ -14,7 +14,8 @@ import java.util.TreeSet;
 ///
 /// Keys: `cluster`, `leader`, `member/ID`, `health/ID`, `version/ID`, `alarm/ID/KIND`, `boot/ADDRESS`,
 /// `machine/ADDRESS`, `unit/ADDRESS` (settings and drop-ins), `run/ADDRESS` (up, not up, masked or locked),
-/// `data/ADDRESS`, `manifest/ADDRESS/PATH` (a rival of a pod's manifest).
+/// `data/ADDRESS`, `manifest/ADDRESS/PATH` (a rival of a pod's manifest). A pod of a StatefulSet has `pod/ADDRESS`
+/// (its UID) and `template/ADDRESS` (the newest revision and the number of replicas).
 /// Values that change on a healthy cluster anyway (indexes, terms, sizes, names, clocks) are left out.
 public record Fingerprint(SortedMap<String, String> facts) {
     public Fingerprint {
@@ -159,8 +160,8 @@ public record Fingerprint(SortedMap<String, String> facts) {
         var at = host.address().value();
         switch (host) {
             case HostView.Unreached _ -> facts.put("machine/" + at, NOT_REACHED);
-            // No plan works on a pod, so neither a new pod nor an API server that is away is drift.
-            case HostView.Reached reached when reached.pod().isPresent() -> facts.put("machine/" + at, NOT_REACHED);
+            case HostView.Reached reached
+            when reached.pod().isPresent() -> addPod(at, reached.pod().get(), facts);
             case HostView.Reached(_, _, var seen) -> {
                 facts.put("machine/" + at, seen.machineId());
                 facts.put("boot/" + at, seen.bootId());
@@ -179,6 +180,13 @@ public record Fingerprint(SortedMap<String, String> facts) {
                 }
             }
         }
+    }
+
+    /// A pod is no machine. Its own facts count only for a plan that changes it.
+    private static void addPod(String at, PodFacts pod, TreeMap<String, String> facts) {
+        facts.put("machine/" + at, NOT_REACHED);
+        facts.put("pod/" + at, pod.liveUid().orElse("none"));
+        facts.put("template/" + at, pod.set().updateRevision() + " " + pod.set().replicas());
     }
 
     /// Coarse on purpose: a unit that crash-loops is "not up" at every instant of its loop.

@@ -192,7 +192,7 @@ public sealed interface HostView {
         }
     }
 
-    /// Who owns etcd on a host. Host plans exist for a systemd unit only.
+    /// Who owns etcd on a host. Plans exist for a systemd unit and for a pod.
     sealed interface Owner {}
 
     /// A systemd unit, found by its process or, when stopped, among the installed units.
@@ -430,6 +430,10 @@ public sealed interface HostView {
             return subState.equals(Container.NO_MANIFEST);
         }
 
+        public HostSupervisor supervisor() {
+            return Container.isKubelet(name) ? new StaticPod(this) : new SystemdUnit(this);
+        }
+
         public boolean isPod() {
             return Container.isKubelet(name);
         }
@@ -575,6 +579,11 @@ public sealed interface HostView {
     /// Empty unless the host is a pod of a StatefulSet, and Kubernetes has told about it.
     default Optional<PodFacts> pod() {
         return seen().flatMap(facts -> facts.owner() instanceof Pod(var pod) ? Optional.of(pod) : Optional.empty());
+    }
+
+    /// What runs etcd here, if it is something that a plan can work with.
+    default Optional<Supervisor> supervisor() {
+        return unit().<Supervisor>map(UnitFacts::supervisor).or(() -> pod().map(StatefulSetPod::new));
     }
 
     default Optional<Facts> seen() {

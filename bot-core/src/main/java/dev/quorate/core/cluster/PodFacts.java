@@ -21,11 +21,43 @@ public record PodFacts(
         Optional<Status> status,
         Optional<Claim> claim,
         List<Event> events,
-        List<String> unread) {
+        List<String> unread,
+        PodRepairFacts repair) {
 
     public PodFacts {
         events = List.copyOf(events);
         unread = List.copyOf(unread);
+    }
+
+    /// Creates the facts of a pod that the bot may not change, and that no repair has touched.
+    public PodFacts(
+            String name,
+            int ordinal,
+            StatefulSetFacts set,
+            PodTemplate template,
+            Optional<Status> status,
+            Optional<Claim> claim,
+            List<Event> events,
+            List<String> unread) {
+        this(name, ordinal, set, template, status, claim, events, unread, PodRepairFacts.NONE);
+    }
+
+    /// Returns the arguments of kubectl that keep a volume when its claim is gone.
+    public static String retainCommand(String volume) {
+        return "patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'";
+    }
+
+    /// Returns the UID of the pod, unless there is none or it is terminating.
+    public Optional<String> liveUid() {
+        return status.filter(now -> now.deleted().isEmpty()).map(Status::uid);
+    }
+
+    /// Whether etcd's container is known to run, or to have run, in this pod.
+    public boolean hasRun() {
+        return status.filter(now -> !(now.state() instanceof Waiting)
+                        || now.restarts() > 0
+                        || now.lastExit().isPresent())
+                .isPresent();
     }
 
     /// Whether kubelet has last said that etcd's container runs.

@@ -8,6 +8,8 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.SpaceCheck;
@@ -71,6 +73,12 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
                 withoutHost("Defragment " + hostOfMember(plan, one.member()), StepRole.DEFRAGMENT);
             case Action.Fence on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
             case Action.StopMember on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
+            case PodAction.AddHelper on -> onHost(on, "Add a helper container", StepRole.STOP);
+            case PodAction.HoldPod on -> onHost(on, "Hold the pod", StepRole.STOP);
+            case PodAction.AbandonVolume on -> onHost(on, "Delete its claim and its pod", StepRole.STOP);
+            case PodAction.StartInPod on -> onHost(on, "Start", StepRole.START);
+            case PodAction.RecreatePod on -> onHost(on, "Recreate the pod", StepRole.START);
+            case PodAction.ReleasePod on -> onHost(on, "Recreate the pod", StepRole.START);
             case Action.Disable on -> onHost(on, "Disable at boot", StepRole.STOP);
             case Action.LockStart on -> onHost(on, "Lock its start", StepRole.STOP);
             case Action.SetAside on -> onHost(on, "Move its data aside", StepRole.STOP);
@@ -120,6 +128,9 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
             case ClusterCheck.StandsAlone _ -> withoutHost("Check that it is alone", StepRole.LOOK);
             case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> withoutHost("Test a write", StepRole.LOOK);
             case DataCheck.SameData _ -> withoutHost("Compare all members' data", StepRole.LOOK);
+            case DataCheck.Covered(var host) -> onHost(host.value(), "Compare its data", StepRole.LOOK);
+            case PodCheck.HasNewVolume(var pod, _) ->
+                onHost(pod.host().value(), "Wait for a new volume", StepRole.LOOK);
             case HostCheck.RestartsFromLog check ->
                 onHost(check.host().value(), "Check the next restart", StepRole.LOOK);
             case CertificateCheck.NewFilesFit check ->

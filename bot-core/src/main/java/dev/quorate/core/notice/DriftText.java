@@ -73,6 +73,7 @@ public final class DriftText {
                 appearsOrGoes
                         && (MEMBER_FACT_KINDS.contains(effect.kind())
                                 || effect.kind().equals("alarm"));
+            case "pod" -> isSame && effect.kind().equals("template") && appearsOrGoes;
             case "member", "health" -> isSame && appearsOrGoes && isDetailOfCause(effect, cause);
             case "machine" ->
                 isSame
@@ -107,6 +108,9 @@ public final class DriftText {
             case "run" -> "etcd on " + at + describeTransition(describeRunState(one.was()), describeRunState(one.is()));
             case "unit" -> describeUnitChange(one);
             case "data" -> describeDataChange(one);
+            case "pod" ->
+                one.is().isEmpty() ? "I cannot read the pod " + at : "the pod " + at + " was deleted or evicted";
+            case "template" -> "the StatefulSet has another template or size";
             case "manifest" -> describeManifestChange(one);
             default -> "the " + one.kind() + " changed";
         };

@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
 import java.util.Optional;
 
 /// Says in the past tense what the action of a step has done.
@@ -43,6 +44,11 @@ final class StepResultText {
 
     private static String describeWork(Action.OnHost work) {
         return switch (work) {
+            case PodAction.AddHelper _ -> "Added a helper container";
+            case PodAction.HoldPod _ -> "Stopped etcd and held the pod";
+            case PodAction.StartInPod _ -> "Started etcd in a temporary container";
+            case PodAction.RecreatePod _, PodAction.ReleasePod _ -> "Deleted the held pod to start etcd as usual";
+            case PodAction.AbandonVolume abandon -> "Gave up the volume " + abandon.volume();
             case Action.Fence fence -> "Stopped and masked " + fence.unit();
             case Action.StopMember stop -> "Stopped and masked " + stop.unit();
             case Action.UnmaskAndStart start -> "Unmasked and started " + start.unit();

@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RunProgress;
@@ -82,6 +83,9 @@ final class StoppedHostsText {
         switch (action) {
             case Action.Fence(var host, _) -> markStopped(host);
             case Action.StopMember(var host, _, _) -> markStopped(host);
+            case PodAction.HoldPod hold -> markStopped(hold.host());
+            case PodAction.RecreatePod start -> markStarted(start.host());
+            case PodAction.ReleasePod start -> markStarted(start.host());
             case Action.UnmaskAndReload(var host, _) -> maskedHosts.remove(host);
             case Action.UnmaskAndStart(var host, _) -> markStarted(host);
             case Action.Starts start -> markStarted(start.host());
@@ -115,7 +119,7 @@ final class StoppedHostsText {
         return progress.mark().isUndo()
                 && !isMember(host)
                 && plan.start().seats().stream().anyMatch(seat -> isMemberOnHost(seat, host))
-                && findMemberName(host).isPresent();
+                && (findMemberName(host).isPresent() || plan.podOn(host).isPresent());
     }
 
     private boolean isDown(Address host) {
@@ -126,6 +130,14 @@ final class StoppedHostsText {
 
     private String describe(HostFocus host) {
         var at = host.address();
+        var pod = plan.podOn(at);
+        if (pod.isPresent()) {
+            return isMember(at)
+                    ? "etcd does not start in " + pod.get().name()
+                            + " while that pod is held. Ask `diagnose` for the next step."
+                    : pod.get().name() + " is no longer a member. To bring it back, ask " + BotCommand.replace(at)
+                            + ".";
+        }
         var unit = host.unit();
         if (!maskedHosts.contains(at) && wasMemberRemoved(at)) {
             return at + " is no longer a member, and etcd is stopped there. To bring it back, ask "

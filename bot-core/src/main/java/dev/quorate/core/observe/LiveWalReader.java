@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.WalResult;
 import java.time.Duration;
@@ -77,7 +78,7 @@ record LiveWalReader(HostReader hosts, boolean forElection) {
     }
 
     private boolean isSilent(Address host, ClusterState seen) {
-        return seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
+        return seen.supervisor(host).filter(Supervisor::running).isPresent()
                 && seen.data(host)
                         .filter(data -> data.end().isEmpty() && data.database().isEmpty() && !data.damaged())
                         .flatMap(HostView.DataDirectory::wal)

@@ -41,7 +41,7 @@ record StoppedWalReader(HostReader hosts) {
     }
 
     private Optional<HostView> readWalIfRestarted(HostView view, HostView.DataDirectory data) {
-        return view.unit().filter(unit -> !unit.stopped()).isPresent()
+        return view.supervisor().filter(found -> !found.stopped()).isPresent()
                         && hosts.readWalInUse(view.address(), data.path(), DEADLINE)
                                 instanceof WalResult.Read(var end, var database)
                 ? Optional.of(withData(view, data.with(Optional.of(end), database)))
@@ -54,8 +54,8 @@ record StoppedWalReader(HostReader hosts) {
 
     /// The data of a member that does not run.
     private static Optional<HostView.DataDirectory> dataIfStopped(HostView host) {
-        return host.unit()
-                .filter(unit -> !unit.running())
+        return host.supervisor()
+                .filter(found -> !found.running())
                 .flatMap(_ -> host.data())
                 .filter(data -> data.wal().isPresent());
     }

@@ -167,8 +167,34 @@ public sealed interface Action {
         }
     }
 
-    /// A command on a host, over SSH.
-    sealed interface OnHost extends Action {
+    /// A command on a host over SSH, or a change of a pod.
+    sealed interface OnHost extends Action
+            permits PodAction,
+                    Fence,
+                    StopMember,
+                    UnmaskAndStart,
+                    SetAside,
+                    PutBack,
+                    Mount,
+                    ChangeOwner,
+                    WriteDropIn,
+                    RemoveDropIn,
+                    WriteSettings,
+                    RemoveSettings,
+                    MoveManifest,
+                    Disable,
+                    LockStart,
+                    Enable,
+                    CopyData,
+                    CommitLog,
+                    BackUpData,
+                    UnmaskAndReload,
+                    Reload,
+                    Starts,
+                    StartDependents,
+                    OnCertificates,
+                    SendSnapshot,
+                    RestoreData {
         Address host();
     }
 

@@ -15,6 +15,7 @@ public sealed interface Check
                 CureCheck,
                 DataCheck,
                 HostCheck,
+                PodCheck,
                 RecoveryCheck,
                 RestartCheck,
                 SpaceCheck {

@@ -204,9 +204,8 @@ public sealed interface ClusterCheck extends Check {
         }
 
         private String describeUnitState(ClusterState seen) {
-            return seen.unit(host)
-                    .map(found -> "; " + unit + " is " + found.activeState() + " (" + found.subState() + ")"
-                            + (found.restarts() > 0 ? ", restarted " + Amounts.count(found.restarts(), "time") : ""))
+            return seen.supervisor(host)
+                    .map(found -> "; " + unit + " " + found.describeState())
                     .orElse("");
         }
     }

@@ -39,7 +39,11 @@ public final class Commands {
                             && command.matches("ssh \\S+ sudo ((mv|cp) .*/member .*|chown -hR .*/member)"))
                     .ifPresent(focus -> commands.add(command.replace("/restored/member ", "/restored/member/wal ")
                             .replace(focus.dataDirectory() + "/member", focus.walDirectory())));
-            commands.add(command);
+            commands.add(step.effects()
+                    .host()
+                    .flatMap(plan::podOn)
+                    .map(pod -> command.replace(sudoOverSsh(pod.host(), ""), PodCommands.inHelper(pod)))
+                    .orElse(command));
         }
         return commands;
     }
@@ -47,7 +51,9 @@ public final class Commands {
     private static List<String> commandsForCheck(Check check, EtcdctlCommands etcdctl) {
         return switch (check) {
             case Check.Anything _ -> List.of();
-            case ClusterCheck.SnapshotSince _, DataCheck.HoldsMost _, DataCheck.NotOverruled _ -> List.of();
+            case ClusterCheck.SnapshotSince _, DataCheck.HoldsMost _, DataCheck.NotOverruled _, DataCheck.Covered _ ->
+                List.of();
+            case PodCheck pod -> PodCommands.of(pod);
             case ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
                     DataCheck.LossAccepted _,
@@ -226,6 +232,7 @@ public final class Commands {
             case Action.SendSnapshot(_, var file, _, var directory, var name) ->
                 List.of("ssh " + at + " sudo install -m 0600 /dev/stdin " + directory + "/" + name + " < " + file);
             case Action.RestoreData made -> restoreCommands(made);
+            case PodAction onPod -> PodCommands.of(onPod);
             case Action.OnCertificates certificates -> CertificateCommands.of(certificates);
         };
     }

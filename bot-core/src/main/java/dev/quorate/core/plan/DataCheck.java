@@ -41,21 +41,28 @@ public sealed interface DataCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return new ClusterCheck.StillDown(member).on(seen) instanceof Verdict.Holds(var down)
-                    ? VerdictFactory.checkWithQuorum(seen, health -> compareWithCluster(new Copies(seen, health), down))
+                    ? VerdictFactory.checkWithQuorum(
+                            seen, health -> compareWithCluster(new Copies(seen, health), host, down))
                     : new ClusterCheck.StillDown(member).on(seen);
         }
+    }
 
-        private Verdict compareWithCluster(Copies copies, String down) {
-            return switch (copies.standing(host)) {
-                case Copies.Covered _ -> Verdict.holds(down + "; the cluster has all its data");
-                case Copies.Ruined _ -> Verdict.holds(down + "; its write-ahead log and its database are damaged");
-                case Copies.Further _, Copies.Apart _ ->
-                    Verdict.never(copies.words(host) + ". End this run with `abort`, which leaves etcd"
-                            + " stopped there, and ask " + BotCommand.recover(host));
-                case Copies.Unsure _ ->
-                    Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
-                case Copies.Unread _ -> VerdictFactory.reportUnreadRevision(host);
-            };
+    /// A host without a member holds nothing that the cluster lacks.
+    record Covered(Address host) implements DataCheck {
+        @Override
+        public String words() {
+            return "the cluster has all data of " + host;
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return VerdictFactory.checkWithQuorum(
+                    seen, health -> compareWithCluster(new Copies(seen, health), host, host + " is no member"));
         }
     }
 
@@ -277,6 +284,19 @@ public sealed interface DataCheck extends Check {
             return Verdict.holds("one member is up, and "
                     + (isFull ? "its full database refuses writes" : "a test write succeeded"));
         }
+    }
+
+    private static Verdict compareWithCluster(Copies copies, Address host, String down) {
+        return switch (copies.standing(host)) {
+            case Copies.Covered _ -> Verdict.holds(down + "; the cluster has all its data");
+            case Copies.Ruined _ -> Verdict.holds(down + "; its write-ahead log and its database are damaged");
+            case Copies.Further _, Copies.Apart _ ->
+                Verdict.never(copies.words(host) + ". End this run with `abort`, which leaves etcd"
+                        + " stopped there, and ask " + BotCommand.recover(host));
+            case Copies.Unsure _ ->
+                Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
+            case Copies.Unread _ -> VerdictFactory.reportUnreadRevision(host);
+        };
     }
 
     private static boolean isDamaged(ClusterState seen, Address host) {

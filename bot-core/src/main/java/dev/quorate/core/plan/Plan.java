@@ -128,6 +128,14 @@ public record Plan(
                         focus.stream().filter(host -> host.address().equals(at)).findFirst());
     }
 
+    /// Returns the pod at this address, if the plan changes it.
+    public Optional<PodTarget> podOn(Address host) {
+        return actions(PodAction.class)
+                .map(PodAction::pod)
+                .filter(pod -> pod.host().equals(host))
+                .findFirst();
+    }
+
     /// Returns the etcd generation that the plan is for, or V3 if its version cannot be parsed.
     public Generation generation() {
         return Version.parse(versions).map(Version::generation).orElse(Generation.V3);
@@ -284,20 +292,25 @@ public record Plan(
     /// Whether this step unmasks or starts a member that was serving until the plan stopped it for a restart. That
     /// member's vote may be the one that the cluster lacks, so the step must not wait for the cluster.
     public boolean bringsBack(int number) {
-        return IntStream.of(number - 1, number - 2)
-                .filter(stop -> stop >= 1 && stop + 2 <= steps.size())
-                .anyMatch(stop -> isRestart(
-                        step(stop).effects(),
-                        step(stop + 1).action(),
-                        step(stop + 2).effects()));
+        return IntStream.of(number - 1, number - 2).anyMatch(stop -> stop >= 1 && number <= findRestart(stop));
     }
 
-    /// Any other action in between could have changed the member's data.
-    private static boolean isRestart(Effects stop, Action between, Effects start) {
-        return stop.quorum() instanceof Change.Stop
-                && start.quorum() instanceof Change.Start
-                && stop.host().equals(start.host())
-                && stop.host().equals(between.as(Action.UnmaskAndReload.class).map(Action.UnmaskAndReload::host));
+    /// Returns the step that starts the voter which this one stops, or 0. Any action in between but an unmasking could
+    /// have changed the member's data.
+    private int findRestart(int number) {
+        var stop = step(number).effects();
+        var unmasks = number < steps.size()
+                && stop.host()
+                        .equals(step(number + 1)
+                                .action()
+                                .as(Action.UnmaskAndReload.class)
+                                .map(Action.UnmaskAndReload::host));
+        var start = number + (unmasks ? 2 : 1);
+        var isRestart = start <= steps.size()
+                && stop.quorum() instanceof Change.Stop
+                && step(start).effects().quorum() instanceof Change.Start
+                && stop.host().equals(step(start).effects().host());
+        return isRestart ? start : 0;
     }
 
     /// Whether this step compares the members' data after all changes to the cluster.

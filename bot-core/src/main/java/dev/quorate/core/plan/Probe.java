@@ -74,6 +74,30 @@ public sealed interface Probe extends Need {
     /// Some process listens on this port. It tells a firewall's refusal from that of an idle port.
     record Listener(Address host, int port) implements Probe {}
 
+    /// The bot's Role has every verb that this action needs.
+    record PodRights(PodAction action) implements Probe {
+        @Override
+        public Address host() {
+            return action.host();
+        }
+    }
+
+    /// Kubernetes accepts this action as a dry run, and no admission policy changes what it sets.
+    record Admission(PodAction action) implements Probe {
+        @Override
+        public Address host() {
+            return action.host();
+        }
+    }
+
+    /// The reclaim policy of this PersistentVolume is `Retain`, so that it outlives its claim.
+    record RetainedVolume(PodTarget pod, String volume) implements Probe {
+        @Override
+        public Address host() {
+            return pod.host();
+        }
+    }
+
     /// What a host answered. Each `why` is one clause.
     sealed interface Result {
         record Met() implements Result {}

@@ -1,5 +1,7 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.VersionEffect;
 
 /// What people read about a probe.
@@ -23,6 +25,9 @@ final class ProbeText {
             case Probe.SettingsFiles _, Probe.Flags _ -> "etcd's settings";
             case Probe.Image _ -> "etcd's image";
             case Probe.Connection _, Probe.Listener _ -> "the peer port";
+            case Probe.PodRights _ -> "my rights in Kubernetes";
+            case Probe.Admission _ -> "its admission policies";
+            case Probe.RetainedVolume _ -> "the reclaim policy of the old volume";
         };
     }
 
@@ -61,6 +66,14 @@ final class ProbeText {
             case Probe.BackupTool(var host) -> "Install `etcdctl` on " + host + ".";
             case Probe.Connection(_, var to) -> "Open TCP port " + to.port() + " on " + to.host() + ".";
             case Probe.Listener(var host, _) -> "Start etcd on " + host + ".";
+            case Probe.PodRights _ ->
+                "Apply " + PodRepairFacts.ROLE_FILE + ", which `quorate init` writes, with all of its rules.";
+            case Probe.Admission(var action) ->
+                "Exempt my changes of the pod " + action.pod().name()
+                        + " from that policy. If it only rejects the helper's image, name another one as"
+                        + " `helper-image` in my configuration.";
+            case Probe.RetainedVolume(_, var volume) ->
+                "Keep the volume beyond its claim: `kubectl " + PodFacts.retainCommand(volume) + "`.";
         };
     }
 

@@ -36,7 +36,10 @@ public sealed interface RestartCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return VerdictFactory.checkWithQuorum(
-                    seen, health -> VerdictFactory.checkUnit(seen, host, _ -> checkNextStart(seen, health)));
+                    seen,
+                    health -> seen.supervisor(host).isPresent()
+                            ? checkNextStart(seen, health)
+                            : Verdict.not(VerdictFactory.explainUnseenHost(seen, host)));
         }
 
         private Verdict checkNextStart(ClusterState seen, ClusterHealth.Clear health) {
@@ -49,7 +52,9 @@ public sealed interface RestartCheck extends Check {
             if (health.quorum().healthy() < healthy) {
                 return Verdict.not(describeDownVoters(health));
             }
-            return seen.exam().of(host).flatMap(HostExam::nextStart).isPresent()
+            // Only the files of a unit can be tried in advance.
+            return seen.unit(host).isEmpty()
+                            || seen.exam().of(host).flatMap(HostExam::nextStart).isPresent()
                     ? Verdict.holds(words())
                     : Verdict.not(
                             "I could not inspect " + host + ", so I cannot tell whether etcd would start again there");

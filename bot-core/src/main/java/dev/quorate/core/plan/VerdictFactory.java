@@ -89,11 +89,18 @@ final class VerdictFactory {
         return seen.data(host).map(question).orElseGet(() -> Verdict.not(explainUnseenHost(seen, host)));
     }
 
-    private static String explainUnseenHost(ClusterState seen, Address host) {
+    static String explainUnseenHost(ClusterState seen, Address host) {
         return seen.host(host)
                 .map(view -> switch (view) {
                     case HostView.Unreached unreached -> "I cannot inspect " + host + ": " + unreached.why();
-                    case HostView.Reached reached -> "I find no etcd unit on " + reached.address();
+                    case HostView.Reached reached ->
+                        reached.pod()
+                                .map(pod -> "I cannot read the volume of " + pod.name()
+                                        + pod.unread().stream()
+                                                .map(why -> ": " + why)
+                                                .findFirst()
+                                                .orElse(""))
+                                .orElse("I find no etcd unit on " + reached.address());
                 })
                 .orElse("I did not inspect " + host);
     }

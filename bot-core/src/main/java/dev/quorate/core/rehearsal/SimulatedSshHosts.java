@@ -99,7 +99,10 @@ final class SimulatedSshHosts {
                     Probe.WithoutV2 _,
                     Probe.Flags _,
                     Probe.RestoreTool _,
-                    Probe.BackupTool _ -> PROBE_MET;
+                    Probe.BackupTool _,
+                    Probe.PodRights _,
+                    Probe.Admission _,
+                    Probe.RetainedVolume _ -> PROBE_MET;
         };
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.port.CallOutcome;
 import java.time.Instant;
 import java.util.List;
@@ -45,7 +46,7 @@ record SimulatedSystemd(SimulationState world, Instant now) {
                 host.settingsFiles.remove(path);
                 yield success();
             }
-            case Action.MoveManifest _ -> refuse(host, "there is no kubelet");
+            case Action.MoveManifest _, PodAction _ -> refuse(host, "there is no kubelet");
             case Action.OnCertificates _ -> refuse(host, "etcd uses no TLS");
             case Action.Mount _ -> {
                 host.mounted = true;

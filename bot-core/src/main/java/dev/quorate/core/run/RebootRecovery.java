@@ -12,6 +12,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Verdict;
@@ -51,10 +52,11 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
     public static List<RebootRecovery> findReboots(RunProgress run, ClusterState seen) {
         var known = run.baseline().facts();
         return seen.hosts().stream()
-                .filter(view -> view.seen()
-                        .filter(facts -> facts.machineId().equals(known.get("machine/" + view.address()))
-                                && !facts.bootId().equals(known.get("boot/" + view.address())))
-                        .isPresent())
+                .filter(view -> view.pod().isEmpty()
+                        && view.seen()
+                                .filter(facts -> facts.machineId().equals(known.get("machine/" + view.address()))
+                                        && !facts.bootId().equals(known.get("boot/" + view.address())))
+                                .isPresent())
                 .map(view -> new RebootRecovery(run, view.address(), seen))
                 .toList();
     }
@@ -294,6 +296,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
                     Action.CopyData _,
                     Action.BackUpData _,
                     Action.SendSnapshot _,
+                    PodAction _,
                     Action.OnCluster _,
                     Action.Look _ -> HostEffect.LASTING;
         };

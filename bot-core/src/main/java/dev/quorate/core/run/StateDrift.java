@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 /// - all facts about members while a plan stops a cluster that served, and once `stop member` has stopped its host
 /// - the quorum that the restart of a member costs a cluster of one or two
 /// - all facts about the members of a restored cluster that is expected to refuse our login
+/// - a new pod or template, as far as [PodDrift] allows it
 /// - the quorum that a lone etcd 2 voter loses when a step adds a second voter
 public final class StateDrift {
     private StateDrift() {}
@@ -49,11 +50,12 @@ public final class StateDrift {
     }
 
     /// Whether one of these differences can never go away: a removed member's id does not return, and neither does a
-    /// machine that was installed anew.
+    /// machine that was installed anew, or a deleted pod.
     public static boolean isPermanent(List<Fingerprint.Difference> differences) {
         var hasList = differences.stream().noneMatch(one -> one.kind().equals("cluster"));
         return differences.stream().anyMatch(one -> switch (one.kind()) {
             case "member" -> hasList && one.is().isEmpty();
+            case "pod" -> !one.is().isEmpty();
             case "machine" -> Stream.of(one.was(), one.is()).noneMatch(id -> id.isEmpty() || isUnreached(id));
             default -> false;
         });
@@ -122,6 +124,8 @@ public final class StateDrift {
                 .filter(difference -> !isPlannedAlarmChange(plan, lastBegun, difference))
                 .filter(difference -> !isPlannedPromotion(plan, lastBegun, difference))
                 .filter(difference -> !isHarmlessManifest(plan, difference))
+                .filter(difference ->
+                        !(PodDrift.isAboutPod(difference) && PodDrift.isHarmless(plan, lastBegun, difference)))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.run;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
@@ -23,7 +24,8 @@ public final class TransientOutageFinder {
                 .filter(host -> host.seen().isEmpty())
                 .map(host -> host.address().value())
                 .filter(host -> !before.getOrDefault("machine/" + host, Fingerprint.NOT_REACHED)
-                        .equals(Fingerprint.NOT_REACHED));
+                                .equals(Fingerprint.NOT_REACHED)
+                        || run.plan().podOn(new Address(host)).isPresent());
         var members = seen.health() instanceof ClusterHealth.Clear health
                 ? health.members().stream()
                         .filter(member -> !health.healthy(member) && wasHealthy(run, member))

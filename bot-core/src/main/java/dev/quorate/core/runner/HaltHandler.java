@@ -245,7 +245,8 @@ record HaltHandler(
                 .map(HostView::address)
                 .filter(host -> absent.contains(host.value()) || absent.contains(TransientOutageFinder.QUORUM_LABEL));
         return Stream.concat(silent, own)
-                .filter(host -> seen.unit(host).filter(unit -> !unit.masked()).isPresent())
+                .filter(host ->
+                        seen.supervisor(host).filter(found -> !found.fenced()).isPresent())
                 .toList();
     }
 

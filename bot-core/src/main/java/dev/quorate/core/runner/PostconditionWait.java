@@ -3,6 +3,7 @@ package dev.quorate.core.runner;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.HaltCode;
+import dev.quorate.core.run.PodDrift;
 import dev.quorate.core.runner.StepDecision.Fail;
 import dev.quorate.core.runner.StepDecision.Poll;
 import dev.quorate.core.runner.StepDecision.RedoAfterReboot;
@@ -50,6 +51,10 @@ final class PostconditionWait {
             return new Yield();
         }
         var progress = run.progress();
+        var podChanges = PodDrift.findBlocking(progress, seen.fingerprint());
+        if (!podChanges.isEmpty()) {
+            return new StepDecision.Drift(seen, podChanges);
+        }
         var awaitsReturn = run.absenceWait().shouldWait(progress, seen) && !progress.stopAsked();
         // A learner may take an hour to catch up, but not while nobody serves.
         var isOutage = attempt.isReadOnly() && run.absenceWait().isQuorumOverdue(progress, seen);

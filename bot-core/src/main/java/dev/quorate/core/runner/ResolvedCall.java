@@ -25,11 +25,12 @@ record ResolvedCall(EtcdCall call, Url via) {
         return switch (action) {
             case Action.RemoveAdded(var url) ->
                 findMemberId(url, health).<Change>map(Change.RemoveMember::new).orElse(new Change.None());
-            case Action.Fence(var host, _) ->
+            case Action.OnHost stop
+            when stop.effects().stops() && stop.change() instanceof Change.None ->
                 health.voters().stream()
                         .filter(health::healthy)
-                        .filter(voter ->
-                                voter.hasPeerUrlAt(host) || voter.address().equals(host))
+                        .filter(voter -> voter.hasPeerUrlAt(stop.host())
+                                || voter.address().equals(stop.host()))
                         .findFirst()
                         .<Change>map(voter -> new Change.Stop(voter.id()))
                         .orElse(new Change.None());

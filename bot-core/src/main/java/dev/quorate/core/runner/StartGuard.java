@@ -2,9 +2,9 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
@@ -88,7 +88,8 @@ record StartGuard(
                 .filter(number -> !progress.left().contains(number))
                 .mapToObj(number -> plan.step(number).undo())
                 .flatMap(undo -> undo.restarts().stream())
-                .filter(host -> seen.unit(host).filter(UnitFacts::stopped).isPresent())
+                .filter(host ->
+                        seen.supervisor(host).filter(Supervisor::stopped).isPresent())
                 .forEach(host -> stopped.put(host, gate.apply(host)));
         return stopped;
     }

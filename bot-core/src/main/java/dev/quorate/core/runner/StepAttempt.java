@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.finding.FindingText;
@@ -174,7 +175,7 @@ record StepAttempt(Plan plan, Mark mark) {
     }
 
     private boolean mayStopHiddenVoter(ClusterState seen) {
-        var running = effects().host().flatMap(seen::unit).filter(UnitFacts::running);
+        var running = effects().host().flatMap(seen::supervisor).filter(Supervisor::running);
         return effects().stops()
                 && seen.health() instanceof ClusterHealth.Clear health
                 && !health.quorum().holds()
@@ -283,10 +284,12 @@ record StepAttempt(Plan plan, Mark mark) {
     /// Reports that the unit was started, although the step is not verified: a started unit does not mean that its
     /// member answers. A unit in a crash loop counts as started.
     Optional<String> describeStartedUnit(ClusterState seen) {
-        var running = effects().host().flatMap(seen::unit).filter(unit -> unit.mainPid() > 0 || unit.crashLoops());
+        var supervisor = effects().host().flatMap(seen::supervisor);
         return effects()
                 .starts()
-                .flatMap(start -> running.map(UnitFacts::name).filter(start.unit()::equals))
-                .map(name -> name + " was started");
+                .filter(start -> supervisor
+                        .filter(found -> found.hasStarted(start.unit()))
+                        .isPresent())
+                .map(start -> start.unit() + " was started");
     }
 }

@@ -203,7 +203,7 @@ final class StepDecider {
         }
         if (mark.isUndo()
                 && attempt.actions().getLast().equals(blocked.action())
-                && seen.unit(blocked.host()).isPresent()) {
+                && seen.supervisor(blocked.host()).isPresent()) {
             return new Verified(RefusedStartText.describeSkippedStart(blocked.host()), seen, false);
         }
         var advisesAbort = !mark.isUndo() && RefusedStartText.advisesAbort(blocked.verdict());

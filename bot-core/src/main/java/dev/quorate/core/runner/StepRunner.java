@@ -6,9 +6,9 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.access.ClusterReader;
@@ -132,7 +132,7 @@ public final class StepRunner implements AutoCloseable {
             journal.flush(mark);
             decision = wait.decide(seen);
         }
-        if (decision instanceof StepDecision.Fail) {
+        if (decision instanceof StepDecision.Fail || decision instanceof StepDecision.Drift) {
             journal.finishStep(mark);
         }
         return carryOut(attempt, decision);
@@ -142,7 +142,7 @@ public final class StepRunner implements AutoCloseable {
     StepOutcome verifyAfterRetry(Mark mark) throws InterruptedException {
         var effects = moveTo(mark).action().effects();
         var seen = observer.observeAgain();
-        var ended = effects.host().flatMap(seen::unit).filter(UnitFacts::stopped);
+        var ended = effects.host().flatMap(seen::supervisor).filter(Supervisor::stopped);
         return effects.starts().isPresent() && ended.isPresent()
                 ? record(new RunEvent.NotDone(mark, ended.get().name() + " is not running"))
                 : verify(mark);

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StartLock;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.port.EtcdCall;
 import java.util.List;
 
@@ -73,6 +74,7 @@ final class ChangeLogCodec {
             case Action.StartDependents(_, var units, var later) ->
                 List.of(kind, host, String.join(",", units), String.join(",", later));
             case Action.OnCertificates _ -> throw new IllegalArgumentException("a simulated host has no certificates");
+            case PodAction _ -> throw new IllegalArgumentException("a simulated host is no pod");
             case Action.MoveManifest(_, var from, var to) -> List.of(kind, host, from, to);
             case Action.Mount(_, var directory, var byUnit) ->
                 List.of(kind, host, directory, Boolean.toString(byUnit));

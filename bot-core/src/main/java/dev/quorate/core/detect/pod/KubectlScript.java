@@ -79,11 +79,6 @@ final class KubectlScript {
                 + PodTemplate.HELD_IMAGE + "\"}]}}'";
     }
 
-    /// Returns the arguments of kubectl that keep a volume when its claim is gone.
-    static String retain(String volume) {
-        return "patch pv " + volume + " -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'";
-    }
-
     static String uid(ObservedPod pod) {
         return pod.facts().status().map(PodFacts.Status::uid).orElse("none");
     }

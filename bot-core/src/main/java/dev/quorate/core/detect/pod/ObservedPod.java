@@ -86,7 +86,7 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
 
     /// Whether etcd's container is known to run, or to have run, in this pod.
     public boolean hasRun() {
-        return hasStatus(status -> !(status.state() instanceof PodFacts.Waiting) || status.restarts() > 0);
+        return facts.hasRun();
     }
 
     Optional<PodFacts.Waiting> waiting() {

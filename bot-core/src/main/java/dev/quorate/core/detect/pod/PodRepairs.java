@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -168,7 +169,7 @@ public record PodRepairs(ObservedPod pod) {
         host.member()
                 .ifPresent(member -> script.defineEtcdctl(via.get()).add("q_etcdctl member remove " + member.id()));
         return Optional.of(script.add(
-                        "q_kubectl " + KubectlScript.retain(claim.volume().get()),
+                        "q_kubectl " + PodFacts.retainCommand(claim.volume().get()),
                         "q_kubectl delete pvc " + claim.name() + " --wait=false",
                         "q_kubectl delete pod " + pod.name())
                 .toCure("Remove its member, and give the pod a new, empty volume. The old one is kept. Then ask"

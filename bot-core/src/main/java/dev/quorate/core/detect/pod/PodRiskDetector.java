@@ -88,7 +88,7 @@ public final class PodRiskDetector implements Detector {
                                 NOT_DURABLE,
                                 "The claim of " + pod.name() + " was deleted, so its next pod gets an empty volume.")
                         .as(Severity.WARNING)
-                        .curedBy(pod.kubectl("Keep the volume beyond its claim:", KubectlScript.retain(volume))));
+                        .curedBy(pod.kubectl("Keep the volume beyond its claim:", PodFacts.retainCommand(volume))));
     }
 
     private static Optional<Finding> detectScripts(ObservedPod pod) {

@@ -1,11 +1,14 @@
 package dev.quorate.core.detect.start;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostSupervisor;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.StatefulSetPod;
+import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.detect.facts.ObservedHost;
 import java.util.Optional;
 
@@ -39,7 +42,7 @@ public final class StartGate {
 
     public static StartVerdict judgeSettings(StartRequest start, ClusterState seen) {
         return ObservedHost.at(start.host(), seen)
-                .flatMap(host -> host.unit().filter(unit -> !unit.masked()).map(unit -> judgeUnit(start, host, unit)))
+                .flatMap(host -> host.view().supervisor().flatMap(supervisor -> judgeSettings(start, host, supervisor)))
                 .orElseGet(() -> new StartVerdict.Unknown(
                         "I cannot read the settings of etcd on " + start.host() + ".", Remedy.diagnose(start.host())));
     }
@@ -50,12 +53,29 @@ public final class StartGate {
         return StartQuotaCheck.warnOfFullMember(start, seen);
     }
 
+    /// A pod starts from the template that it has been running with, and a run halts if that changes.
+    private static Optional<StartVerdict> judgeSettings(StartRequest start, ObservedHost host, Supervisor supervisor) {
+        return switch (supervisor) {
+            case HostSupervisor onHost ->
+                onHost.fenced() ? Optional.empty() : Optional.of(judgeUnit(start, host, onHost.unit()));
+            case StatefulSetPod pod ->
+                Optional.of(
+                        pod.forcesNewCluster()
+                                ? refuseForcedStart(host, "Remove that setting from the template of the StatefulSet.")
+                                : new StartVerdict.Safe());
+        };
+    }
+
+    private static StartVerdict refuseForcedStart(ObservedHost host, String cure) {
+        return refuseSettings(
+                "force-new-cluster is set on " + host.address() + ", so starting etcd would remove all other members.",
+                cure);
+    }
+
     private static StartVerdict judgeUnit(StartRequest start, ObservedHost host, UnitFacts unit) {
         if (unit.forcesNewCluster() && start.kind() != StartRequest.Kind.ALONE) {
-            return refuseSettings(
-                    "force-new-cluster is set on " + host.address()
-                            + ", so starting etcd would remove all other members.",
-                    "On " + host.address() + ", remove that setting, and run `systemctl daemon-reload`.");
+            return refuseForcedStart(
+                    host, "On " + host.address() + ", remove that setting, and run `systemctl daemon-reload`.");
         }
         var etcd = "etcd on " + host.address();
         return new StartSettingsCheck(host, unit)

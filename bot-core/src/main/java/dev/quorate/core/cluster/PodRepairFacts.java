@@ -1,0 +1,48 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a repair needs to know of a pod, and what earlier repairs have left in it.
+///
+/// - `helperImage`: the image with a shell that the bot adds to the pod; empty if it may not change the pod
+/// - `usualImage`: the image of etcd's container without a hold; empty if that is not known
+/// - `isHoldSeen`: whether the pod is held and kubelet has acted on that, so that the status is not from before
+/// - `containers`: the pod's ephemeral containers, the oldest first
+public record PodRepairFacts(
+        Optional<String> helperImage, Optional<String> usualImage, boolean isHoldSeen, List<Ephemeral> containers) {
+    public static final PodRepairFacts NONE = new PodRepairFacts(Optional.empty(), Optional.empty(), false, List.of());
+
+    /// The file with the Role that allows repairs.
+    public static final String ROLE_FILE = "quorate-repair-role.yaml";
+
+    /// Begins the name of a container in which the bot works on the volume.
+    public static final String HELPER_PREFIX = "quorate-helper-";
+
+    /// Begins the name of a container in which etcd runs once, whether a plan or the printed commands have added it.
+    public static final String JOIN_PREFIX = "join-";
+
+    public PodRepairFacts {
+        containers = List.copyOf(containers);
+    }
+
+    /// Kubernetes never restarts an ephemeral container, and never takes one out of its pod.
+    public record Ephemeral(String name, PodFacts.State state) {
+        public boolean isRunning() {
+            return state instanceof PodFacts.Running;
+        }
+
+        public boolean hasEnded() {
+            return state instanceof PodFacts.Exited;
+        }
+    }
+
+    public Optional<Ephemeral> find(String name) {
+        return containers.stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    public Stream<Ephemeral> joinContainers() {
+        return containers.stream().filter(one -> one.name().startsWith(JOIN_PREFIX));
+    }
+}

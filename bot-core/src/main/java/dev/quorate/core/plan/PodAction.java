@@ -1,0 +1,128 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Effects.Fact;
+import dev.quorate.core.plan.Effects.Lifecycle;
+import dev.quorate.core.plan.Effects.Pace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// A change of one pod of a StatefulSet, through the API of Kubernetes. None changes the StatefulSet.
+///
+/// Each request names the UID of its object, and is safe to repeat. An action without a `podUid` works only on the pod
+/// that has the plan's helper.
+public sealed interface PodAction extends Action.OnHost {
+    PodTarget pod();
+
+    @Override
+    default Address host() {
+        return pod().host();
+    }
+
+    /// Whether another pod takes the place of this one afterwards.
+    default boolean endsPod() {
+        return false;
+    }
+
+    /// Add the helper: an idle container with etcd's user and its data volume, in which the bot's scripts run.
+    /// `podUid` is empty for the pod that follows one which the plan has deleted.
+    record AddHelper(PodTarget pod, Optional<String> podUid, String image) implements PodAction {
+        @Override
+        public Effects effects() {
+            return effectsOf(this, new Change.None(), Pace.PROMPT, new Lifecycle.Untouched());
+        }
+    }
+
+    /// Give etcd's container an image that cannot exist. kubelet ends etcd, and the pod keeps its name and its
+    /// volume. `voter` is the member, if it is still voting.
+    record HoldPod(PodTarget pod, Optional<MemberId> voter) implements PodAction {
+        @Override
+        public Effects effects() {
+            var change = voter.<Change>map(Change.Stop::new).orElseGet(Change.None::new);
+            var effects = effectsOf(this, change, Pace.PROMPT, new Lifecycle.Stopped());
+            return voter.map(id -> effects.withExplainedFacts(new Fact.Host(host()), new Fact.Member(id)))
+                    .orElse(effects);
+        }
+    }
+
+    /// Start etcd once in a held pod, in an ephemeral copy of its container, which is never restarted. After a
+    /// failed start, the next `container` has a number appended. `variables` and `flags` override those of etcd.
+    /// `rewritesState` changes `initial-cluster-state` to `existing` in the text of a shell.
+    record StartInPod(
+            PodTarget pod,
+            String container,
+            String image,
+            Url peerUrl,
+            SortedMap<String, String> variables,
+            List<String> flags,
+            boolean rewritesState)
+            implements PodAction {
+        public StartInPod {
+            variables = new TreeMap<>(variables);
+            flags = List.copyOf(flags);
+        }
+
+        @Override
+        public Effects effects() {
+            var started = new Lifecycle.Started(container, peerUrl);
+            var startable = new Need.Startable(host(), peerUrl);
+            return effectsOf(this, new Change.Start(peerUrl), Pace.RECEIVES_DATA, started, startable);
+        }
+    }
+
+    /// Delete the held pod. The StatefulSet makes the next one from its template, and etcd starts as usual.
+    record RecreatePod(PodTarget pod, Url peerUrl) implements PodAction {
+        @Override
+        public Effects effects() {
+            var started = new Lifecycle.Started(pod.container(), peerUrl);
+            return effectsOf(this, new Change.Start(peerUrl), Pace.LOADS_DATA, started);
+        }
+
+        @Override
+        public boolean endsPod() {
+            return true;
+        }
+    }
+
+    /// Undoes HoldPod, by deleting the pod.
+    record ReleasePod(PodTarget pod) implements PodAction {
+        @Override
+        public Effects effects() {
+            return effectsOf(this, new Change.None(), Pace.LOADS_DATA, new Lifecycle.Resumed());
+        }
+
+        @Override
+        public boolean endsPod() {
+            return true;
+        }
+    }
+
+    /// Delete the claim, and the pod by force, so that the next pod gets an empty volume on another node. It is
+    /// refused unless Kubernetes keeps `volume`. The member must be removed first, so that neither the old etcd nor
+    /// the empty one is accepted by the others.
+    record AbandonVolume(PodTarget pod, String podUid, String claim, String claimUid, String volume)
+            implements PodAction {
+        @Override
+        public Effects effects() {
+            var kept = new Probe.RetainedVolume(pod, volume);
+            return effectsOf(this, new Change.None(), Pace.PROMPT, new Lifecycle.Untouched(), kept);
+        }
+
+        @Override
+        public boolean endsPod() {
+            return true;
+        }
+    }
+
+    private static Effects effectsOf(PodAction action, Change quorum, Pace pace, Lifecycle etcd, Need... more) {
+        var needs = new ArrayList<Need>(List.of(new Probe.PodRights(action), new Probe.Admission(action)));
+        needs.addAll(List.of(more));
+        return Effects.ofUnitChange(action.host(), quorum, pace, etcd, needs.toArray(Need[]::new));
+    }
+}

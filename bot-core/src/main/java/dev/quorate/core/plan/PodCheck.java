@@ -1,0 +1,146 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.StatefulSetPod;
+import dev.quorate.core.cluster.Url;
+import java.util.function.Function;
+
+/// A check on a pod of a StatefulSet, evaluated from what Kubernetes reports.
+public sealed interface PodCheck extends Check {
+    PodTarget pod();
+
+    /// The plan's helper runs, and the data directory was read through it.
+    record HelperRuns(PodTarget pod) implements PodCheck {
+        @Override
+        public String words() {
+            return "a helper container runs in " + pod.name() + ", and can read its volume";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(
+                    pod,
+                    seen,
+                    facts -> facts.repair()
+                            .find(pod.helper())
+                            .map(helper -> helper.isRunning()
+                                    ? VerdictFactory.checkDataDir(seen, pod.host(), _ -> Verdict.holds(words()))
+                                    : new Verdict.Not(
+                                            "the container " + helper.name() + " "
+                                                    + StatefulSetPod.describe(helper.state()),
+                                            helper.hasEnded()))
+                            .orElseGet(() -> lacksHelper(pod)));
+        }
+    }
+
+    /// The pod with the plan's helper is held, and no etcd runs in it. A script in one container cannot see the
+    /// processes of another, so this is the proof that the data is at rest.
+    record Held(PodTarget pod) implements PodCheck {
+        @Override
+        public String words() {
+            return pod.name() + " is held, and no etcd runs in it";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(pod, seen, facts -> {
+                if (!hasHelper(pod, facts)) {
+                    return lacksHelper(pod);
+                }
+                return new StatefulSetPod(facts).stopped() ? Verdict.holds(words()) : notYet(facts);
+            });
+        }
+    }
+
+    /// The pod is not held, or it is on its way out.
+    record Released(PodTarget pod) implements PodCheck {
+        @Override
+        public String words() {
+            return pod.name() + " is not held";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(
+                    pod, seen, facts -> new StatefulSetPod(facts).fenced() ? notYet(facts) : Verdict.holds(words()));
+        }
+    }
+
+    /// A pod without the plan's helper runs etcd in its own container, and the member at this peer URL answers.
+    record Recreated(PodTarget pod, Url peerUrl) implements PodCheck {
+        @Override
+        public String words() {
+            return "etcd answers in a new pod " + pod.name() + ", with its usual settings";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(
+                    pod,
+                    seen,
+                    facts -> !hasHelper(pod, facts) && facts.liveUid().isPresent() && facts.isRunning()
+                            ? new ClusterCheck.Answers(pod.host(), pod.name(), peerUrl).on(seen)
+                            : notYet(facts));
+        }
+    }
+
+    /// The pod with this UID is gone, and the claim with that one is deleted.
+    record Abandoned(PodTarget pod, String podUid, String claimUid) implements PodCheck {
+        @Override
+        public String words() {
+            return "the old pod " + pod.name() + " and its claim are deleted";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(pod, seen, facts -> {
+                var isPodGone =
+                        facts.status().filter(now -> now.uid().equals(podUid)).isEmpty();
+                var isClaimGone = facts.claim()
+                        .filter(claim -> claim.isDeleted() || !claim.uid().equals(claimUid))
+                        .isPresent();
+                return isPodGone && isClaimGone
+                        ? Verdict.holds(words())
+                        : Verdict.not("the old " + (isPodGone ? "claim of " : "pod ") + pod.name() + " is still there");
+            });
+        }
+    }
+
+    /// The pod has another claim than this one, and kubelet has set it up far enough to start containers.
+    record HasNewVolume(PodTarget pod, String oldClaimUid) implements PodCheck {
+        @Override
+        public String words() {
+            return pod.name() + " has a node and a new volume";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return check(pod, seen, facts -> {
+                var isNew = facts.claim()
+                        .filter(claim ->
+                                claim.volume().isPresent() && !claim.uid().equals(oldClaimUid))
+                        .isPresent();
+                return isNew && facts.liveUid().isPresent() && facts.hasRun() ? Verdict.holds(words()) : notYet(facts);
+            });
+        }
+    }
+
+    private static Verdict check(PodTarget pod, ClusterState seen, Function<PodFacts, Verdict> question) {
+        return seen.pod(pod.host())
+                .map(question)
+                .orElseGet(() -> Verdict.not(VerdictFactory.explainUnseenHost(seen, pod.host())));
+    }
+
+    private static boolean hasHelper(PodTarget pod, PodFacts facts) {
+        return facts.repair().find(pod.helper()).isPresent();
+    }
+
+    private static Verdict lacksHelper(PodTarget pod) {
+        return Verdict.not(pod.name() + " has no container " + pod.helper());
+    }
+
+    private static Verdict notYet(PodFacts facts) {
+        return Verdict.not(facts.name() + " " + new StatefulSetPod(facts).describeState());
+    }
+}
