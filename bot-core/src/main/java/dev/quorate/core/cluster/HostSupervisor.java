@@ -6,6 +6,9 @@ import dev.quorate.core.cluster.HostView.UnitFacts;
 public sealed interface HostSupervisor extends Supervisor permits SystemdUnit, StaticPod {
     UnitFacts unit();
 
+    /// Whether etcd cannot start because its manifest is outside kubelet's folder. A unit is never parked.
+    boolean isParked();
+
     @Override
     default String name() {
         return unit().name();
