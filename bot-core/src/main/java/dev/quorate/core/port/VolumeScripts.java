@@ -1,0 +1,42 @@
+package dev.quorate.core.port;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Works on a member's data from a container that has mounted its volume. Only `setAside` changes anything. The other
+/// methods match those of [HostReader]; `host` names the pod in messages.
+///
+/// A container does not see the processes of another, and on some file systems not even their locks. So the caller
+/// must know from the pod's status that etcd is stopped.
+public interface VolumeScripts {
+    Look look(ContainerShell shell, String dataDirectory, Duration deadline);
+
+    WalResult readWal(ContainerShell shell, Address host, String dataDirectory, Duration deadline);
+
+    WalResult readWalInUse(ContainerShell shell, Address host, String dataDirectory, Duration deadline);
+
+    Shared hasWalEntry(ContainerShell shell, String dataDirectory, LogEntry entry, Duration deadline);
+
+    Optional<DatabaseEnd> readSetAsideDatabase(ContainerShell shell, String directory, Duration deadline);
+
+    /// Tries `MovableData` and `Space`. Any other probe is `Untried`.
+    Map<Probe, Probe.Result> probe(ContainerShell shell, List<Probe> probes, Duration deadline);
+
+    CallOutcome setAside(ContainerShell shell, Action.SetAside action, Duration deadline);
+
+    sealed interface Look {}
+
+    record Seen(DataDirectory data, long freeBytes, long memberBytes) implements Look {}
+
+    /// `why` is one clause.
+    record NotSeen(String why) implements Look {}
+}
