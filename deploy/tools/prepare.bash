@@ -44,6 +44,17 @@ find_tinyproxy() {
   echo "$folder/usr/bin/tinyproxy"
 }
 
+# Prints the path of a BusyBox whose shell prefers its own applets to the PATH, as Debian's static one does. It is only
+# unpacked, because installing it would replace the BusyBox of the initramfs.
+find_busybox() {
+  busybox sh -c 'PATH=/nowhere; cmp /dev/null /dev/null' 2>/dev/null && command -v busybox && return
+  local folder=$tools/busybox
+  [[ -d $folder/usr ]] \
+    || (mkdir -p "$folder" && cd "$folder" && { apt-get -qq download busybox-static || { apt-get -qq update && apt-get -qq download busybox-static; }; } \
+      && dpkg-deb --extract ./*.deb .) >&2 || return
+  compgen -G "$folder/bin/busybox" || compgen -G "$folder/usr/bin/busybox"
+}
+
 # Prints the path of the library that shifts a program's clock.
 find_faketime() {
   local pattern='/usr/lib/*/faketime/libfaketimeMT.so.1'

@@ -116,6 +116,7 @@ final class PermitRulesTest {
 
         assertThat(callers.distinct())
                 .containsExactlyInAnyOrder(
+                        "ContainerVolumeScripts.setAside",
                         "SshHosts.execute",
                         "SshHosts.executeAndObserve",
                         "GrpcEtcd.<init>",

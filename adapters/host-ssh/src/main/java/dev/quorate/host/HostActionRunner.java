@@ -14,7 +14,7 @@ import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import dev.quorate.host.ssh.Deadline;
-import dev.quorate.host.ssh.SshConnection;
+import dev.quorate.host.ssh.ScriptRunner;
 import dev.quorate.host.wal.WalHeader;
 import dev.quorate.host.wal.WalReader;
 import java.nio.file.Files;
@@ -35,12 +35,11 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
     private static final int EXIT_HALF_DONE = 4;
 
     /// Runs the action, and then the observation in the same SSH command.
-    Result run(Action.OnHost action, Optional<ScriptCommand> observation, SshConnection connection, Deadline deadline) {
+    Result run(Action.OnHost action, Optional<ScriptCommand> observation, ScriptRunner connection, Deadline deadline) {
         var fault = validate(action)
                 .or(() -> walDirectory.isEmpty() ? Optional.empty() : validateDataPath(walDirectory, "member"));
         if (fault.isPresent()) {
-            return withoutObservation(
-                    new CallOutcome.Refused(fault.get() + "; nothing was sent to " + action.host() + "."));
+            return withoutObservation(refuseToSend(action, fault.get()));
         }
         var alone = action.as(Action.CommitLog.class)
                 .map(commit -> new WalReader(redaction, connection, commit.dataDirectory(), walDirectory, deadline)
@@ -51,7 +50,22 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
             return withoutObservation(new CallOutcome.NotNow(
                     "The end of the write-ahead log on " + action.host() + " cannot be read; nothing was changed."));
         }
-        var command = observation.map(alone.get()::thenObserve).orElse(alone.get());
+        return send(action, observation.map(alone.get()::thenObserve).orElse(alone.get()), connection, deadline);
+    }
+
+    /// In a container, the data directory may be directly below the root.
+    CallOutcome setAsideOnVolume(Action.SetAside action, ScriptRunner container, Deadline deadline) {
+        return validateDataPath(action.dataDirectory() + "/member", action.suffix())
+                .<CallOutcome>map(fault -> refuseToSend(action, fault))
+                .orElseGet(() ->
+                        send(action, buildCommand(action), container, deadline).outcome());
+    }
+
+    private static CallOutcome refuseToSend(Action.OnHost action, String fault) {
+        return new CallOutcome.Refused(fault + "; nothing was sent to " + action.host() + ".");
+    }
+
+    private Result send(Action.OnHost action, ScriptCommand command, ScriptRunner connection, Deadline deadline) {
         return switch (connection.run(command.withWalDirectory(walDirectory), deadline)) {
             case ScriptOutcome.NotSent(_, var why, var instead) ->
                 withoutObservation(new CallOutcome.Refused(
@@ -178,13 +192,12 @@ public record HostActionRunner(Redactor redaction, String walDirectory) {
         };
     }
 
-    private CallOutcome toOutcome(Action.OnHost action, SshConnection connection, ScriptOutcome.Exited exited) {
+    private CallOutcome toOutcome(Action.OnHost action, ScriptRunner connection, ScriptOutcome.Exited exited) {
         // The login shell may have printed something before us.
         var begun = exited.out().indexOf(START_MARKER);
         if (begun < 0) {
-            return new CallOutcome.Refused(action.host() + ": sudo without a password does not work for "
-                    + connection.user() + redaction.quoteInParens(exited.err())
-                    + "; nothing was changed. Allow it in /etc/sudoers.d.");
+            return new CallOutcome.Refused(action.host() + ": " + connection.explainNoStart()
+                    + redaction.quoteInParens(exited.err()) + "; nothing was changed. " + connection.adviseOnNoStart());
         }
         var rest = exited.out().substring(begun + START_MARKER.length()).lines().toList();
         return switch (exited.status()) {

@@ -7,7 +7,7 @@ import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import dev.quorate.host.ssh.Deadline;
-import dev.quorate.host.ssh.SshConnection;
+import dev.quorate.host.ssh.ScriptRunner;
 import dev.quorate.host.wal.WalReader;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
 
     private static final int EXIT_RESET = 6;
 
-    Map<Probe, Probe.Result> run(List<Probe> probes, SshConnection connection, Deadline deadline) {
+    Map<Probe, Probe.Result> run(List<Probe> probes, ScriptRunner connection, Deadline deadline) {
         var results = new HashMap<Probe, Probe.Result>();
         probes.forEach(probe -> results.put(
                 probe, new Probe.Result.Untried("its name contains characters that I do not allow in a command")));
@@ -39,7 +39,7 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
                         .limit(ARGS_PER_PROBE))
                 .toArray(String[]::new);
         var answer = connection.run(ScriptCommand.of(HostScript.TRY, words).withWalDirectory(walDirectory), deadline);
-        var silence = new Probe.Result.Unreached(explainNoResult(answer, connection.user()));
+        var silence = new Probe.Result.Unreached(explainNoResult(answer, connection));
         sent.forEach(probe -> results.put(probe, silence));
         if (answer instanceof ScriptOutcome.Exited exited) {
             results.putAll(parseResults(exited.out(), sent));
@@ -53,14 +53,13 @@ record HostProbeRunner(Redactor redaction, String walDirectory) {
     }
 
     /// Returns why a probe has no line in the answer.
-    private String explainNoResult(ScriptOutcome answer, String user) {
+    private String explainNoResult(ScriptOutcome answer, ScriptRunner connection) {
         return switch (answer) {
             case ScriptOutcome.NotSent(_, var why, _) -> why;
             case ScriptOutcome.Lost(_, var why) -> why;
             case ScriptOutcome.Exited exited
             when exited.out().contains("begun\n") -> "a command timed out, which can mean that a disk hangs";
-            case ScriptOutcome.Exited exited ->
-                "sudo without a password does not work for " + user + redaction.quoteInParens(exited.err());
+            case ScriptOutcome.Exited exited -> connection.explainNoStart() + redaction.quoteInParens(exited.err());
         };
     }
 

@@ -8,7 +8,8 @@ import java.util.List;
 
 /// Runs commands in one container of a pod. Thread-safe.
 public interface ContainerShell {
-    /// Starts the command at most once, and returns within the deadline. The command may outlive that; its stdin ends.
+    /// Returns within the deadline; the command may outlive that. After a broken handshake the command may start
+    /// without its stdin, even twice. So one that changes something must first wait for a word on stdin.
     Result run(List<String> command, Input stdin, Output stdout, Duration deadline);
 
     /// Runs on a thread of its own, which is interrupted when the command has ended. Its return ends stdin.

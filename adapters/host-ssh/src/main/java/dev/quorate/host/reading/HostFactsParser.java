@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.wal.WalHeader;
 import java.math.BigDecimal;
@@ -62,6 +63,11 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
                 data.map(this::parseSymptoms).orElse(Symptoms.NONE),
                 parseVersions().or(() -> remembered).map(Versions::tools).orElse(Map.of()),
                 parseDependents());
+    }
+
+    /// Parses what look-at-volume.sh printed.
+    public VolumeScripts.Seen parseVolume(String path) {
+        return new VolumeScripts.Seen(parseDataDirectory(path), parseFreeBytes(path), sumDataFileBytes(path));
     }
 
     private DependentUnits parseDependents() {

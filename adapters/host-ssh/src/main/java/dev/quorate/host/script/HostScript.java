@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 /// `HostActionRunner` starts.
 public enum HostScript {
     LOOK("read/look", "read/containers", "read/dependents"),
+    LOOK_AT_VOLUME("read/look-at-volume"),
     EXAMINE("read/examine"),
     READ_CERTIFICATES("read/read-certificates", "read/links"),
     TRY("read/try", List.of("read/on-data", "read/restore-tool", "read/holders")),

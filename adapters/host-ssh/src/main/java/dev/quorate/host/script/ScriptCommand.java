@@ -104,6 +104,21 @@ public record ScriptCommand(
                 + " " + shellQuote(script.text()) + quoteArguments();
     }
 
+    /// Returns the command for a container. It reads the script from stdin, because a command is part of a URL, and
+    /// proxies refuse long ones.
+    public List<String> toContainerCommand() {
+        var loader = "QUORATE_IN_POD=yes; eval \"$(dd bs=" + scriptText().getBytes(StandardCharsets.UTF_8).length
+                + " count=1 iflag=fullblock status=none)\"";
+        return Stream.concat(Stream.of("sh", "-c", loader, script.title()), arguments.stream())
+                .toList();
+    }
+
+    /// Writes what the command for a container reads first.
+    public void writeScript(OutputStream stdin) throws IOException {
+        stdin.write(scriptText().getBytes(StandardCharsets.UTF_8));
+        stdin.flush();
+    }
+
     /// Quotes a value for a shell. Inside single quotes, only the closing quote has a meaning.
     static String shellQuote(String value) {
         return "'" + value.replace("'", "'\\''") + "'";

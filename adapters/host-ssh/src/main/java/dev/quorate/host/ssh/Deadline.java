@@ -9,7 +9,7 @@ public record Deadline(long nanos) {
     }
 
     /// Returns this deadline, or one that is `time` away if that is sooner.
-    Deadline orSooner(Duration time) {
+    public Deadline orSooner(Duration time) {
         return remaining().compareTo(time) < 0 ? this : after(time);
     }
 
@@ -17,7 +17,7 @@ public record Deadline(long nanos) {
         return new Deadline(nanos + time.toNanos());
     }
 
-    Duration remaining() {
+    public Duration remaining() {
         return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
     }
 

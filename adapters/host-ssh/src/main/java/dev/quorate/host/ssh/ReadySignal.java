@@ -9,10 +9,15 @@ import java.util.concurrent.TimeUnit;
 /// Waits until an action is ready to start. The script signals that with a NUL, which no login banner contains.
 public final class ReadySignal implements StreamDrainer.PrefixReader {
     private final CountDownLatch readyOrEnded = new CountDownLatch(1);
+    private volatile boolean hasCome;
 
     /// The end of stdout also counts as settled, because nothing reads our answer after that.
-    boolean awaitReady(Duration time) throws InterruptedException {
+    public boolean awaitReady(Duration time) throws InterruptedException {
         return readyOrEnded.await(time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    public boolean hasCome() {
+        return hasCome;
     }
 
     @Override
@@ -22,6 +27,7 @@ public final class ReadySignal implements StreamDrainer.PrefixReader {
             while (next > 0) {
                 next = stream.read();
             }
+            hasCome = next == 0;
         } finally {
             readyOrEnded.countDown();
         }

@@ -18,12 +18,12 @@ import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
 
 /// One connection to a host. It is opened on first use, reused, and discarded and reopened after any failure.
-public final class SshConnection implements IdleConnections.Connection, AutoCloseable {
+public final class SshConnection implements ScriptRunner, IdleConnections.Connection, AutoCloseable {
     /// sshd refuses the eleventh session of a connection (MaxSessions 10); we stay clear of it.
     private static final int MAX_CHANNELS = 8;
 
     /// A command starts within this time or never, because another bot acts ten seconds after our lease ends.
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(8);
+    public static final Duration START_TIMEOUT = Duration.ofSeconds(8);
 
     /// The failures that a jump host can cause too.
     private static final Set<Obstacle> AMBIGUOUS_OBSTACLES =
@@ -59,11 +59,17 @@ public final class SshConnection implements IdleConnections.Connection, AutoClos
         return login.user();
     }
 
-    public ScriptOutcome run(ScriptCommand command, Deadline deadline) {
-        return run(command, _ -> {}, deadline);
+    @Override
+    public String explainNoStart() {
+        return "sudo without a password does not work for " + user();
     }
 
-    /// Runs a command whose output is too long for a [ScriptOutcome]: `reader` reads stdout as it arrives.
+    @Override
+    public String adviseOnNoStart() {
+        return "Allow it in /etc/sudoers.d.";
+    }
+
+    @Override
     public ScriptOutcome run(ScriptCommand command, StreamDrainer.PrefixReader reader, Deadline deadline) {
         var sending = deadline.orSooner(START_TIMEOUT);
         if (!acquireChannel(sending)) {

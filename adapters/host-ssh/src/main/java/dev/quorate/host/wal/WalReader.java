@@ -16,7 +16,7 @@ import dev.quorate.host.script.ScriptArguments;
 import dev.quorate.host.script.ScriptCommand;
 import dev.quorate.host.script.ScriptOutcome;
 import dev.quorate.host.ssh.Deadline;
-import dev.quorate.host.ssh.SshConnection;
+import dev.quorate.host.ssh.ScriptRunner;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// - `directory`: the data directory
 /// - `walDirectory`: empty if the log is in the data directory
 public record WalReader(
-        Redactor redaction, SshConnection connection, String directory, String walDirectory, Deadline deadline) {
+        Redactor redaction, ScriptRunner connection, String directory, String walDirectory, Deadline deadline) {
     private static final Logger LOG = LoggerFactory.getLogger(WalReader.class);
 
     /// As a number of files: all that the next start would read.
@@ -88,7 +88,7 @@ public record WalReader(
     }
 
     /// Reads a database without its log. Returns empty if it is missing, damaged or out of reach.
-    public static Optional<DatabaseEnd> readDatabase(SshConnection connection, String file, Deadline deadline) {
+    public static Optional<DatabaseEnd> readDatabase(ScriptRunner connection, String file, Deadline deadline) {
         var stream = new WalStreamReader();
         var command = ScriptCommand.of(HostScript.DATABASE_END, file).withInput(stream.requests());
         return ScriptArguments.isPath(file) && connection.run(command, stream, deadline) instanceof ScriptOutcome.Exited
@@ -139,8 +139,8 @@ public record WalReader(
 
     private ReadAttempt interpretExit(WalStreamReader stream, ScriptOutcome.Exited exited, Address host) {
         if (!stream.hasStarted()) {
-            return notRead(host + ": sudo without a password does not work for " + connection.user()
-                    + redaction.quoteInParens(exited.err()) + ". Allow it in /etc/sudoers.d.");
+            return notRead(host + ": " + connection.explainNoStart() + redaction.quoteInParens(exited.err()) + ". "
+                    + connection.adviseOnNoStart());
         }
         return switch (exited.status()) {
             case 0 ->

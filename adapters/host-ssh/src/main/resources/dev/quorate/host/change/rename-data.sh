@@ -18,6 +18,7 @@ echo begun
 [ -d "$directory" ] || [ -d "${QUORATE_WAL:-}" ] || { [ "$way" = back ] && no "$directory does not exist"; echo "$directory does not exist"; exit 0; }
 
 # All reasons against it come first: from here on nothing may be left half done for a reason that could be seen before.
+[ ! -d "$directory" ] || [ -x "$directory" ] || no "the user $(id -u) cannot look into $directory"
 renames=
 for name in ${QUORATE_WAL:+log} member proxy; do
   ends $name

@@ -62,13 +62,20 @@ if [ -f "$snapshot" ]; then
   # The keys of the v2 API are in the same file, and stay on the host. A quote within one of them is escaped.
   grep -aoE '"Path":"/0/members/[0-9a-f]+/raftAttributes",[^}]*' -- "$snapshot" | head -n 100
 fi
-# etcd allocates 64 MB for a file at once. Comparing its unused end takes a tenth of the time of packing it. Without cmp,
-# all is sent.
+# etcd allocates 64 MB for a file at once. Comparing its unused end takes a tenth of the time of packing it. BusyBox's
+# cmp has no -i, and is slower than its tr. The word `end` shows that all was read; ZW5k is that word in base64.
 size=$(stat -L -c %s -- "$log")
+if cmp -s -i 0 /dev/null /dev/null 2>/dev/null; then
+  is_unused_from() { cmp -s -i "$1:0" -n $((size - $1)) -- "$log" /dev/zero; }
+else
+  is_unused_from() {
+    [ "$({ dd if="$log" bs=256K skip=$(($1 / 262144)) status=none && printf end; } | tr -d '\000' | head -c 4 | base64)" = ZW5k ]
+  }
+fi
 for used in 262144 2097152 8388608 33554432; do
-  [ "$used" -lt "$size" ] && cmp -s -i "$used:0" -n $((size - used)) -- "$log" /dev/zero 2>/dev/null || continue
+  [ "$used" -lt "$size" ] && is_unused_from "$used" 2>/dev/null || continue
   printf 'zeros %d\n\n' $((size - used))
-  { while [ $# -gt 1 ]; do cat -- "$1"; shift; done; head -c "$used" -- "$1"; } | gzip -1
+  { while [ $# -gt 1 ]; do cat -- "$1"; shift; done; dd if="$1" bs=256K count=$((used / 262144)) iflag=fullblock status=none; } | gzip -1
   exit
 done
 echo

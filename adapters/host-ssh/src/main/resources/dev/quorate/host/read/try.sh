@@ -18,8 +18,17 @@ nearest() {
   [ -d "$there" ] || no "$there is not a directory"
 }
 
+# In a pod we are not root. BusyBox's `test -w` goes by the mode alone, and misses a read-only mount.
+check_writable_in_pod() {
+  awk -v path="$(readlink -f -- "$1")/" '{ place = $2 == "/" ? "/" : $2 "/" }
+    index(path, place) == 1 && length(place) >= longest { longest = length(place); options = $4 }
+    END { exit options ~ /^ro(,|$)/ }' /proc/self/mounts || no "$1 is mounted read-only"
+  [ -w "$1" ] && [ -x "$1" ] || no "the user $(id -u) cannot write in $1"
+}
+
 try_directory() {
   nearest "$1"
+  [ -z "${QUORATE_IN_POD:-}" ] || check_writable_in_pod "$there"
   [ -w "$there" ] || no "$there is read-only, also for root"
 }
 

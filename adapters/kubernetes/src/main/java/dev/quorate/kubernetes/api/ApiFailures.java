@@ -15,6 +15,7 @@ import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /// Words a request that has failed. `server` names the API server in a sentence.
@@ -30,16 +31,48 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
     private static final Pattern NO_KUBELET = Pattern.compile("error dialing backend|/containerLogs/|:10250\\b"
             + "|No agent available|no preferred addresses found|^nodes? \"[^\"]*\" not found");
 
+    /// A webhook or a policy chooses its own code.
+    private static final Pattern ADMISSION = Pattern.compile(
+            "admission webhook \"|failed calling webhook|violates PodSecurity|(Validating|Mutating)AdmissionPolicy");
+
+    /// Every authorizer's refusal has these words. The admission plugins say "is forbidden" without them.
+    private static final Pattern NO_RIGHT = Pattern.compile(" cannot \\w+ resource ");
+
     private static final String CHECK_SERVER =
             "Check that `kubectl get --raw /readyz` works from here. etcd's pods keep running without the API server.";
     private static final String CHECK_NODE = "Check the node with `kubectl get nodes`.";
 
-    KubernetesException ofAnswer(int code, String body, String path) {
+    KubernetesException ofAnswer(int code, String body, ApiCall call) {
         var status = parseStatus(body);
         var text = status.path("message").asText(body);
         var message = text.substring(0, Math.min(text.length(), MAX_MESSAGE_CHARS));
+        // A kubelet's whole answer to a WebSocket protocol that it does not know.
+        if (call.isExec() && code == 403 && body.isBlank()) {
+            return ofOldExec();
+        }
+        if ((call.isExec() || !call.isGet()) && isAdmissionRefusal(code, message)) {
+            // A quote keeps only the first lines, and Kyverno gives its reason in a later one.
+            var inOneLine = redaction.redact(message).replaceAll("\\s+", " ");
+            return new KubernetesException(
+                    Kind.NOT_ADMITTED,
+                    "an admission policy does not let me " + describeCall(call) + redaction.quoteInParens(inOneLine),
+                    "Ask the administrators of Kubernetes for an exception from that policy.");
+        }
+        var failure =
+                classify(code, message, code == 404 && status.path("details").has("name"), call);
+        return code >= 500 || code == 408 ? call.leaveInDoubt(failure) : failure;
+    }
+
+    private static boolean isAdmissionRefusal(int code, String message) {
+        return ADMISSION.matcher(message).find()
+                || (code == 403
+                        && message.contains(" is forbidden: ")
+                        && !NO_RIGHT.matcher(message).find());
+    }
+
+    private KubernetesException classify(int code, String message, boolean isAbsent, ApiCall call) {
+        var path = call.path();
         var quote = redaction.quoteInParens(message);
-        var isAbsent = code == 404 && status.path("details").has("name");
         if ((code >= 500 || code == 404) && NO_KUBELET.matcher(message).find()) {
             return new KubernetesException(
                     Kind.NODE_UNREACHABLE, "Kubernetes cannot reach the kubelet of the pod's node" + quote, CHECK_NODE);
@@ -55,7 +88,10 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
             case 400 ->
                 new KubernetesException(
                         Kind.BAD_REQUEST,
-                        "Kubernetes cannot give me " + describeObject(path) + quote,
+                        (call.isGet() && !call.isExec()
+                                        ? "Kubernetes cannot give me " + describeObject(path)
+                                        : "Kubernetes does not let me " + describeCall(call))
+                                + quote,
                         "Look at it with `kubectl describe`.");
             case 401 ->
                 new KubernetesException(
@@ -68,8 +104,13 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
             case 403 ->
                 new KubernetesException(
                         Kind.FORBIDDEN,
-                        "I lack the right to " + findVerb(path) + " " + describeObject(path) + quote,
+                        "I lack the right to " + describeCall(call) + quote,
                         "Apply the Role that `quorate init` writes, and bind it to my user or service account.");
+            case 409, 422 ->
+                new KubernetesException(
+                        code == 409 ? Kind.CONFLICT : Kind.INVALID,
+                        "Kubernetes does not let me " + describeCall(call) + quote,
+                        "Look at it with `kubectl describe`.");
             case 429 -> throttled();
             default ->
                 unavailable(
@@ -80,7 +121,7 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
     }
 
     /// A 404 of a gateway has no such object, and must not pass for a pod that is gone.
-    private static JsonNode parseStatus(String body) {
+    static JsonNode parseStatus(String body) {
         try {
             return JSON.readTree(body);
         } catch (JsonProcessingException _) {
@@ -88,12 +129,17 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
         }
     }
 
+    private static String describeCall(ApiCall call) {
+        var verb = call.isGet() ? findVerb(call.path()) : call.method().toLowerCase(Locale.ROOT);
+        return verb + " " + describeObject(call.path());
+    }
+
     private static String findVerb(String path) {
         var parts = OBJECT_PATH.matcher(path);
         if (parts.find() && parts.group(3) == null) {
             return "list";
         }
-        return path.contains("/portforward?") ? "get and create" : "get";
+        return path.contains("/portforward?") || path.contains("/exec?") ? "get and create" : "get";
     }
 
     private static String describeObject(String path) {
@@ -103,6 +149,25 @@ record ApiFailures(String server, boolean isInCluster, Redactor redaction) {
         }
         return parts.group(2) + (parts.group(4) == null ? "" : parts.group(4))
                 + (parts.group(3) == null ? "" : " " + parts.group(3)) + " in the namespace " + parts.group(1);
+    }
+
+    KubernetesException ofConnection(IOException failure, Deadline until, ApiCall call) {
+        var worded = ofConnection(failure, until);
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConnectException
+                    || cause instanceof UnknownHostException
+                    || cause instanceof CertificateException) {
+                return worded;
+            }
+        }
+        return call.leaveInDoubt(worded);
+    }
+
+    KubernetesException ofOldExec() {
+        return new KubernetesException(
+                Kind.BAD_REQUEST,
+                server + " cannot run commands with the protocol " + ExecStream.PROTOCOL,
+                "Repairs need Kubernetes 1.30 or newer, and any proxy in front of it must pass WebSockets on.");
     }
 
     KubernetesException ofConnection(IOException failure, Deadline until) {

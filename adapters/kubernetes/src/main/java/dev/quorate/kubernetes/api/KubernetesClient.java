@@ -4,13 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.net.http.WebSocket;
@@ -25,14 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
-/// Reads from one API server, and opens port-forwards through it. It sends no request but GET. Thread-safe.
-public final class KubernetesClient implements KubernetesReader, AutoCloseable {
+/// Sends requests to one API server, and opens WebSockets through it. Thread-safe.
+public final class KubernetesClient implements KubernetesReader, KubernetesWriter, AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     static final int MAX_ANSWER_BYTES = 16 << 20;
     private static final long MAX_RETRY_AFTER_SECONDS = 60;
 
     /// The API server passes these requests on to a kubelet. The group is the pod's own path.
-    private static final Pattern KUBELET_PATH = Pattern.compile("(.*/pods/[^/?]+)/(?:log|portforward)\\b.*");
+    private static final Pattern KUBELET_PATH = Pattern.compile("(.*/pods/[^/?]+)/(?:log|portforward|exec)\\b.*");
 
     private final Kubeconfig config;
     private final ApiServerRoute route;
@@ -86,19 +86,49 @@ public final class KubernetesClient implements KubernetesReader, AutoCloseable {
 
     @Override
     public JsonNode get(String path, Duration deadline) throws KubernetesException {
-        var text = getText(path, deadline);
+        return fetchJson(ApiCall.get(path), deadline);
+    }
+
+    @Override
+    public JsonNode patch(String path, JsonNode strategicMergePatch, boolean dryRun, Duration deadline)
+            throws KubernetesException {
+        return fetchJson(ApiCall.patch(path, strategicMergePatch, dryRun), deadline);
+    }
+
+    @Override
+    public void delete(String path, String uid, boolean force, boolean dryRun, Duration deadline)
+            throws KubernetesException {
+        var _ = fetchJson(ApiCall.delete(path, uid, force, dryRun), deadline);
+    }
+
+    @Override
+    public boolean isAllowed(Right right, Duration deadline) throws KubernetesException {
+        return fetchJson(ApiCall.review(right), deadline).at("/status/allowed").booleanValue();
+    }
+
+    @Override
+    public ContainerShell shell(String namespace, String pod, String container) {
+        return new ExecShell(this, failures, namespace, pod, container);
+    }
+
+    private JsonNode fetchJson(ApiCall call, Duration deadline) throws KubernetesException {
+        var text = fetchText(call, deadline);
         try {
             return JSON.readValue(text, JsonNode.class);
         } catch (JsonProcessingException _) {
-            throw failures.unavailable("does not answer with JSON");
+            throw call.leaveInDoubt(failures.unavailable("does not answer with JSON"));
         }
     }
 
     @Override
     public String getText(String path, Duration deadline) throws KubernetesException {
+        return fetchText(ApiCall.get(path), deadline);
+    }
+
+    private String fetchText(ApiCall call, Duration deadline) throws KubernetesException {
         var until = Deadline.after(deadline);
-        return request(path, until, (http, url, headers) -> {
-            var request = HttpRequest.newBuilder(url).header("Accept", "application/json, */*");
+        return request(call, until, (http, url, headers) -> {
+            var request = call.newRequest(url);
             headers.forEach(header -> request.header(header.getKey(), header.getValue()));
             var body = HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8);
             var pending = http.sendAsync(request.build(), HttpResponse.BodyHandlers.limiting(body, MAX_ANSWER_BYTES));
@@ -113,7 +143,7 @@ public final class KubernetesClient implements KubernetesReader, AutoCloseable {
     /// The listener must abort a WebSocket that opens after this call has failed.
     void openWebSocket(String path, String protocol, WebSocket.Listener listener, Deadline until)
             throws KubernetesException {
-        var _ = request(path, until, (http, url, headers) -> {
+        var _ = request(ApiCall.get(path), until, (http, url, headers) -> {
             var request = http.newWebSocketBuilder().subprotocols(protocol).connectTimeout(until.remaining());
             headers.forEach(header -> request.header(header.getKey(), header.getValue()));
             try {
@@ -139,7 +169,7 @@ public final class KubernetesClient implements KubernetesReader, AutoCloseable {
     private record Answer(boolean isSuccess, int code, String body, String retryAfter) {
         static Answer of(HttpResponse<?> response) {
             return new Answer(
-                    response.statusCode() == 200,
+                    response.statusCode() / 100 == 2,
                     response.statusCode(),
                     response.body() instanceof String text ? text : "",
                     response.headers().firstValue("Retry-After").orElse(""));
@@ -147,29 +177,29 @@ public final class KubernetesClient implements KubernetesReader, AutoCloseable {
     }
 
     /// Tries a second time after a 429, and after a 401 if there are other credentials by then.
-    private String request(String path, Deadline until, Exchange exchange) throws KubernetesException {
+    private String request(ApiCall call, Deadline until, Exchange exchange) throws KubernetesException {
         var identity = fetchIdentity(until);
-        var answer = send(path, identity, until, exchange);
+        var answer = send(call, identity, until, exchange);
         if (answer.code() == 401 || answer.code() == 429) {
             var next = fetchIdentity(until);
             if (answer.code() == 429 || !next.equals(identity)) {
-                answer = send(path, next, until, exchange);
+                answer = send(call, next, until, exchange);
             }
         }
         if (!answer.isSuccess()) {
-            throw failures.ofAnswer(answer.code(), answer.body(), path);
+            throw failures.ofAnswer(answer.code(), answer.body(), call);
         }
         return answer.body();
     }
 
-    private Answer send(String path, ClientIdentity identity, Deadline until, Exchange exchange)
+    private Answer send(ApiCall call, ClientIdentity identity, Deadline until, Exchange exchange)
             throws KubernetesException {
         awaitTurn(until);
         var headers = new ArrayList<>(credentials.listHeaders(identity));
         route.proxyLogin().ifPresent(login -> headers.add(Map.entry("Proxy-Authorization", login)));
-        var node = askForNodeIfLate(path, until);
+        var node = askForNodeIfLate(call.path(), until);
         try {
-            var answer = exchange.run(route.clientFor(identity), route.locate(path, until), headers);
+            var answer = exchange.run(route.clientFor(identity), route.locate(call.path(), until), headers);
             if (answer.code() == 401) {
                 credentials.reject(identity);
             } else if (answer.code() == 429) {
@@ -185,7 +215,7 @@ public final class KubernetesClient implements KubernetesReader, AutoCloseable {
                             && node.state() == Future.State.SUCCESS
                             && !node.resultNow().isEmpty()
                     ? failures.ofSilentKubelet(node.resultNow(), until)
-                    : failures.ofConnection(e, until);
+                    : failures.ofConnection(e, until, call);
         } finally {
             node.cancel(true);
         }

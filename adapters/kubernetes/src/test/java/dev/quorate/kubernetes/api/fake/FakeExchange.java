@@ -32,16 +32,31 @@ public final class FakeExchange {
 
     private final SSLSocket socket;
     private final DataInputStream in;
+    private final String method;
     private final String target;
+    private final String body;
     private final List<String> headers = new ArrayList<>();
 
     FakeExchange(SSLSocket socket) throws IOException {
         this.socket = socket;
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-        target = readLine().split(" ", -1)[1];
+        var request = readLine().split(" ", -1);
+        method = request[0];
+        target = request[1];
         for (var line = readLine(); !line.isEmpty(); line = readLine()) {
             headers.add(line);
         }
+        var length =
+                header("Content-Length").stream().mapToInt(Integer::parseInt).sum();
+        body = new String(in.readNBytes(length), StandardCharsets.UTF_8);
+    }
+
+    public String method() {
+        return method;
+    }
+
+    public String body() {
+        return body;
     }
 
     private String readLine() throws IOException {
@@ -109,6 +124,14 @@ public final class FakeExchange {
             refuse(400, "Upgrade request required");
             throw new EOFException();
         }
+        upgradeTo(PROTOCOL);
+        var port = Integer.parseInt(target.substring(target.indexOf('=') + 1));
+        for (var channel = 0; channel < 2; channel++) {
+            send(channel, new byte[] {(byte) port, (byte) (port >> 8)});
+        }
+    }
+
+    public void upgradeTo(String protocol) throws IOException {
         try {
             var key = header("Sec-WebSocket-Key").getFirst() + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
             var proof = MessageDigest.getInstance("SHA-1").digest(key.getBytes(StandardCharsets.US_ASCII));
@@ -117,14 +140,10 @@ public final class FakeExchange {
                     List.of(
                             "Upgrade: websocket",
                             "Connection: Upgrade",
-                            "Sec-WebSocket-Protocol: " + PROTOCOL,
+                            "Sec-WebSocket-Protocol: " + protocol,
                             "Sec-WebSocket-Accept: " + Base64.getEncoder().encodeToString(proof)));
         } catch (NoSuchAlgorithmException e) {
             throw new IOException(e);
-        }
-        var port = Integer.parseInt(target.substring(target.indexOf('=') + 1));
-        for (var channel = 0; channel < 2; channel++) {
-            send(channel, new byte[] {(byte) port, (byte) (port >> 8)});
         }
     }
 
@@ -144,6 +163,15 @@ public final class FakeExchange {
 
     /// Returns the data of the next frame, without the channel that a message begins with.
     public byte[] receive() throws IOException {
+        var bytes = receiveWithChannel();
+        if (bytes[0] != 0) {
+            throw new EOFException();
+        }
+        return Arrays.copyOfRange(bytes, 1, bytes.length);
+    }
+
+    /// Returns the channel and the data of the next frame. Only messages on channel 0 are long enough to be split.
+    byte[] receiveWithChannel() throws IOException {
         var kind = in.readUnsignedByte() & 0x0f;
         var size = in.readUnsignedByte() & 0x7f;
         var bytes = new byte[size == 127 ? (int) in.readLong() : size == 126 ? in.readUnsignedShort() : size];
@@ -152,10 +180,12 @@ public final class FakeExchange {
         for (var at = 0; at < bytes.length; at++) {
             bytes[at] ^= mask[at % 4];
         }
-        if (kind == CLOSE || (kind == BINARY && bytes[0] != 0)) {
+        if (kind == CLOSE) {
             throw new EOFException();
         }
-        return kind == BINARY ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes;
+        return kind == BINARY
+                ? bytes
+                : ByteBuffer.allocate(1 + bytes.length).put(1, bytes).array();
     }
 
     /// Ends a port-forward in order, as when the pod closes its connection.
