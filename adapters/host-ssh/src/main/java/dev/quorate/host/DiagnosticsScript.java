@@ -10,6 +10,8 @@ import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StartLock;
+import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
@@ -96,7 +98,10 @@ record DiagnosticsScript(HostView.Reached host, Redactor redaction) {
         return host.unit().stream()
                 .flatMap(unit -> Stream.of(
                         EtcdCommand.of(unit).filter(_ -> unit.container().isEmpty()).map(EtcdCommand::program).stream(),
-                        unit.isPod() ? Stream.of(Container.MANIFEST) : Stream.of(unit.fragmentPath(), unit.script()),
+                        switch (unit.supervisor()) {
+                            case StaticPod _ -> Stream.of(Container.MANIFEST);
+                            case SystemdUnit _ -> Stream.of(unit.fragmentPath(), unit.script());
+                        },
                         unit.dropIns().stream().map(HostView.DropIn::path).filter(path -> !StartLock.isLockFile(path)),
                         unit.environmentFiles().stream(),
                         unit.configFile().map(HostView.ConfigFile::path).stream(),

@@ -308,7 +308,7 @@ record HostCertificateReader(
         return Stream.of("ETCD_LISTEN_METRICS_URLS", "ETCD_LISTEN_CLIENT_URLS")
                 .flatMap(variable -> UnitUrls.of(tls.unit(), variable).stream())
                 .filter(url -> url.scheme().equals("http"))
-                .filter(_ -> tls.unit().container().isEmpty() || tls.unit().isPod())
+                .filter(_ -> tls.unit().supervisor().unitContainer().isEmpty())
                 .findFirst()
                 .map(url -> new Query("plain", hostAndPort(url) + HEALTH_PATH));
     }

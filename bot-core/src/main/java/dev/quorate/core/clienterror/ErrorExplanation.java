@@ -4,7 +4,7 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -92,7 +92,7 @@ public record ErrorExplanation(ErrorPaste paste, ClusterState seen, List<Finding
             return List.of(Report.Row.text("Do not change etcd's settings until the problem below is solved."));
         }
         var change = Report.Row.text(error.change());
-        if (seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)) {
+        if (StaticPod.isOnAnyHost(seen)) {
             return List.of(
                     change,
                     Report.Row.text("kubelet restarts etcd as soon as its manifest changes. Edit one host at a time,"

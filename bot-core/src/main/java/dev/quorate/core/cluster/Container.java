@@ -93,6 +93,11 @@ public record Container(
         return engine.equals("kubelet");
     }
 
+    /// Returns the program that finds and runs the image. For kubelet, that is containerd's.
+    public String tool() {
+        return engine.equals("kubelet") ? "ctr" : engine;
+    }
+
     /// Returns the version in the image's tag.
     public Optional<Version> version() {
         return VERSION_TAG.matcher(image).results().findFirst().flatMap(tag -> Version.parse(tag.group(1)));

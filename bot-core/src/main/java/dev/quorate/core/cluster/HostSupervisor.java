@@ -1,6 +1,9 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.finding.Cure;
+import java.util.List;
+import java.util.Optional;
 
 /// A supervisor on a host with systemd. `unit` is etcd's own unit, or that of kubelet.
 public sealed interface HostSupervisor extends Supervisor permits SystemdUnit, StaticPod {
@@ -8,6 +11,28 @@ public sealed interface HostSupervisor extends Supervisor permits SystemdUnit, S
 
     /// Whether etcd cannot start because its manifest is outside kubelet's folder. A unit is never parked.
     boolean isParked();
+
+    /// The one file with all of etcd's settings. Empty if they are spread over the files of a unit.
+    Optional<String> settingsFile();
+
+    /// The commands after which the next start sees edited settings.
+    List<String> reloadCommands();
+
+    /// Continues the advice to edit the settings of a running etcd with what makes etcd use them.
+    Cure adviseApplying(String edit, StopAdvice stop);
+
+    /// The container of docker or podman that the unit's own command runs. It may have a network of its own.
+    Optional<Container> unitContainer();
+
+    /// Whether an edit of the settings needs no command, and restarts etcd at once.
+    default boolean restartsOnEdit() {
+        return reloadCommands().isEmpty();
+    }
+
+    /// The sentence that asks for [#reloadCommands()], with a space before it. Empty if there are none.
+    default String describeReload() {
+        return restartsOnEdit() ? "" : " Then run `" + String.join("; ", reloadCommands()) + "`.";
+    }
 
     @Override
     default String name() {

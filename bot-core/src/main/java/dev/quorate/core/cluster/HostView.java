@@ -445,7 +445,8 @@ public sealed interface HostView {
         /// Whether a [StartLock] keeps etcd from starting. A pod whose manifest is back has none, whatever its
         /// drop-in says.
         public boolean isStartLocked() {
-            return dropIns.stream().anyMatch(file -> StartLock.isLockFile(file.path())) && !(isPod() && startsAtBoot());
+            return dropIns.stream().anyMatch(file -> StartLock.isLockFile(file.path()))
+                    && (supervisor() instanceof SystemdUnit || supervisor().isParked());
         }
 
         /// @deprecated Use [StopAdvice], which keeps etcd stopped and names the units that depend on it.

@@ -42,7 +42,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
 
     /// Whether Kubernetes keeps its data in this cluster; empty if nothing has told.
     public static Optional<Boolean> servesKubernetes(ClusterState seen) {
-        return seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)
+        return StaticPod.isOnAnyHost(seen)
                 ? Optional.of(true)
                 : seen.exam().endpoints().values().stream()
                         .flatMap(vitals -> vitals.contents().kubernetes().stream())
@@ -165,9 +165,9 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
                     .filter(limit -> pause.multipliedBy(2).compareTo(limit) > 0)
                     .map(_ -> PauseLimit.POD_PROBE);
         }
-        var isPod = seen.facts(endpoint().address())
+        var hasKubelet = seen.facts(endpoint().address())
                 .map(facts -> switch (facts.owner()) {
-                    case HostView.Unit(var unit) -> unit.isPod();
+                    case HostView.Unit(var unit) -> unit.supervisor() instanceof StaticPod;
                     case HostView.Foreign(var name) -> name.contains("kubelet");
                     case HostView.Pod _, HostView.Nobody _ -> false;
                 })
@@ -175,7 +175,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         return Distribution.detect(seen)
                 .or(() -> seen.exam().manager())
                 .flatMap(PauseLimit::of)
-                .or(() -> Optional.of(PauseLimit.KUBEADM).filter(_ -> isPod))
+                .or(() -> Optional.of(PauseLimit.KUBEADM).filter(_ -> hasKubelet))
                 .filter(limit -> limit.isReachedBy(pause));
     }
 }

@@ -13,7 +13,8 @@ public final class Spares {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
-        Predicate<HostView.UnitFacts> staysDown = unit -> unit.stopped() || (unit.isPod() && !unit.startsAtBoot());
+        Predicate<HostView.UnitFacts> staysDown =
+                unit -> unit.stopped() || unit.supervisor().isParked();
         return seen.hosts().stream()
                 .filter(host -> host.unit().filter(staysDown).isPresent())
                 .filter(host -> host.data().filter(data -> !data.tellsWhoItIs()).isPresent())

@@ -45,8 +45,9 @@ public record TlsFiles(HostView.UnitFacts unit) {
 
     /// kubeadm keeps all certificates under one folder, which can be configured.
     public Optional<String> kubeadmFolder() {
-        return findPath("cert-file")
-                .filter(path -> unit.isPod() && path.endsWith(KUBEADM_SERVER_CERT))
+        return StaticPod.of(unit)
+                .flatMap(_ -> findPath("cert-file"))
+                .filter(path -> path.endsWith(KUBEADM_SERVER_CERT))
                 .map(path -> path.substring(0, path.length() - KUBEADM_SERVER_CERT.length()));
     }
 

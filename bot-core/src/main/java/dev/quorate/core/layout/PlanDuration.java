@@ -28,10 +28,10 @@ record PlanDuration(Duration least, Duration most) {
             if (readsDatabase(step)) {
                 total = total.plus(transfer);
             }
-            var isPod = plan.focusOf(step)
+            var isStaticPod = plan.focusOf(step)
                     .filter(focus -> Container.isKubelet(focus.unit()))
                     .isPresent();
-            if (isPod && !(step.effects().etcd() instanceof Effects.Lifecycle.Untouched)) {
+            if (isStaticPod && !(step.effects().etcd() instanceof Effects.Lifecycle.Untouched)) {
                 total = total.plus(START_OR_STOP_OF_POD);
             }
             var pause = step.action()

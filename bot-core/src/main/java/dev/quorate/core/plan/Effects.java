@@ -216,8 +216,7 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     /// Whether it would start etcd on a host whose unit is in this state. A static pod needs both a running kubelet
     /// and its manifest, or a copy of that.
     public boolean startsEtcdOf(HostView.UnitFacts unit) {
-        var hasManifest = !unit.isPod()
-                || unit.startsAtBoot()
+        var hasManifest = !unit.supervisor().isParked()
                 || !unit.rivals().isEmpty()
                 || (unit.isStartLocked() && starts().isPresent());
         var starts = etcd instanceof Lifecycle.HandedToKubelet ? unit.awaitsManifest() : runsUnit() && hasManifest;

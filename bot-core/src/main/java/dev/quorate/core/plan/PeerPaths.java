@@ -108,7 +108,8 @@ public final class PeerPaths {
     /// docker and podman open a published port, past the host's firewall, only while the container runs.
     private static Peer toPeer(Url url, Address host, ClusterState seen) {
         var hidden = seen.unit(host)
-                .filter(unit -> !unit.running() && unit.container().isPresent() && !unit.isPod())
+                .filter(unit ->
+                        !unit.running() && unit.supervisor().unitContainer().isPresent())
                 .filter(unit -> unit.arguments().stream().anyMatch(word -> word.matches("-p.*|--publish(=.*)?")));
         return new Peer(url, Optional.of(host), hidden.isPresent());
     }

@@ -4,6 +4,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.settings.ExecStartArguments;
 import java.util.ArrayList;
@@ -31,9 +33,10 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     /// The program and the TLS files are there.
     Stream<Probe> fileProbes() {
         var user = unit.user().isEmpty() || unit.container().isPresent() ? "root" : unit.user();
-        var program = unit.arguments().stream()
+        var program = SystemdUnit.of(unit).stream()
+                .flatMap(own -> own.unit().arguments().stream())
                 .limit(1)
-                .filter(path -> path.startsWith("/") && !unit.isPod())
+                .filter(path -> path.startsWith("/"))
                 .<Probe>map(path -> new Probe.Program(host, unit.name(), path));
         var certificates = tlsFiles().<Probe>map(path -> new Probe.Certificate(host, unit.name(), path, user));
         return Stream.concat(program, certificates);
@@ -48,7 +51,8 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     /// Also tries what the files hold. `mayRunImage` allows a container to be started for that, without a network.
     public List<Probe> all(boolean mayRunImage) {
         var probes = new LinkedHashSet<>(fileProbes().toList());
-        if (!unit.environmentFiles().isEmpty() && !unit.isPod()) {
+        var supervisor = unit.supervisor();
+        if (supervisor instanceof SystemdUnit && !unit.environmentFiles().isEmpty()) {
             probes.add(new Probe.SettingsFiles(host, unit.name()));
         }
         if (!unit.user().matches("root|\\d*")) {
@@ -58,10 +62,8 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
             port.certificate.ifPresent(path -> probes.add(new Probe.KeyPair(host, path, port.key.orElse(""))));
             port.authority.ifPresent(path -> probes.add(new Probe.KeyPair(host, path, "")));
         });
-        var container = unit.container().filter(one -> !one.isPod());
-        unit.container()
-                .ifPresent(one -> probes.add(new Probe.Image(host, one.isPod() ? "ctr" : one.engine(), one.image())));
-        if (unit.isPod()) {
+        unit.container().ifPresent(one -> probes.add(new Probe.Image(host, one.tool(), one.image())));
+        if (supervisor instanceof StaticPod) {
             probes.add(new Probe.Kubelet(host, unit.name()));
         }
         EtcdCommand.of(unit).ifPresent(command -> {
@@ -69,7 +71,8 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
                 probes.add(new Probe.Program(host, unit.name(), command.program()));
                 probes.add(flagsProbe(command.program(), command));
             }
-            container
+            supervisor
+                    .unitContainer()
                     .filter(_ -> mayRunImage)
                     .ifPresent(one -> probes.add(
                             flagsProbe(one.engine() + " " + one.image() + " " + command.program(), command)));

@@ -7,9 +7,9 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -125,7 +125,7 @@ public record RebootText(RebootVerdict verdict, ClusterState seen) {
                 KubernetesAccessDetector.isStatefulSet(seen)
                         ? "etcd should come back with its data, also after a drain. I cannot see the node's own disks"
                                 + " and its kubelet."
-                        : seen.unit(host()).filter(HostView.UnitFacts::isPod).isPresent()
+                        : seen.unit(host()).flatMap(StaticPod::of).isPresent()
                                 ? "etcd should come back: I found nothing wrong with kubelet, or with its manifest,"
                                         + " files or data."
                                 : "etcd should come back: it starts at boot, and I found nothing wrong with its"

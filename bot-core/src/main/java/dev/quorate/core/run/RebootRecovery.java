@@ -178,9 +178,7 @@ public record RebootRecovery(RunProgress run, Address host, ClusterState seen) {
 
     /// Without its manifest, kubelet starts no etcd.
     private boolean lacksPodManifest() {
-        return seen.unit(host)
-                .filter(unit -> unit.isPod() && !unit.startsAtBoot())
-                .isPresent();
+        return seen.unit(host).filter(unit -> unit.supervisor().isParked()).isPresent();
     }
 
     /// Whether the boot has done all that the next steps would do, up to the start.

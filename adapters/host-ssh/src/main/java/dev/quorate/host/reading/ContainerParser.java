@@ -3,6 +3,7 @@ package dev.quorate.host.reading;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StaticPod;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,7 +15,7 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
 
     /// The unit with its container, if it has one. Empty for a kubelet without a manifest that can be read.
     Optional<UnitFacts> addContainer(UnitFacts unit) {
-        return Container.isKubelet(unit.name())
+        return unit.supervisor() instanceof StaticPod
                 ? PodManifestParser.parseEtcdPod(report.text("manifest"))
                         .map(pod -> withPod(unit, pod.with(new RivalManifestFinder(report, pod).findRivals())))
                 : Optional.of(ContainerRun.of(unit.expanded(unit.arguments()))
@@ -72,7 +73,7 @@ record ContainerParser(ScriptOutput report, UnitParser systemd) {
     }
 
     private static UnitFacts copyUnit(UnitFacts unit, UnitState state, String enablement, Container container) {
-        var pod = container.isPod();
+        var pod = unit.supervisor() instanceof StaticPod;
         return new UnitFacts(
                 unit.name(),
                 unit.fragmentPath(),

@@ -143,9 +143,9 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
     /// The image's own tool fits its etcd, so it comes first. Many images of 3.5 have no etcdutl.
     private List<String> listRestoreTools() {
         var inImage = findContainer()
-                .filter(one -> !one.isPod() || report.has("ctr"))
+                .filter(one -> !one.tool().equals("ctr") || report.has("ctr"))
                 .flatMap(one -> one.version()
-                        .map(version -> (one.isPod() ? "ctr" : one.engine()) + ":" + one.image()
+                        .map(version -> one.tool() + ":" + one.image()
                                 + (version.isAtLeast(3, 6, 0) ? "#etcdutl" : "#etcdctl")));
         return Stream.concat(inImage.filter(ScriptArguments::isEtcdTool).stream(), report.values("tool").stream())
                 .toList();

@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -286,7 +286,7 @@ public final class CertificateMismatchDetector implements Detector {
 
     private static Cure adviseReissue(ObservedMember member, MemberCertificate used, String how) {
         var kubeadm = member.unit()
-                .filter(HostView.UnitFacts::isPod)
+                .flatMap(StaticPod::of)
                 .flatMap(_ -> used.kubeadmName())
                 .map(name -> " With kubeadm, move both files away and run \"kubeadm init phase certs " + name
                         + "\" with the node's --config; a renewal would keep the old names.")

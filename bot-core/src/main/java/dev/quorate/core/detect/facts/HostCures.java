@@ -1,7 +1,6 @@
 package dev.quorate.core.detect.facts;
 
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StartLock;
@@ -69,18 +68,13 @@ public record HostCures(ObservedHost host) {
     /// Names the files that hold etcd's settings.
     public String settingsFiles() {
         return host.unit()
-                .map(unit -> unit.isPod()
-                        ? Container.MANIFEST
-                        : unit.configFile()
-                                .map(HostView.ConfigFile::path)
-                                .orElseGet(() -> String.join(" or ", listUnitFiles(unit))))
+                .map(unit -> unit.supervisor().settingsFile().orElseGet(() -> String.join(" or ", listUnitFiles(unit))))
                 .orElse("etcd's settings");
     }
 
-    /// kubelet notices a changed manifest by itself.
     public String[] reloadCommands() {
-        return host.unit().filter(unit -> !unit.isPod()).stream()
-                .map(_ -> "systemctl daemon-reload")
+        return host.unit().stream()
+                .flatMap(unit -> unit.supervisor().reloadCommands().stream())
                 .toArray(String[]::new);
     }
 

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BootFacts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
@@ -92,10 +91,7 @@ public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Rea
         var files = inspection().map(exam -> exam.timeline().files()).orElse(Map.of());
         return unit().stream()
                 .flatMap(unit -> Stream.concat(
-                        HostCures.listUnitFiles(unit).stream(),
-                        unit.isPod()
-                                ? Stream.of(Container.MANIFEST)
-                                : unit.configFile().map(HostView.ConfigFile::path).stream()))
+                        HostCures.listUnitFiles(unit).stream(), unit.supervisor().settingsFile().stream()))
                 .flatMap(path -> Stream.ofNullable(files.get(path)))
                 .anyMatch(file -> file.changed().isAfter(time));
     }

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClientAccess;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
-import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.Histogram;
@@ -78,6 +77,10 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     /// The IP addresses of its host; none if they were not read.
     public List<String> addresses() {
         return inspection().map(HostExam::addresses).orElse(List.of());
+    }
+
+    public boolean restartsOnEdit() {
+        return hasUnit(unit -> unit.supervisor().restartsOnEdit());
     }
 
     public boolean hasUnit(Predicate<HostView.UnitFacts> test) {
@@ -226,8 +229,9 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
             return SettingNames.toConfigKey(flag) + " in "
                     + unit.configFile().get().path();
         }
-        if (unit.isPod()) {
-            return "--" + flag + " in " + Container.MANIFEST;
+        var file = unit.supervisor().settingsFile();
+        if (file.isPresent()) {
+            return "--" + flag + " in " + file.get();
         }
         // etcd does not start with both the flag and its variable.
         return unit.environmentFiles().isEmpty()

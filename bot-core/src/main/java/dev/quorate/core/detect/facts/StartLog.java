@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.finding.Clue;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +80,9 @@ public record StartLog(List<LogLine> lines) {
 
     /// What etcd has said of another data directory is over once the settings name the present one.
     private StartLog dropOutdatedLines(HostView.Reached host, ClusterState seen) {
-        var plainUnit = host.unit().filter(unit -> unit.container().isEmpty() && !unit.isPod());
+        var plainUnit = host.unit()
+                .flatMap(SystemdUnit::of)
+                .filter(own -> own.unitContainer().isEmpty());
         var present = plainUnit.flatMap(_ -> host.data()).map(HostView.DataDirectory::path);
         var isOver = find(DATA_DIR_LINE)
                 .filter(used ->
@@ -100,9 +103,9 @@ public record StartLog(List<LogLine> lines) {
     /// Leaves out what is about kubelet. If the log was not read, there are the few lines that every observation has,
     /// which have no time.
     private static List<LogLine> readLog(HostView.Reached host, ClusterState seen) {
-        var isPod = host.unit().map(UnitFacts::isPod).orElse(true);
+        var hasOwnUnit = host.unit().flatMap(SystemdUnit::of).isPresent();
         var read = seen.exam().log(host.address()).stream()
-                .filter(line -> line.source() != Source.KUBELET && !(isPod && line.source() == Source.SYSTEMD))
+                .filter(line -> line.source() != Source.KUBELET && (hasOwnUnit || line.source() != Source.SYSTEMD))
                 // The kernel's lines reach further back than the others, to starts of which nothing else is known.
                 .dropWhile(line -> line.source() == Source.KERNEL)
                 .toList();

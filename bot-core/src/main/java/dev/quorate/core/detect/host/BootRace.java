@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
@@ -28,8 +29,9 @@ record BootRace(ObservedHost host, UnitFacts unit, LogLine failure, String lacke
     /// Empty if systemd went on trying until it worked, or if the unit has been changed since.
     static Optional<BootRace> find(ObservedHost host) {
         var booted = host.bootTime().orElse(null);
-        var unit =
-                host.unit().filter(found -> !found.isPod() && !found.masked()).orElse(null);
+        var unit = host.unit()
+                .filter(found -> found.supervisor() instanceof SystemdUnit && !found.masked())
+                .orElse(null);
         if (booted == null || unit == null) {
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -59,7 +60,8 @@ public final class KubeletCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        if (!host.isMember() || host.hasUnit(unit -> !unit.isPod() || unit.running() || unit.masked())) {
+        var hasOwnUnit = host.unit().flatMap(SystemdUnit::of).isPresent();
+        if (!host.isMember() || hasOwnUnit || host.hasUnit(unit -> unit.running() || unit.masked())) {
             return Optional.empty();
         }
         var recent = readKubeletLog(host);

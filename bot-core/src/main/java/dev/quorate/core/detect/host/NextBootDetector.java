@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.BootFacts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
@@ -83,7 +84,7 @@ public final class NextBootDetector implements Detector {
 
     /// Whether nothing starts etcd at boot. The detectors of restarts object to a mask, and to a missing manifest.
     public static boolean isNotEnabled(ObservedHost host, UnitFacts unit) {
-        return (unit.isPod() && host.bootFacts().isKubeletDisabled())
+        return (unit.supervisor() instanceof StaticPod && host.bootFacts().isKubeletDisabled())
                 || (NOT_ENABLED_STATES.contains(unit.enablement()) && !isStartedByBoot(host, unit));
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -103,8 +104,8 @@ public final class ReadyNotificationCause implements HostCause {
 
     private static Optional<Finding> detectStuckActivating(ObservedHost host) {
 
-        var unit = host.unit().orElse(null);
-        if (unit == null || unit.isPod() || !unit.subState().equals("start")) {
+        var unit = host.unit().flatMap(SystemdUnit::of).map(SystemdUnit::unit).orElse(null);
+        if (unit == null || !unit.subState().equals("start")) {
             return Optional.empty();
         }
         var at = host.address();

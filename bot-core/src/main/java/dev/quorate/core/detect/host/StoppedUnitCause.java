@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.ParsedLine;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -170,7 +171,7 @@ public final class StoppedUnitCause implements HostCause {
 
     /// Of a pod, these are the lines about kubelet.
     private static List<Clue> findStopLines(ObservedHost host) {
-        return (host.hasUnit(UnitFacts::isPod) ? new StartLog(host.logLines()) : host.lastStart())
+        return (host.unit().flatMap(StaticPod::of).isPresent() ? new StartLog(host.logLines()) : host.lastStart())
                 .findEvidence(STOP_LINE);
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.detect.host;
 
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Code;
@@ -33,7 +34,8 @@ public final class TerminatedPodCause implements HostCause {
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        var isRestarted = host.hasUnit(unit -> unit.isPod() && unit.crashLoops() && !unit.masked());
+        var isRestarted =
+                host.hasUnit(unit -> unit.supervisor() instanceof StaticPod && unit.crashLoops() && !unit.masked());
         var signal = host.lastStart().findEvidence(SHUTDOWN_LINE);
         if (signal.isEmpty() || !isRestarted || !host.wouldHaveQuorum()) {
             return Optional.empty();

@@ -3,7 +3,6 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam.DataPart;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -71,7 +70,7 @@ record WalAdvice(ObservedHost host) {
             return List.of(new Cure.ByHand(setting + " is low already. If etcd on " + host.address()
                     + " has not been restarted since it was set, restart it. " + warning));
         }
-        if (host.hasUnit(HostView.UnitFacts::isPod)) {
+        if (host.hasUnit(unit -> unit.supervisor().restartsOnEdit())) {
             return List.of(new Cure.ByHand("Set " + setting + " to " + value
                     + ". kubelet restarts etcd as soon as the manifest changes, so edit one host at a time, and ask"
                     + " `health` in between. "

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.NoProxyList;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.HostCause;
@@ -14,7 +13,6 @@ import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.detect.facts.StartLog;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -86,12 +84,7 @@ public final class WebProxyCause implements HostCause {
         var at = host.address();
         var since = host.hostTime().minus(LOG_WINDOW);
         var words = "On " + at + ", " + edit + " in " + new HostCures(host).settingsFiles() + ".";
-        var cure = unit.isPod()
-                ? new Cure.ByHand(words + " kubelet then restarts etcd.")
-                : new Cure.ByHand(
-                        words + " Then restart etcd." + new StopAdvice(at, host.seen()).describeDependents(),
-                        UnitCommands.RELOAD,
-                        UnitCommands.restart(unit.name()));
+        var cure = unit.supervisor().adviseApplying(words, new StopAdvice(at, host.seen()));
         return new StartLog(host.logLines())
                 .filter(line -> unit.running()
                         && line.source() == LogLine.Source.ETCD

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Clue;
@@ -99,17 +101,19 @@ public final class CpuStarvationDetector implements Detector {
     }
 
     private static Cure adviseLiftingLimit(ObservedMember member) {
-        var unit = member.unit();
-        if (unit.isPresent() && !unit.get().isPod() && unit.get().container().isEmpty()) {
-            return new Cure.ByHand(
-                    "Remove the limit on " + member.host() + ". That needs no restart.",
-                    "systemctl set-property " + Formats.quoteForShell(unit.get().name()) + " CPUQuota=");
-        }
-        return new Cure.ByHand(
-                unit.filter(HostView.UnitFacts::isPod).isPresent()
-                        ? "Take resources.limits.cpu out of " + Container.MANIFEST + " on " + member.host()
-                                + ". That restarts etcd, so do it while the other members are healthy."
-                        : "Raise the CPU limit of etcd's container on " + member.host() + ".");
+        var raise = new Cure.ByHand("Raise the CPU limit of etcd's container on " + member.host() + ".");
+        return switch (member.unit().map(HostView.UnitFacts::supervisor).orElse(null)) {
+            case SystemdUnit own
+            when own.unitContainer().isEmpty() ->
+                new Cure.ByHand(
+                        "Remove the limit on " + member.host() + ". That needs no restart.",
+                        "systemctl set-property " + Formats.quoteForShell(own.name()) + " CPUQuota=");
+            case StaticPod _ ->
+                new Cure.ByHand("Take resources.limits.cpu out of " + Container.MANIFEST + " on " + member.host()
+                        + ". That restarts etcd, so do it while the other members are healthy.");
+            case SystemdUnit _ -> raise;
+            case null -> raise;
+        };
     }
 
     private static Optional<HostExam.Throttling> findThrottling(ObservedMember member) {

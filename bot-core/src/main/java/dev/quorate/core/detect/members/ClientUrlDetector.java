@@ -101,7 +101,7 @@ public final class ClientUrlDetector implements Detector {
     private static List<Cure> adviseCorrection(List<AdvertisedUrls> wrong, List<AdvertisedUrls> all) {
         var cures = new ArrayList<Cure>();
         wrong.stream().filter(one -> !one.isCorrected(all)).forEach(one -> cures.add(one.adviseEdit()));
-        if (wrong.stream().allMatch(one -> one.observed().hasUnit(HostView.UnitFacts::isPod))) {
+        if (wrong.stream().allMatch(one -> one.observed().restartsOnEdit())) {
             cures.add(new Cure.ByHand("Change one host at a time, because kubelet restarts etcd at once."));
         } else {
             var first = wrong.getFirst().member().address();
@@ -245,12 +245,14 @@ public final class ClientUrlDetector implements Detector {
 
         Cure adviseEdit() {
             var example = listenUrls().stream().findFirst().orElse(dialedUrl());
-            var reload = observed.unit().filter(unit -> !unit.isPod()).map(_ -> "systemctl daemon-reload");
+            var reload = observed.unit()
+                    .map(unit -> unit.supervisor().reloadCommands())
+                    .orElse(List.of());
             var words = "On " + member.where() + ", set " + observed.locateSetting("advertise-client-urls")
                     + " to a URL that clients can reach, such as "
                     + new Url(example.scheme(), member.where(), example.port())
-                    + (reload.isPresent() ? ". Then reload systemd." : ".");
-            return new Cure.ByHand(words, reload.stream().toList());
+                    + (reload.isEmpty() ? "." : ". Then reload systemd.");
+            return new Cure.ByHand(words, reload);
         }
 
         /// The configured endpoint. An observation knows it by the host of the member's peer URL.

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -53,15 +52,13 @@ public final class JsonGatewayDetector implements Detector {
                         + " and Kubernetes do not need it.");
         if (!unset.isEmpty()) {
             var first = unset.getFirst();
-            var ending = first.hasUnit(HostView.UnitFacts::isPod)
-                    ? ", on one host at a time: kubelet restarts etcd at once."
-                    : ".";
+            var ending = first.restartsOnEdit() ? ", on one host at a time: kubelet restarts etcd at once." : ".";
             finding = finding.curedBy(new Cure.ByHand("If a client needs it, set "
                     + first.locateSetting("enable-grpc-gateway") + " to true on " + listHosts(unset) + ending));
         }
         var restart = new Cure.Command(
                 "The setting takes effect with a restart, one member at a time:", BotCommand.RESTART_MEMBERS);
-        return List.of(off.getFirst().hasUnit(HostView.UnitFacts::isPod) ? finding : finding.curedBy(restart));
+        return List.of(off.getFirst().restartsOnEdit() ? finding : finding.curedBy(restart));
     }
 
     /// Whether the next start would serve it.

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -68,12 +69,12 @@ public final class LeftoverMemberDetector implements Detector {
 
     private static Optional<Finding> detectCleanedHost(Member member, ClusterHealth.Clear clear, ClusterState seen) {
         var at = new Address(member.where());
-        var units = seen.hosts().stream().flatMap(host -> host.unit().stream()).toList();
-        if (!isEtcdRemoved(at, seen) || units.isEmpty()) {
+        if (!isEtcdRemoved(at, seen)
+                || seen.hosts().stream().allMatch(host -> host.unit().isEmpty())) {
             return Optional.empty();
         }
         var remove = BotCommand.remove(at);
-        if (units.stream().noneMatch(HostView.UnitFacts::isPod)) {
+        if (!StaticPod.isOnAnyHost(seen)) {
             var words = "If the host was cleaned or reinstalled on purpose, remove the entry. Its disk is not"
                     + " touched:";
             return Optional.of(toFinding(member, clear, "etcd is not installed there any more")

@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StopAdvice;
-import dev.quorate.core.cluster.UnitCommands;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.ObservedMember;
@@ -141,19 +140,16 @@ public final class PeerSchemeDetector implements Detector {
                         && other.calledScheme().equals(one.calledScheme()))
                 .map(other -> other.member().host())
                 .toList();
-        var unit = member.unit().orElseThrow();
+        var supervisor = member.unit().orElseThrow().supervisor();
         var summary = host + " listens for its peers with "
                 + one.own().getFirst().scheme() + ", but they connect to it with " + one.calledScheme() + ".";
-        var listen = new Cure.ByHand(
+        var listen = supervisor.adviseApplying(
                 "On " + host + ", set " + member.locateSetting("listen-peer-urls") + " to " + urls + "."
                         + (one.calledScheme().equals("http")
                                 ? " That traffic is not encrypted."
                                 : " That needs its peer certificate and key in the settings.")
-                        + (alike.isEmpty() ? "" : " Change the scheme on " + Amounts.list(alike) + " too.")
-                        + (unit.isPod()
-                                ? " kubelet then restarts etcd."
-                                : " Then restart etcd." + new StopAdvice(host, member.seen()).describeDependents()),
-                unit.isPod() ? List.of() : List.of(UnitCommands.RELOAD, UnitCommands.restart(unit.name())));
+                        + (alike.isEmpty() ? "" : " Change the scheme on " + Amounts.list(alike) + " too."),
+                new StopAdvice(host, member.seen()));
         return SCHEME_DIFFERS
                 .on(host, summary)
                 .shownBy(one.evidence())

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.facts.ObservedHost;
@@ -98,7 +99,9 @@ record NextBootCheck(Address host, List<Member> members, ClusterState seen, Clus
         // The detectors have already objected to a mask, and to a pod without its manifest.
         if (NextBootDetector.isNotEnabled(observed, unit) && !unit.awaitsManifest()) {
             reasons.add(new RebootReason.NotEnabled(unit.name()));
-        } else if (!unit.masked() && !unit.isPod() && !NextBootDetector.isStartedByBoot(observed, unit)) {
+        } else if (unit.supervisor() instanceof SystemdUnit own
+                && !own.fenced()
+                && !NextBootDetector.isStartedByBoot(observed, unit)) {
             reasons.add(new StartUnchecked(Gap.STARTER_UNKNOWN));
         }
         observed.member()

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
@@ -70,7 +72,10 @@ public final class RepairLeftoverDetector implements Detector {
 
     private static Cure adviseUnset(ObservedHost host, UnitFacts unit) {
         var cures = new HostCures(host);
-        var next = unit.isPod() ? "kubelet then restarts the pod without it." : "Do not restart etcd before that.";
+        var next = switch (unit.supervisor()) {
+            case StaticPod _ -> "kubelet then restarts the pod without it.";
+            case SystemdUnit _ -> "Do not restart etcd before that.";
+        };
         return new Cure.ByHand(
                 "On " + host.address() + ", take force-new-cluster out of " + cures.settingsFiles() + ". " + next,
                 cures.reloadCommands());

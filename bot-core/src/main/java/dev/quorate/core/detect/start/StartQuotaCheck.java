@@ -135,8 +135,8 @@ record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
     }
 
     private String adviseRaise(long wanted, MemberQuota quota) {
-        return "raise quota-backend-bytes to at least " + wanted + describeWhereToSet(wanted, quota)
-                + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`.");
+        return "raise quota-backend-bytes to at least " + wanted + describeWhereToSet(wanted, quota) + "."
+                + unit.supervisor().describeReload();
     }
 
     /// An observation has the merged settings of a unit, and does not tell which of its files sets a value.

@@ -58,7 +58,7 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
                                     + String.join("`, then `", StartLock.liftCommands(unit.name())) + "`.")
                     : Optional.empty();
         }
-        return unit.isPod() && !unit.startsAtBoot()
+        return unit.supervisor().isParked()
                 ? problem(
                         "its manifest is not in kubelet's folder",
                         "Move " + Container.PARKED + " to " + Container.MANIFEST + " on " + host.address() + ".")
@@ -199,8 +199,8 @@ record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
     private Optional<Lack> problemFixedByEdit(String why, String what) {
         return problem(
                 why,
-                "On " + host.address() + ", " + what + " in " + new HostCures(host).settingsFiles()
-                        + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`."));
+                "On " + host.address() + ", " + what + " in " + new HostCures(host).settingsFiles() + "."
+                        + unit.supervisor().describeReload());
     }
 
     private static Optional<Lack> problem(String why, String cure) {
