@@ -102,7 +102,7 @@ final class SimulatedHost {
         runningVersion = installation.version();
         shouldRun = kind != Kind.SPARE;
         enabled = kind != Kind.SPARE;
-        address = new Address("10.0.1." + number);
+        address = installation.addresses().apply(number);
         name = "node" + number;
         machineId = Fingerprint.sha256("machine " + number).substring(0, 32);
         dropIns.put(installation.dropInPath(), cloudinitDropIn());

@@ -1,11 +1,19 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Version;
+import java.util.function.IntFunction;
 
 /// How etcd is installed on the simulated hosts.
 ///
 /// - `service`: the name of its unit and of its data directory
-record SimulatedInstallation(String service, Version version) {
+/// - `addresses`: gives the address of the host with a number, from 1 up
+record SimulatedInstallation(String service, Version version, IntFunction<Address> addresses) {
+
+    SimulatedInstallation(String service, Version version) {
+        this(service, version, number -> new Address("10.0.1." + number));
+    }
+
     String unit() {
         return service + ".service";
     }

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /// The cluster of a rehearsal, with the faults that a test can inject. It records every changing action and the worst
 /// moment of its quorum.
-public final class SimulatedCluster extends RehearsalCluster {
+public sealed class SimulatedCluster extends RehearsalCluster permits SimulatedStatefulSet {
     /// What may go wrong with the next changing action.
     public enum Failure {
         /// The action takes effect, but the answer is lost.
@@ -81,10 +81,11 @@ public final class SimulatedCluster extends RehearsalCluster {
 
     /// Simulates another version. 2.3.8 has only the v2 API.
     public SimulatedCluster(ClusterName name, Size size, Version version, Clock clock) {
-        this(
-                name,
-                new SimulatedDatabases(
-                        new SimulationState(size.kinds(), new SimulatedInstallation("etcd2", version), clock), clock));
+        this(name, size, new SimulatedInstallation("etcd2", version), clock);
+    }
+
+    SimulatedCluster(ClusterName name, Size size, SimulatedInstallation installation, Clock clock) {
+        this(name, new SimulatedDatabases(new SimulationState(size.kinds(), installation, clock), clock));
     }
 
     private SimulatedCluster(ClusterName name, SimulatedDatabases databases) {

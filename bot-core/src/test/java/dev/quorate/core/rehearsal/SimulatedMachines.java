@@ -229,7 +229,7 @@ public final class SimulatedMachines {
         return world.leader().filter(leader -> !leader.data.alarms.isEmpty()).isPresent();
     }
 
-    private static int[] changesIn(SimulatedMemberData data) {
+    static int[] changesIn(SimulatedMemberData data) {
         return data.newestChange
                 .history()
                 .mapToInt(SimulatedRevision::changeNumber)

@@ -22,6 +22,7 @@ import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.rehearsal.SimulatedStatefulSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     public volatile boolean snapshotsIntact = true;
     public final AtomicInteger snapshotsRead = new AtomicInteger();
 
-    /// What the hosts answer to these probes. Others get no answer.
+    /// What the hosts answer to these probes. Others get no answer. If it is empty, pods answer by themselves.
     public final Map<Probe, Probe.Result> answers = new ConcurrentHashMap<>();
     /// What they answer instead, once.
     public final Map<Probe, Probe.Result> firstAnswers = new ConcurrentHashMap<>();
@@ -239,6 +240,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     @Override
     public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        if (cluster instanceof SimulatedStatefulSet && answers.isEmpty()) {
+            return cluster.probe(host, probes, deadline);
+        }
         return probes.stream()
                 .filter(answers::containsKey)
                 .distinct()

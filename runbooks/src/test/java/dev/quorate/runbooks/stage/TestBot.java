@@ -21,8 +21,8 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.port.People;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.CheckpointRecipients;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.port.store.Outbox.Outgoing;
@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The bot of all tests: the real engine on a simulated cluster, with its audit record in memory and people who talk
 /// to it at a console. A test that brings its own clock, store and chats takes only the engine, from `builder`.
-public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeChatBot {
+public sealed class TestBot implements AutoCloseable permits OutboxBot, PodBot, ThreeChatBot {
     public static final Instant START = Instant.parse("2026-11-22T02:11:40Z");
     public static final String CONSOLE_ROOM = "console:ops";
     private static final Set<String> ON_CALL = Set.of("etcd-oncall");
@@ -114,10 +114,17 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
     }
 
     private TestBot(String name, SimulatedCluster.Size size, String version, Instant now) {
+        this(
+                size,
+                now,
+                clock -> new SimulatedCluster(
+                        new ClusterName(name), size, Version.parse(version).orElseThrow(), clock));
+    }
+
+    TestBot(SimulatedCluster.Size size, Instant now, Function<Clock, SimulatedCluster> clusters) {
         this.size = size;
         clock = new SettableClock(now);
-        cluster = new SimulatedCluster(
-                new ClusterName(name), size, Version.parse(version).orElseThrow(), clock);
+        cluster = clusters.apply(clock);
         interceptor = new PortInterceptor(cluster);
         configuration = builder(clock, journal.toStore());
     }
@@ -482,6 +489,14 @@ public sealed class TestBot implements AutoCloseable permits OutboxBot, ThreeCha
 
     private Inventory inventory() {
         var own = cluster.inventory(rooms);
-        return new Inventory(own.name(), own.endpoints(), own.moreHosts(), own.rooms(), pinned, manager);
+        return new Inventory(
+                own.name(),
+                own.endpoints(),
+                own.moreHosts(),
+                own.rooms(),
+                pinned,
+                manager,
+                Optional.empty(),
+                own.isStatefulSet());
     }
 }

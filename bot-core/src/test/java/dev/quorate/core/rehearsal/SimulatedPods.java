@@ -1,0 +1,214 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.cluster.Change;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// What happens to the pods of a simulated StatefulSet without the bot, and what is really there. Pods are named by
+/// their ordinals. Kubernetes reacts only as the clock goes on.
+public final class SimulatedPods {
+
+    private final SimulatedStatefulSet cluster;
+    private final SimulatedPodController set;
+
+    SimulatedPods(SimulatedStatefulSet cluster) {
+        this.cluster = cluster;
+        set = cluster.set;
+    }
+
+    /// Lets Kubernetes catch up with the clock.
+    public void advance() {
+        cluster.advanceSimulation();
+    }
+
+    /// etcd dies, in whichever container it runs. kubelet restarts only the pod's own.
+    public void kill(int ordinal) {
+        change(ordinal, SimulatedPods::crash);
+    }
+
+    /// etcd dies, and its volume is emptied, with all that was set aside on it.
+    public void wipe(int ordinal) {
+        change(ordinal, replica -> {
+            crash(replica);
+            replica.emptyVolume();
+        });
+    }
+
+    /// etcd dies, and panics at each start from this data.
+    public void damageDatabase(int ordinal) {
+        change(ordinal, replica -> {
+            crash(replica);
+            replica.host.data.ifPresent(replica.damagedDatabases::add);
+        });
+    }
+
+    public void damageLog(int ordinal) {
+        change(ordinal, replica -> {
+            crash(replica);
+            replica.host.data.ifPresent(replica.damagedLogs::add);
+        });
+    }
+
+    private static void crash(SimulatedReplica replica) {
+        replica.host.exitWithError("");
+    }
+
+    /// Somebody removes the member, if there is a quorum. Its pod lives on.
+    public void removeMember(int ordinal) {
+        change(
+                ordinal,
+                replica -> set.world
+                        .leader()
+                        .ifPresent(leader -> leader.data
+                                .findMember(replica.host.peerUrl())
+                                .ifPresent(member ->
+                                        set.world.raft.propose(new Change.RemoveMember(member.id()), leader))));
+    }
+
+    /// The node loses power. Its pod keeps the status that kubelet has last reported.
+    public void loseNode(int ordinal) {
+        change(ordinal, replica -> {
+            crash(replica);
+            replica.host.isCutOff = true;
+            replica.nodeLost = replica.nodeLost.or(() -> Optional.of(cluster.clock.now()));
+        });
+    }
+
+    /// Does nothing if the pod has moved to another node.
+    public void bringNodeBack(int ordinal) {
+        change(
+                ordinal,
+                replica -> replica.nodeLost.ifPresent(_ -> {
+                    replica.nodeLost = Optional.empty();
+                    replica.host.isCutOff = false;
+                    replica.pod.ifPresent(
+                            pod -> new SimulatedKubelet(set, replica, pod, cluster.clock.now()).noticeBoot());
+                }));
+    }
+
+    /// Deletes the pod, as a drain or a person does.
+    public void evict(int ordinal) {
+        change(ordinal, replica -> replica.pod.ifPresent(pod -> pod.delete(cluster.clock.now())));
+    }
+
+    public void deleteByForce(int ordinal) {
+        change(ordinal, replica -> replica.removePod(cluster.clock.now()));
+    }
+
+    /// Holds the pod as the printed commands do, without a helper.
+    public void hold(int ordinal) {
+        change(
+                ordinal,
+                replica ->
+                        replica.pod.ifPresent(pod -> pod.held = pod.held.or(() -> Optional.of(cluster.clock.now()))));
+    }
+
+    /// Begins a rollout of a template that works.
+    public void changeTemplate() {
+        change(set::changeTemplate);
+    }
+
+    /// Begins a rollout of a template with which etcd does not start.
+    public void breakTemplate() {
+        change(() -> {
+            set.changeTemplate();
+            set.brokenRevisions.add(set.updateRevision);
+        });
+    }
+
+    /// Goes back to the template from before the rollout. A pod that is not ready stays until the rollout reaches it.
+    public void undoRollout() {
+        change(() -> set.updateRevision = set.currentRevision);
+    }
+
+    /// A rollout replaces no pod below this ordinal.
+    public void setPartition(int ordinal) {
+        change(() -> set.partition = ordinal);
+    }
+
+    /// Sets the reclaim policy of all volumes to `Retain`, as at first, or to `Delete`.
+    public void setVolumesRetained(boolean isRetained) {
+        change(() -> set.retainsVolumes = isRetained);
+    }
+
+    public void setRepairRole(boolean isGranted) {
+        change(() -> set.hasRepairRole = isGranted);
+    }
+
+    /// An admission policy refuses the bot's changes of pods, also as dry runs.
+    public void denyAdmission() {
+        change(() -> set.admitsChanges = false);
+    }
+
+    /// While it is away, the bot reaches neither pods nor etcd. The members go on.
+    public void setApiAway(boolean isAway) {
+        change(() -> set.isApiAway = isAway);
+    }
+
+    public boolean isHeld(int ordinal) {
+        return read(ordinal, replica -> replica.pod.flatMap(pod -> pod.held).isPresent());
+    }
+
+    public boolean isNodeLost(int ordinal) {
+        return read(ordinal, replica -> replica.nodeLost.isPresent());
+    }
+
+    /// Empty while there is no pod.
+    public Optional<String> uid(int ordinal) {
+        return read(ordinal, replica -> replica.pod.map(pod -> pod.uid));
+    }
+
+    /// The names of the pod's ephemeral containers.
+    public List<String> ephemeralContainers(int ordinal) {
+        return read(
+                ordinal,
+                replica -> replica.pod.stream()
+                        .flatMap(pod -> pod.ephemerals.stream())
+                        .map(container -> container.name)
+                        .toList());
+    }
+
+    /// Whether each pod is ready, with etcd in its own container.
+    public boolean areAllReady() {
+        return set.replicas.stream()
+                .allMatch(one -> read(
+                        one.ordinal,
+                        replica -> replica.pod
+                                .filter(pod -> pod.isReady && pod.deleted.isEmpty() && pod.held.isEmpty())
+                                .isPresent()));
+    }
+
+    /// The changes in each directory of the volumes that have outlived their claims: `disk-1-1 member`.
+    public Map<String, int[]> releasedDisks() {
+        synchronized (cluster) {
+            var disks = new TreeMap<String, int[]>();
+            set.replicas.forEach(replica ->
+                    replica.released.forEach((name, data) -> disks.put(name, SimulatedMachines.changesIn(data))));
+            return disks;
+        }
+    }
+
+    private <T> T read(int ordinal, Function<SimulatedReplica, T> question) {
+        synchronized (cluster) {
+            advance();
+            return question.apply(set.replicas.get(ordinal));
+        }
+    }
+
+    private void change(int ordinal, Consumer<SimulatedReplica> fault) {
+        change(() -> fault.accept(set.replicas.get(ordinal)));
+    }
+
+    private void change(Runnable fault) {
+        synchronized (cluster) {
+            advance();
+            fault.run();
+            set.world.runUntilStable();
+            advance();
+        }
+    }
+}
