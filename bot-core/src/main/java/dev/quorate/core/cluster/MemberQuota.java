@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.settings.GoIntegers;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -46,7 +47,8 @@ public record MemberQuota(long bytes, Source source) {
     /// Whether some unit does not show its quota, so that the members' metrics are needed.
     public static boolean isAnyUnknown(ClusterState seen) {
         return seen.hosts().stream()
-                .filter(host -> host.unit().filter(unit -> !unit.masked()).isPresent())
+                .filter(host ->
+                        host.supervisor().filter(found -> !found.fenced()).isPresent())
                 .anyMatch(host -> readFromSettings(host.address(), seen).isEmpty());
     }
 
@@ -56,7 +58,13 @@ public record MemberQuota(long bytes, Source source) {
     }
 
     private static Optional<Long> readFromSettings(Address host, ClusterState seen) {
-        return EtcdCommand.findUnitShowing("quota-backend-bytes", host, seen).flatMap(UnitFacts::parseQuota);
+        return EtcdCommand.findUnitShowing("quota-backend-bytes", host, seen)
+                .flatMap(UnitFacts::parseQuota)
+                .or(() -> seen.pod(host)
+                        .flatMap(pod -> pod.template().setting(QUOTA_VARIABLE))
+                        .flatMap(GoIntegers::parseFlag)
+                        .filter(bytes -> bytes != 0)
+                        .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes));
     }
 
     private static Optional<Long> readFromMetrics(Address host, ClusterState seen) {

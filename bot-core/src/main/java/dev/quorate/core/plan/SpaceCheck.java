@@ -190,8 +190,11 @@ public sealed interface SpaceCheck extends Check {
                     .isPresent();
             return isLikeLeader || !MemberQuota.isNearlyFull(own.fileBytes(), quota)
                     ? Verdict.holds(size)
-                    : Verdict.not(
-                            size + ", so it is still too large. A restart of etcd on that host defragments it again");
+                    : Verdict.not(size + ", so it is still too large. "
+                            + (own.seen().unit(peerUrl.address()).isPresent()
+                                    ? "A restart of etcd on that host defragments it again"
+                                    : "End this run with `abort`. Ask again once the leader has compacted its"
+                                            + " Raft log, which it does after `snapshot-count` writes"));
         }
     }
 

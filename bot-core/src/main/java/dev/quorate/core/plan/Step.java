@@ -23,12 +23,16 @@ public record Step(
 
     /// Returns a copy that stays done even if later steps are undone.
     public Step forGood() {
-        return new Step(title, risk, target, before, action, after, new Undo.NotNeeded(), waitSeconds);
+        return withUndo(new Undo.NotNeeded());
+    }
+
+    public Step withUndo(Undo other) {
+        return new Step(title, risk, target, before, action, after, other, waitSeconds);
     }
 
     /// Returns a copy that is a point of no return: once it is done, no step up to this one is undone.
     public Step sealing(String why) {
-        return new Step(title, risk, target, before, action, after, new Undo.Impossible(why), waitSeconds);
+        return withUndo(new Undo.Impossible(why));
     }
 
     /// Returns this start as the one that ends an upgrade to `version`.

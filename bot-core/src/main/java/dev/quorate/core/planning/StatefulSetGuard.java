@@ -1,8 +1,11 @@
 package dev.quorate.core.planning;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
@@ -15,13 +18,18 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.HostFinder;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
-/// No plan changes a pod. A request that would is refused with the kubectl commands that do the same.
+/// Decides which requests for a StatefulSet go to their runbook. The others are refused, with the kubectl commands that
+/// do the same where there are any.
 final class StatefulSetGuard {
+    /// The runbooks whose steps fit a pod.
+    private static final Set<String> FOR_PODS = Set.of("replace-member", "restart-member", "restart-members");
+
     private StatefulSetGuard() {}
 
-    /// Asks the runbook, unless its plan would have to work on the pods of a StatefulSet.
+    /// Asks the runbook, unless its plan would do to the pods of a StatefulSet what the bot cannot or may not.
     static Planned planOrRefuse(Runbook runbook, Ask ask, ClusterState seen) {
         if (!runbook.touchesMembers() || !KubernetesAccessDetector.isStatefulSet(seen)) {
             return runbook.plan(ask, seen);
@@ -43,10 +51,20 @@ final class StatefulSetGuard {
                 && ObservedPod.all(seen).noneMatch(ObservedPod::isHeld)) {
             return runbook.plan(ask, seen);
         }
+        var isPlannable = FOR_PODS.contains(runbook.name())
+                || (runbook.name().equals("replace-members")
+                        && ask.targets("X").size() == 1
+                        && ask.targets("Y").isEmpty());
+        if (operator.isEmpty() && isPlannable && ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)) {
+            return runbook.plan(ask, seen);
+        }
+        var why = isPlannable
+                ? "I may not change its pods. The Role in " + PodRepairFacts.ROLE_FILE + " would allow that."
+                : "I have no plan for that in a StatefulSet.";
         return new Refusal(
                 RefusalCode.UNSUPPORTED_INSTALLATION,
                 what,
-                "I change nothing in Kubernetes myself.",
+                operator.isPresent() ? "An operator manages its pods." : why,
                 operator.map(cure -> Remedy.of(List.of(cure))).orElseGet(() -> adviseOn(ask, pod, seen)));
     }
 
@@ -55,8 +73,14 @@ final class StatefulSetGuard {
         return switch (ask.runbook()) {
             case "replace-member", "replace-members", "add-members" ->
                 forPod(ask.target("X"), seen, PodRepairs::replace);
-            case "add-member" -> forPod(ask.target("ADDRESS"), seen, PodRepairs::replace);
-            case "restart-member", "start-member" -> forPod(ask.target("X"), seen, PodRepairs::restart);
+            case "add-member" ->
+                forPod(
+                        ask.target("ADDRESS"),
+                        seen,
+                        repairs -> preferPlan(repairs, BotCommand::replace, PodRepairs::replace));
+            case "restart-member" -> forPod(ask.target("X"), seen, PodRepairs::restart);
+            case "start-member" ->
+                forPod(ask.target("X"), seen, repairs -> preferPlan(repairs, BotCommand::restart, PodRepairs::restart));
             case "stop-member" -> forPod(ask.target("X"), seen, PodRepairs::stop);
             case "remove-member" -> forPod(ask.target("X"), seen, PodRepairs::remove);
             case "promote-member" -> Remedy.diagnose().withCaution("A pod is still held for a repair.");
@@ -66,8 +90,19 @@ final class StatefulSetGuard {
                         ? Remedy.byHand("The cluster has its quorum, so there is nothing to recover.")
                         : new PodRepairs(any).protectData();
             case "restore-cluster" -> new PodRepairs(any).protectData();
-            default -> Remedy.byHand("Make this change in the chart or the manifest of the StatefulSet.");
+            default ->
+                Remedy.byHand(
+                        "Its size, its version and its certificates belong to its chart or manifest. Make this change"
+                                + " there.");
         };
+    }
+
+    private static Remedy preferPlan(
+            PodRepairs repairs, Function<Address, BotCommand> command, Function<PodRepairs, Remedy> byHand) {
+        var pod = repairs.pod();
+        return pod.mayBeChanged() && pod.host().quorum().isPresent()
+                ? Remedy.ofCommand(command.apply(pod.host().address()))
+                : byHand.apply(repairs);
     }
 
     private static Remedy forPod(Target target, ClusterState seen, Function<PodRepairs, Remedy> repair) {

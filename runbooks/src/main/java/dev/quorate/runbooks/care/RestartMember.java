@@ -16,23 +16,18 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.DataLossGuards;
-import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
-import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
-import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.EtcdHost;
-import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it. A
@@ -66,11 +61,11 @@ public final class RestartMember extends BuiltInRunbook {
                 .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals).map(hands -> hands.restartMember(member)));
         return refusal.isPresent()
                 ? refusal.get()
-                : LeftoverCleanupPlanner.planOnCleanHost(
+                : MemberGuards.planWithLauncher(
                         now, member.address(), refusals, place -> planOnHost(now, member, place, refusals));
     }
 
-    private static Planned planOnHost(PlanContext now, Member member, EtcdHost place, RefusalFactory refusals) {
+    private static Planned planOnHost(PlanContext now, Member member, Launcher place, RefusalFactory refusals) {
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.refuse(
                     RefusalCode.DATA_UNUSABLE,
@@ -80,23 +75,16 @@ public final class RestartMember extends BuiltInRunbook {
         }
         if (now.health().healthy(member)) {
             var restart = new MemberRestart(now, member, place);
-            var refusal = restart.findRefusal(refusals);
+            var refusal = MemberGuards.of(now, refusals, place).checkRestart(member);
             return refusal.isPresent() ? refusal.get() : planWhileUp(now, restart);
         }
-        var refusal = new RootCauseGuards(refusals, now.seen())
-                .checkHost(place)
-                .or(() -> new HostGuards(refusals, now.seen(), place).checkMemberHost(member, now.health()))
-                .or(() -> findDataFault(place)
-                        .map(fault -> refusals.refuse(
-                                RefusalCode.DATA_UNUSABLE,
-                                "The data on " + member.where() + " " + fault
-                                        + ". Starting etcd in that state can lose acknowledged writes.",
-                                Remedy.ofCommand(BotCommand.replace(member.address())))));
+        var refusal = MemberGuards.of(now, refusals, place).checkStart(member);
         if (refusal.isPresent()) {
             return refusal.get();
         }
         var steps = stepsWhileDown(now, member, place);
-        return now.planWithoutComparison(title(now, member), List.of(place.focus()), remarks(now, member), steps);
+        return now.planWithoutComparison(
+                title(now, member), List.of(place.focus()), remarks(now, member, place), steps);
     }
 
     private static String title(PlanContext now, Member member) {
@@ -125,7 +113,7 @@ public final class RestartMember extends BuiltInRunbook {
         }
         remarks.addAll(upgrade.remarks());
         remarks.addAll(restart.describePreflightGaps());
-        remarks.addAll(remarks(now, member));
+        remarks.addAll(remarks(now, member, restart.place()));
         return now.planWithoutComparison(
                 title(now, member) + upgrade.titleSuffix(),
                 List.of(restart.place().focus()),
@@ -133,41 +121,23 @@ public final class RestartMember extends BuiltInRunbook {
                 steps);
     }
 
-    private static Remarks remarks(PlanContext now, Member member) {
+    private static Remarks remarks(PlanContext now, Member member, Launcher place) {
         var remarks = new Remarks.Builder();
         DataLossGuards.warnOfUnconfirmedWrites(now, member, "In that case, this start may overwrite them.")
                 .ifPresent(remarks::add);
+        remarks.addAll(place.remarks());
         remarks.addAll(HostWarnings.of(now.seen()));
         return remarks.build();
     }
 
-    /// Says what is wrong with the data. A wiped member that started from a static list has a log, but no keys.
-    private static Optional<String> findDataFault(EtcdHost place) {
-        var data = place.dataFacts().orElse(null);
-        if (data == null) {
-            return Optional.of("cannot be read");
-        }
-        if (data.damaged()) {
-            return Optional.of("is damaged");
-        }
-        if (data.wal().isEmpty()) {
-            return Optional.of(data.entries().contains("member") ? "has no readable write-ahead log" : "is missing");
-        }
-        if (data.end().filter(end -> end.term() <= 1).isPresent()) {
-            return Optional.of("has never taken part in an election");
-        }
-        return DataLossGuards.isOlderCopy(data) ? Optional.of("is a copy that may lack writes") : Optional.empty();
-    }
-
-    private static List<Step> stepsWhileDown(PlanContext now, Member member, EtcdHost place) {
+    private static List<Step> stepsWhileDown(PlanContext now, Member member, Launcher place) {
         var steps = new ArrayList<Step>();
         if (now.isLeader(member) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(member));
         }
-        steps.add(HostSteps.stopAndMask(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
-        steps.add(HostSteps.unmaskWithoutUndo(
-                place, new DataCheck.DownWithoutMore(member.id(), place.address()), Risk.CHANGING));
-        steps.add(MemberRestart.startStep(now, member, place));
+        steps.addAll(place.stop(new ClusterCheck.StillDown(member.id())));
+        steps.addAll(new MemberRestart(now, member, place)
+                .startSteps(new DataCheck.DownWithoutMore(member.id(), place.address())));
         return steps;
     }
 }

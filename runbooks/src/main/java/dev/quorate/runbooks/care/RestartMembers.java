@@ -16,8 +16,8 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.guards.HostWarnings;
-import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -91,10 +91,10 @@ public final class RestartMembers extends BuiltInRunbook {
                     "Several members run on " + host + ", and I support one etcd per host.",
                     "Restart them by hand, one at a time and the leader last.");
         }
-        return LeftoverCleanupPlanner.planOnCleanHost(now, host, refusals, place -> {
+        return MemberGuards.planWithLauncher(now, host, refusals, place -> {
             var restart = new MemberRestart(now, member, place);
             var more = Stream.concat(ready.stream(), Stream.of(restart)).toList();
-            var refusal = restart.findRefusal(refusals);
+            var refusal = MemberGuards.of(now, refusals, place).checkRestart(member);
             return refusal.isPresent() ? refusal.get() : planFor(now, order, more, refusals);
         });
     }
@@ -125,6 +125,7 @@ public final class RestartMembers extends BuiltInRunbook {
                 + " restart. Clients that use only one member, as kubeadm's API server does, get no answer"
                 + " while that member restarts.");
         restarts.forEach(restart -> remarks.addAll(restart.describePreflightGaps()));
+        remarks.addAll(restarts.getFirst().place().remarks());
         remarks.addAll(HostWarnings.of(now.seen()));
         return now.planWithoutComparison(
                 "restart the members of " + now.ask().cluster() + upgrade.titleSuffix(),

@@ -196,25 +196,26 @@ record RollingUpgrade(PlanContext now, List<MemberRestart> restarts) {
 
     /// etcd starts with such a setting, and no longer does what it says.
     private static Optional<Remark> warnOfIgnoredSettings(MemberRestart restart) {
-        var unit = restart.place().unit();
-        return restart.versionChange().flatMap(step -> {
-            var names = Stream.concat(
-                            EtcdCommand.of(unit).stream().flatMap(command -> command.variables().keySet().stream()),
-                            unit.configFile().stream().flatMap(file -> file.settings().keySet().stream()))
-                    .filter(name -> name.matches("[a-z0-9-]+")
-                            && DroppedFlags.of(name, step.to()).isPresent())
-                    .toList();
-            return names.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Remark.of(
-                            Remark.Kind.WARNING,
-                            "etcd " + step.to() + " ignores these settings on "
-                                    + restart.place().address() + ": " + String.join(", ", names) + "."
-                                    + names.stream()
-                                            .flatMap(name -> RenamedFlag.of(name).stream())
-                                            .map(flag -> " To keep it, " + flag.adviseReplacement(unit) + ".")
-                                            .collect(Collectors.joining())));
-        });
+        return restart.versionChange()
+                .flatMap(step -> restart.place().host().unit().flatMap(unit -> {
+                    var names = Stream.concat(
+                                    EtcdCommand.of(unit).stream()
+                                            .flatMap(command -> command.variables().keySet().stream()),
+                                    unit.configFile().stream().flatMap(file -> file.settings().keySet().stream()))
+                            .filter(name -> name.matches("[a-z0-9-]+")
+                                    && DroppedFlags.of(name, step.to()).isPresent())
+                            .toList();
+                    return names.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(Remark.of(
+                                    Remark.Kind.WARNING,
+                                    "etcd " + step.to() + " ignores these settings on "
+                                            + restart.place().address() + ": " + String.join(", ", names) + "."
+                                            + names.stream()
+                                                    .flatMap(name -> RenamedFlag.of(name).stream())
+                                                    .map(flag -> " To keep it, " + flag.adviseReplacement(unit) + ".")
+                                                    .collect(Collectors.joining())));
+                }));
     }
 
     private static boolean hasStrictAuth(Version version) {

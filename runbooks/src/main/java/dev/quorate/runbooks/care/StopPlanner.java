@@ -130,7 +130,7 @@ record StopPlanner(Ask ask, ClusterState seen, RefusalFactory refusals, Address 
                 .map(voter -> HostSteps.stopVoter(place, voter, new Check.Anything(), risk))
                 .orElseGet(() -> HostSteps.stopAndMask(place, risk, new Check.Anything())));
         steps.add(HostSteps.lockStart(place, lockReason(), risk));
-        steps.add(HostSteps.unmaskLocked(place, risk));
+        steps.add(place.launcher().unmaskLocked(risk));
         var remarks = new Remarks.Builder();
         describeEffect(remarks);
         remarks.add("Its data stays in " + place.dataDirectory() + ".");

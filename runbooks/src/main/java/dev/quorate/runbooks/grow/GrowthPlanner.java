@@ -47,7 +47,7 @@ final class GrowthPlanner {
 
     /// Returns a remark if the member joins under a name that its own settings will change at its next restart.
     static List<String> remarkOnRename(JoinSteps joining, String name) {
-        var lasting = joining.place().unit().memberName();
+        var lasting = joining.place().memberName();
         return lasting.equals(name)
                 ? List.of()
                 : List.of("The member joins as " + name + ". After its next restart, its name will be " + lasting

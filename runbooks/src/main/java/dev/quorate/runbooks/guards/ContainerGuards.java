@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -53,7 +54,8 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
                         "starts its container in the background, so systemd does not know whether etcd runs",
                         "`docker run` without `-d`, and `Type=simple`"))
                 .or(() -> refusals.refuseIf(
-                        container.isPod() && !place.version().hasLearners(),
+                        place.launcher().restartsToDropOverride()
+                                && !place.version().hasLearners(),
                         RefusalCode.UNSUPPORTED_VERSION,
                         "A static pod joins as a learner, and etcd " + place.version() + " has none.",
                         "Use `kubeadm join`, or upgrade to etcd 3.4 first."))
@@ -71,8 +73,9 @@ record ContainerGuards(RefusalFactory refusals, EtcdHost place) {
         return refusals.refuseIf(
                 holds,
                 RefusalCode.UNSUPPORTED_INSTALLATION,
-                (place.unit().isPod() ? Container.MANIFEST : place.unit().name()) + " on " + place.address() + " "
-                        + what + ".",
+                (place.unit().supervisor() instanceof StaticPod
+                                ? Container.MANIFEST
+                                : place.unit().name()) + " on " + place.address() + " " + what + ".",
                 Remedy.beforeAskingAgain("Change it to use " + line + ", and run `systemctl daemon-reload`."));
     }
 }

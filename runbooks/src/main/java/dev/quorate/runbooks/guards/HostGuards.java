@@ -62,7 +62,7 @@ public final class HostGuards {
     /// Checks that a start of kubelet would start etcd too.
     public Optional<Refusal> checkManifest() {
         return refusals.refuseIf(
-                unit.isPod() && !unit.startsAtBoot() && !unit.isStartLocked(),
+                unit.supervisor().isParked() && !unit.isStartLocked(),
                 RefusalCode.HOST_NOT_READY,
                 "The manifest of etcd on " + host.address() + " is outside kubelet's folder.",
                 Remedy.beforeAskingAgain("On " + host.address() + ": `systemctl stop kubelet`, then `mv -n "

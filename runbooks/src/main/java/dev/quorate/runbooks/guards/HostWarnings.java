@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
+import dev.quorate.runbooks.steps.EtcdHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,12 +33,11 @@ public final class HostWarnings {
         if (seen.health() instanceof ClusterHealth.Clear health) {
             BesideDisk.in(seen, health).words().forEach(words -> remarks.add(Remark.Kind.DATA_RISK, words));
         }
-        if (seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)) {
-            remarks.add("etcd is a static pod, so I stop kubelet on each host that I change."
-                    + " Within a minute that node is NotReady and its pods leave their Services."
-                    + " By default they are evicted five minutes later."
-                    + " If the run stops halfway, kubelet stays stopped.");
-        }
+        seen.hosts().stream()
+                .flatMap(host ->
+                        EtcdHost.of(host).flatMap(place -> place.launcher().warnOfStop()).stream())
+                .distinct()
+                .forEach(remarks::add);
         var unreachedByReason = new LinkedHashMap<String, List<Address>>();
         for (var host : seen.hosts()) {
             switch (host) {

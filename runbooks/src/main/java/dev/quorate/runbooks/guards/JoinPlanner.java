@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.JoinSteps;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.List;
@@ -22,16 +23,21 @@ import java.util.function.Function;
 public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address address) {
     /// Returns the plan in which the host joins, or a refusal.
     public Planned planJoin(Optional<String> name, Function<JoinSteps, Planned> plan) {
-        var refusal = refuseIfAlreadyMember()
-                .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
-                .or(this::refuseUnsafeSecondVoter)
-                .or(this::checkClusterHealth)
+        var refusal = checkCluster()
                 .or(() -> ManualProcedure.ifNoSshLogin(now.seen(), refusals)
                         .map(hands -> hands.addMember(now, address, name.orElse(address.value()))));
         return refusal.isPresent()
                 ? refusal.get()
                 : LeftoverCleanupPlanner.planOnCleanHost(
                         now, address, refusals, place -> planOnHost(place, name, plan));
+    }
+
+    /// Returns why the cluster cannot take a new member at this address now.
+    public Optional<Refusal> checkCluster() {
+        return refuseIfAlreadyMember()
+                .or(() -> new RootCauseGuards(refusals, now.seen()).checkCluster())
+                .or(this::refuseUnsafeSecondVoter)
+                .or(this::checkClusterHealth);
     }
 
     private Optional<Refusal> refuseIfAlreadyMember() {
@@ -105,7 +111,7 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
         }
         var memberName = name.orElseGet(() -> place.unit().memberName());
         return PlanPipeline.planJoin(
-                now, refusals, place, now.health().members(), now.peerUrlAt(address), memberName, plan);
+                now, refusals, place.launcher(), now.health().members(), now.peerUrlAt(address), memberName, plan);
     }
 
     /// Checks that the permanent settings suit a member: the URLs it listens on and those it advertises.
@@ -139,8 +145,8 @@ public record JoinPlanner(PlanContext now, RefusalFactory refusals, Address addr
     }
 
     /// Returns why the host is not a proxy, or empty if it is one.
-    public static Optional<String> explainNotAProxy(EtcdHost place) {
-        var data = place.dataFacts();
+    public static Optional<String> explainNotAProxy(Launcher place) {
+        var data = place.host().data();
         if (data.filter(HostView.DataDirectory::hasProxy).isPresent()) {
             return Optional.empty();
         }

@@ -54,7 +54,7 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
     /// at once.
     public Optional<Planned> plan(List<Address> needs, Arithmetic members) {
         var left = seen.hosts().stream()
-                .flatMap(host -> host.unit().flatMap(unit -> findLeftovers(host.address(), unit)).stream())
+                .flatMap(host -> EtcdHost.of(host).flatMap(LeftoverCleanupPlanner::findLeftovers).stream())
                 .toList();
         return left.stream().anyMatch(one -> !one.dropIns().isEmpty() || needs.contains(one.host()))
                 ? clusterId().map(id -> plan(left, id, members))
@@ -62,15 +62,17 @@ public record LeftoverCleanupPlanner(Ask ask, ClusterState seen) {
     }
 
     /// A running kubelet keeps our copy of the manifest, whatever happens to the files.
-    private static Optional<HostLeftovers> findLeftovers(Address host, HostView.UnitFacts unit) {
+    private static Optional<HostLeftovers> findLeftovers(EtcdHost place) {
+        var unit = place.unit();
+        var launcher = place.launcher();
         var dropIns = unit.dropIns().stream()
                 .filter(file ->
                         file.path().startsWith("/run/") && file.fileName().startsWith(Repairs.PREFIX))
                 .map(HostView.DropIn::path)
                 .toList();
         var isLeft = !dropIns.isEmpty() || unit.masked();
-        var isOurs = unit.masked() ? Mask.isOurs(unit) : !unit.isPod() || unit.stopped();
-        return Optional.of(new HostLeftovers(host, unit, dropIns, unit.masked()))
+        var isOurs = unit.masked() ? Mask.isOurs(unit) : unit.stopped() || !launcher.restartsToDropOverride();
+        return Optional.of(new HostLeftovers(place.address(), unit, dropIns, unit.masked()))
                 .filter(_ -> isLeft && isOurs);
     }
 

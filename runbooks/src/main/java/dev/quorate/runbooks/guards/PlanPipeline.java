@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
@@ -16,11 +15,10 @@ import dev.quorate.runbooks.steps.BootstrapSettings;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.FileTimestamp;
 import dev.quorate.runbooks.steps.JoinSteps;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.ObservedVersions;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.QuotaOverride;
 import dev.quorate.runbooks.steps.RefusalFactory;
-import dev.quorate.runbooks.steps.UnitOverrides;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -88,11 +86,11 @@ public final class PlanPipeline {
     public static Planned planJoin(
             PlanContext now,
             RefusalFactory refusals,
-            EtcdHost place,
+            Launcher place,
             List<Member> others,
             Url peerUrl,
             Function<JoinSteps, Planned> plan) {
-        var name = place.unit().memberName();
+        var name = place.memberName();
         return planJoin(now, refusals, place, others, peerUrl, name, plan);
     }
 
@@ -100,7 +98,7 @@ public final class PlanPipeline {
     public static Planned planJoin(
             PlanContext now,
             RefusalFactory refusals,
-            EtcdHost place,
+            Launcher place,
             List<Member> others,
             Url peerUrl,
             String name,
@@ -108,16 +106,13 @@ public final class PlanPipeline {
         var seats = others.stream()
                 .map(member -> new BootstrapSettings.Peer(member.id().hex(), member.peerUrls()))
                 .toList();
-        var lifted = QuotaOverride.ifNeeded(
-                now.seen(), place, now.version(), RaftLogReplay.estimateForJoiner(place.address(), now.seen()));
         var bootstrap = new BootstrapSettings(seats, name, List.of(peerUrl));
         var suffix = FileTimestamp.suffix(now.seen());
-        var planned = UnitOverrides.forJoining(refusals, place, bootstrap, lifted, FileTimestamp.of(now.seen()))
-                .planOrRefuse(overrides ->
-                        plan.apply(new JoinSteps(place, peerUrl, now.health().id(), now.version(), overrides, suffix)));
-        var remarked = planned instanceof Plan whole
-                ? whole.remarking(lifted.map(QuotaOverride::remark).stream().toList())
-                : planned;
-        return HostGuards.requireVersion(now.version(), List.of(place), refusals, now.seen(), remarked);
+        var planned = place.planJoin(now, refusals, bootstrap, start -> {
+            var joining = plan.apply(new JoinSteps(place, peerUrl, now.health().id(), now.version(), start, suffix));
+            return joining instanceof Plan whole ? whole.remarking(start.remarks()) : joining;
+        });
+        return HostGuards.requireVersion(
+                now.version(), EtcdHost.of(place.host()).stream().toList(), refusals, now.seen(), planned);
     }
 }

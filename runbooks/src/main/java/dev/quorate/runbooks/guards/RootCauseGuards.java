@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.guards;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
@@ -24,10 +25,14 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
 
     /// Whatever keeps etcd from starting on this host would also block a new member, after the old one was removed.
     public Optional<Refusal> checkHost(EtcdHost place) {
-        return BlockingFindings.findHostBlocker(place.address(), seen)
-                .map(cause -> refusals.forCause(cause, Findings.detect(seen)))
+        return checkFindings(place.address())
                 .or(() -> new ContainerGuards(refusals, place).findRefusal())
                 .or(() -> new WrapperScriptGuards(refusals, place).refuseBootstrapFlag());
+    }
+
+    Optional<Refusal> checkFindings(Address host) {
+        return BlockingFindings.findHostBlocker(host, seen)
+                .map(cause -> refusals.forCause(cause, Findings.detect(seen)));
     }
 
     /// Refuses if the host holds the data of a removed member. Its id never comes back, however often etcd is started.

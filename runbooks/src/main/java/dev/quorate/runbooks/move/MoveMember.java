@@ -131,7 +131,7 @@ public final class MoveMember extends BuiltInRunbook {
         Check stranger = new ClusterCheck.NobodyAt(joining.peerUrl());
         var steps = new ArrayList<Step>();
         steps.add(now.snapshotStepBefore(old));
-        steps.add(joining.stopAndMask(stranger));
+        steps.addAll(joining.place().stop(stranger));
         steps.addAll(joining.joinAsVoter());
         steps.add(now.verifyHealth(voters + 1));
         steps.addAll(joining.cleanUpSteps());

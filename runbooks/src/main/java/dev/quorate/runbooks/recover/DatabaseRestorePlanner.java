@@ -98,7 +98,7 @@ record DatabaseRestorePlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         // The chosen data goes last, so that it comes back first.
         all.reversed().forEach(place -> steps.add(HostSteps.moveDataAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         steps.addAll(newCluster.restoreAndStartSteps(genesis));
-        otherHosts().forEach(place -> steps.add(HostSteps.unmaskLocked(place, Risk.CHANGING)));
+        otherHosts().forEach(place -> steps.add(place.launcher().unmaskLocked(Risk.CHANGING)));
         steps.addAll(newCluster.verifySteps(genesis));
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + chosenHost(),

@@ -68,7 +68,9 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         return buildJoinOverrides(next, joining).planOrRefuse(overrides -> {
             var more = new ArrayList<>(joining);
             var id = chosen.log().cluster();
-            more.add(new JoinSteps(next, cluster.peerUrl(next), id, version(), overrides, cluster.fileSuffix()));
+            var url = cluster.peerUrl(next);
+            var start = next.launcher().joinWith(overrides, url);
+            more.add(new JoinSteps(next.launcher(), url, id, version(), start, cluster.fileSuffix()));
             return planJoins(forced, left.subList(1, left.size()), more);
         });
     }
@@ -121,19 +123,21 @@ record ForceNewClusterPlanner(Ask ask, ClusterWithoutQuorum cluster, RefusalFact
         steps.addAll(lone.startSteps());
         var voters = 1;
         for (var joiningHost : joining) {
-            var disabled = hostsToDisable().contains(joiningHost.place());
-            if (disabled && joiningHost.isPod()) {
-                steps.add(HostSteps.enableUnit(joiningHost.place()));
-            }
+            var disabled = hostsToDisable().stream()
+                    .filter(place -> place.address().equals(joiningHost.place().address()))
+                    .findFirst();
+            disabled.filter(place -> place.launcher().startsOnlyIfEnabled())
+                    .map(HostSteps::enableUnit)
+                    .ifPresent(steps::add);
             steps.addAll(
                     voters == 1 && !version().hasLearners()
                             ? joiningHost.joinAsSecondVoter(chosen.log().member())
                             : joiningHost.rejoin());
             steps.add(VerifySteps.allRecovered(ask, ++voters));
             steps.addAll(joiningHost.cleanUpSteps());
-            if (disabled && !joiningHost.isPod()) {
-                steps.add(HostSteps.enableUnit(joiningHost.place()));
-            }
+            disabled.filter(place -> !place.launcher().startsOnlyIfEnabled())
+                    .map(HostSteps::enableUnit)
+                    .ifPresent(steps::add);
             var compared = VerifySteps.compareData(ask, voters);
             steps.add(
                     voters > joining.size()

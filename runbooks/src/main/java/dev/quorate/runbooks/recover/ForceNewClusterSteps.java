@@ -17,7 +17,6 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
-import dev.quorate.runbooks.steps.StaticPodSteps;
 import dev.quorate.runbooks.steps.UnitOverrides;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
@@ -107,15 +106,11 @@ record ForceNewClusterSteps(Ask ask, ClusterWithoutQuorum cluster, SurvivingMemb
     }
 
     private List<Step> removeOverrideSteps() {
-        var pod = place().unit().isPod();
-        var steps = new ArrayList<>(
-                pod
-                        ? StaticPodSteps.restartWithoutOverride(
-                                place(), forced, cluster.peerUrl(place()), soleMemberCheck(), Risk.DISASTER)
-                        : HostSteps.removeOverride(place(), forced, soleMemberCheck(), Risk.CHANGING));
+        var launcher = place().launcher();
+        var steps = new ArrayList<>(launcher.dropOverride(forced, cluster.peerUrl(place()), soleMemberCheck()));
         steps.add(steps.removeLast()
                 .sealing("clients may have written to " + address() + " by then, and its backup lacks those writes"));
-        if (needsSnapshot(cluster, chosen) && !pod) {
+        if (needsSnapshot(cluster, chosen) && !launcher.restartsToDropOverride()) {
             steps.addAll(HostSteps.restartWithCurrentSettings(place(), soleMemberCheck()));
         }
         return steps;

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostCertificates.KeyPair;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.Use;
 import dev.quorate.core.cluster.Utc;
@@ -214,7 +215,7 @@ record RenewalRemarks(RenewalPlanner renewal, RenewalStartSteps starts) {
         if (renewal.rejoinsByItself(host)) {
             var delay = "If kubelet has stopped the pod, it may take five minutes to start it again.";
             return Optional.of("etcd on " + HOSTS_MARK + " needs no restart."
-                    + (host.place().unit().isPod() ? delay : ""));
+                    + (host.place().unit().supervisor() instanceof StaticPod ? delay : ""));
         }
         if (!host.getsNewFiles() || host.needsRestart() || starts.willStart(host)) {
             return Optional.empty();

@@ -95,7 +95,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
                 && !renewal.isHealthUnknown()
                 && !host.staysUnrenewed()
                 && !unit.isStartLocked()
-                && (!unit.isPod() || unit.startsAtBoot())
+                && !unit.supervisor().isParked()
                 && findHostObstacle(host).isEmpty()
                 && StartGate.judge(StartRequest.toRejoin(host.address(), renewal.cluster(), voterCount()), seen())
                         instanceof StartVerdict.Safe;
@@ -113,7 +113,7 @@ record RenewalStartSteps(RenewalPlanner renewal, RefusalFactory refusals) {
             if (now.isOrMayBecomeLeader(member) && now.generation() == Generation.V3) {
                 steps.add(now.moveLeaderFrom(member));
             }
-            steps.addAll(new MemberRestart(now, member, place).steps(false));
+            steps.addAll(new MemberRestart(now, member, place.launcher()).steps(false));
             return steps;
         }
         return List.of(

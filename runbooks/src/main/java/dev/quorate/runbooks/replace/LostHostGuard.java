@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.cluster.StaticPod;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -37,8 +38,8 @@ final class LostHostGuard {
                         RefusalCode.HOST_NOT_READY,
                         "No unit on " + at + " runs etcd: " + why + ".",
                         now.seen().hosts().stream()
-                                        .flatMap(host -> host.unit().stream())
-                                        .anyMatch(HostView.UnitFacts::isPod)
+                                        .flatMap(host -> host.supervisor().stream())
+                                        .anyMatch(StaticPod.class::isInstance)
                                 ? Remedy.byHand("If the manifest was only moved, put it back.")
                                         .orCommand("After `kubeadm reset`, remove the member.", BotCommand.remove(at))
                                         .thenByHand("Then run `kubeadm join --control-plane` there.")

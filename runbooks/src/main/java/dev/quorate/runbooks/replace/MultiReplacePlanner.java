@@ -21,10 +21,12 @@ import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.guards.JoinPlanner;
 import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
+import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.JoinSteps;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.RemovalSteps;
@@ -79,9 +81,11 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
             return refusal.get();
         }
         return EtcdHost.planOnHost(url.address(), now.seen(), refusals, place -> {
-            var unfit = ReplaceMember.checkHost(now, member, place, refusals);
+            var unfit = MemberGuards.of(now, refusals, place.launcher()).checkReplacement(member);
             var others = later.health().members();
-            return unfit.isPresent() ? unfit.get() : PlanPipeline.planJoin(later, refusals, place, others, url, next);
+            return unfit.isPresent()
+                    ? unfit.get()
+                    : PlanPipeline.planJoin(later, refusals, place.launcher(), others, url, next);
         });
     }
 
@@ -120,8 +124,8 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                         : joining.joinAsReplacement()));
         var places = Stream.concat(
                 joinings.stream().map(JoinSteps::place),
-                dead.stream().flatMap(member -> findHostToRetire(member).stream()));
-        return now.plan(title(), places.map(EtcdHost::focus).toList(), remarks(), steps);
+                dead.stream().flatMap(member -> findHostToRetire(member).map(EtcdHost::launcher).stream()));
+        return now.plan(title(), places.map(Launcher::focus).toList(), remarks(), steps);
     }
 
     /// Every reused host is stopped and compared before the first removal, so that a surprise on the second one comes
@@ -129,7 +133,7 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
     private List<Step> removalSteps(List<JoinSteps> joinings) {
         var steps = new ArrayList<Step>();
         joinings.forEach(joining -> deadMemberOn(joining.place().address())
-                .ifPresent(member -> steps.add(joining.stopAndMask(new ClusterCheck.StillDown(member.id())))));
+                .ifPresent(member -> steps.addAll(joining.place().stop(new ClusterCheck.StillDown(member.id())))));
         var order = inOrderOfRemoval(dead);
         order.stream()
                 .skip(1)

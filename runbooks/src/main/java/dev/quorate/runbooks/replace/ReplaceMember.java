@@ -1,12 +1,9 @@
 package dev.quorate.runbooks.replace;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -14,19 +11,17 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.guards.DataLossGuards;
-import dev.quorate.runbooks.guards.HostGuards;
 import dev.quorate.runbooks.guards.LearnerPromotion;
-import dev.quorate.runbooks.guards.LeftoverCleanupPlanner;
 import dev.quorate.runbooks.guards.ManualProcedure;
+import dev.quorate.runbooks.guards.MemberGuards;
 import dev.quorate.runbooks.guards.PlanPipeline;
 import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.BuiltInRunbook;
-import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.JoinSteps;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import java.util.ArrayList;
@@ -55,12 +50,17 @@ public final class ReplaceMember extends BuiltInRunbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         return StrayMemberPlanner.planIfStray(ask, seen)
-                .orElseGet(() -> PlanPipeline.planWithQuorum(ask, seen, now -> switch (ask.target("X")
-                        .in(now.health(), now.hostNames())) {
-                    case Target.None(var refusal) ->
-                        refuseRemovedMember(now, ask.target("X")).orElse(refusal);
-                    case Target.One(var member) -> planFor(now, member);
-                }));
+                .orElseGet(() -> PlanPipeline.planWithQuorum(ask, seen, now -> planFor(now, ask.target("X"))));
+    }
+
+    private static Planned planFor(PlanContext now, Target target) {
+        return switch (target.in(now.health(), now.hostNames())) {
+            case Target.None(var refusal) ->
+                PodRejoinPlanner.planIfNoVoter(now, target.word())
+                        .orElseGet(() -> refuseRemovedMember(now, target).orElse(refusal));
+            case Target.One(var member) ->
+                PodRejoinPlanner.planIfNoVoter(now, member.where()).orElseGet(() -> planFor(now, member));
+        };
     }
 
     /// A user who names a host whose member was removed by hand wants that member back.
@@ -93,38 +93,12 @@ public final class ReplaceMember extends BuiltInRunbook {
                 .or(() -> LostHostGuard.findRefusal(now, refusals, failed));
         return refusal.isPresent()
                 ? refusal.get()
-                : LeftoverCleanupPlanner.planOnCleanHost(
+                : MemberGuards.planWithLauncher(
                         now, failed.address(), refusals, place -> planOnHost(now, failed, place, refusals));
     }
 
-    /// Returns why the member should not be rebuilt on its own host.
-    static Optional<Refusal> checkHost(PlanContext now, Member failed, EtcdHost place, RefusalFactory refusals) {
-        var guards = new HostGuards(refusals, now.seen(), place);
-        return new RootCauseGuards(refusals, now.seen())
-                .checkHost(place)
-                .or(guards::checkUnit)
-                .or(guards::checkDataDirectory)
-                .or(() -> guards.checkWalOwner(failed.id(), now.health().id())
-                        .filter(_ -> !Stray.isCovered(now.seen(), now.health(), place.address())))
-                .or(() -> guards.checkUnitRunsMember(failed.peerUrls().getFirst())
-                        .map(refusal -> failed.started() ? refusal : refuseWrongPeerUrl(failed, refusals)))
-                .or(guards::checkSpace);
-    }
-
-    /// A replacement keeps the peer URL, and here that URL is the mistake.
-    private static Refusal refuseWrongPeerUrl(Member member, RefusalFactory refusals) {
-        return refusals.refuse(
-                RefusalCode.MEMBER_UNHEALTHY,
-                "The member was added with the peer URL " + member.peerUrls().getFirst()
-                        + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
-                Remedy.ofCommand(
-                        "Remove that member from the member list, and use `add member` for " + member.where()
-                                + " afterwards.",
-                        BotCommand.remove(member.id())));
-    }
-
-    private static Planned planOnHost(PlanContext now, Member failed, EtcdHost place, RefusalFactory refusals) {
-        var refusal = checkHost(now, failed, place, refusals);
+    private static Planned planOnHost(PlanContext now, Member failed, Launcher place, RefusalFactory refusals) {
+        var refusal = MemberGuards.of(now, refusals, place).checkReplacement(failed);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -137,6 +111,7 @@ public final class ReplaceMember extends BuiltInRunbook {
 
     private static Plan plan(PlanContext now, Member failed, JoinSteps joining) {
         var steps = ReplacementGuards.hasDivergentData(now, failed)
+                        || joining.place().abandonsData()
                 ? removeThenStop(now, failed, joining)
                 : stopThenRemove(now, failed, joining);
         steps.addAll(joining.joinAsReplacement());
@@ -157,7 +132,7 @@ public final class ReplaceMember extends BuiltInRunbook {
         if (now.isLeader(failed) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(failed));
         }
-        steps.add(joining.stopAndMask(down));
+        steps.addAll(joining.place().stop(down));
         if (now.isLeader(failed) && now.generation() == Generation.V2) {
             steps.add(now.waitUntilAnotherLeads(failed));
         }
@@ -168,18 +143,22 @@ public final class ReplaceMember extends BuiltInRunbook {
     }
 
     /// Removes the member before stopping it. Only a running member's data can be compared, and the comparison is
-    /// repeated right before the point of no return.
-    private static List<Step> removeThenStop(PlanContext now, Member divergent, JoinSteps joining) {
+    /// repeated right before the point of no return. Nor can a member on a lost node be stopped.
+    private static List<Step> removeThenStop(PlanContext now, Member leaving, JoinSteps joining) {
         var steps = new ArrayList<Step>();
         steps.add(now.snapshotStep());
-        if (now.isOrMayBecomeLeader(divergent)) {
-            steps.add(now.moveLeaderFrom(divergent));
+        if (now.isOrMayBecomeLeader(leaving)) {
+            steps.add(now.moveLeaderFrom(leaving));
         }
-        steps.add(now.removeMember(divergent, new DataCheck.OutsideMajority(divergent.id())));
+        steps.add(now.removeMember(
+                leaving,
+                ReplacementGuards.hasDivergentData(now, leaving)
+                        ? new DataCheck.OutsideMajority(leaving.id())
+                        : new ClusterCheck.StillDown(leaving.id())));
         if (now.health().isCorrupt()) {
             steps.add(now.disarmCorrupt(now.health().agreeing().size()));
         }
-        steps.add(joining.stopAndMask(new ClusterCheck.Absent(divergent.id())).forGood());
+        joining.place().stop(new ClusterCheck.Absent(leaving.id())).forEach(step -> steps.add(step.forGood()));
         return steps;
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.runbooks.replace;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
@@ -12,6 +11,7 @@ import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.guards.DataLossGuards;
 import dev.quorate.runbooks.guards.HostWarnings;
 import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.Launcher;
 import dev.quorate.runbooks.steps.PlanContext;
 import java.util.Optional;
 
@@ -19,18 +19,19 @@ import java.util.Optional;
 final class ReplacementRemarks {
     private ReplacementRemarks() {}
 
-    static Remarks of(PlanContext now, Member failed, EtcdHost place) {
+    static Remarks of(PlanContext now, Member failed, Launcher place) {
         var remarks = new Remarks.Builder();
         if (ReplacementGuards.hasDivergentData(now, failed)) {
             remarks.addAll(describeDivergentData(now, failed));
         }
         if (!now.health().healthy(failed)) {
             remarks.add(Remark.aboutHost(
-                    failed.where(), Remark.Kind.MEMBER_DOWN, describeCause(now.health(), failed, place.unit())));
+                    failed.where(), Remark.Kind.MEMBER_DOWN, describeCause(now.health(), failed, place)));
         }
         if (!ReplacementGuards.hasDivergentData(now, failed)) {
-            place.dataFacts()
-                    .flatMap(data -> adviseOnManualStart(new Copies(now.seen(), now.health()), place, data))
+            EtcdHost.of(place.host())
+                    .flatMap(host -> host.dataFacts()
+                            .flatMap(data -> adviseOnManualStart(new Copies(now.seen(), now.health()), host, data)))
                     .ifPresent(remarks::add);
             DataLossGuards.warnOfUnconfirmedWrites(
                             now, failed, "This plan moves the old data aside, and does not delete it.")
@@ -40,6 +41,13 @@ final class ReplacementRemarks {
             remarks.add("The old member has several peer URLs. The new one gets only "
                     + failed.peerUrls().getFirst() + ".");
         }
+        if (place.host().data().isEmpty()
+                && !place.abandonsData()
+                && !now.health().healthy(failed)) {
+            remarks.add("I read its data only after your approval, and remove the member only if the cluster has all of"
+                    + " that data. The old data is moved aside, and not deleted.");
+        }
+        remarks.addAll(place.remarks());
         remarks.addAll(HostWarnings.of(now.seen()));
         return remarks.build();
     }
@@ -83,23 +91,8 @@ final class ReplacementRemarks {
                         + (isConfirmed ? ", and loses no data." : "."));
     }
 
-    private static String describeCause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {
+    private static String describeCause(ClusterHealth.Clear health, Member failed, Launcher place) {
         var why = health.health().get(failed.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
-        return failed.peerUrls().getFirst().host() + " is down: " + why + ". " + unit.name() + describeUnitState(unit);
-    }
-
-    private static String describeUnitState(HostView.UnitFacts unit) {
-        if (unit.stopped()) {
-            return unit.activeState().equals("failed") ? " has failed." : " is stopped.";
-        }
-        var restarts =
-                unit.restarts() > 0 ? " systemd has restarted it " + Amounts.count(unit.restarts(), "time") + "." : "";
-        if (unit.crashLoops()) {
-            return " keeps failing." + restarts;
-        }
-        return (unit.running()
-                        ? " is running there, but its etcd does not work as a member of the cluster."
-                        : " is " + unit.activeState() + " (" + unit.subState() + ").")
-                + restarts;
+        return failed.peerUrls().getFirst().host() + " is down: " + why + ". " + place.describeFailure();
     }
 }

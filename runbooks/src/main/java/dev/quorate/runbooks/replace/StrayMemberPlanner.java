@@ -60,15 +60,16 @@ record StrayMemberPlanner(Ask ask, ClusterState seen, Stray stray) {
             var others = now.health().without(member.id()).members();
             return refusal.isPresent()
                     ? refusal.get()
-                    : PlanPipeline.planJoin(now, refusals, place, others, url, joining -> plan(now, joining));
+                    : PlanPipeline.planJoin(
+                            now, refusals, place.launcher(), others, url, joining -> plan(now, place, joining));
         });
     }
 
-    private Plan plan(PlanContext now, JoinSteps joining) {
+    private Plan plan(PlanContext now, EtcdHost place, JoinSteps joining) {
         var at = stray.host();
         var notAhead = new CureCheck.NotAhead(at);
         var steps = new ArrayList<>(List.of(
-                HostSteps.holdStopped(joining.place(), Risk.CHANGING, notAhead),
+                HostSteps.holdStopped(place, Risk.CHANGING, notAhead),
                 VerifySteps.waitUntil(ask, "Compare the revision on " + at + " with the others", notAhead, 60),
                 now.snapshotStep(),
                 now.removeMember(

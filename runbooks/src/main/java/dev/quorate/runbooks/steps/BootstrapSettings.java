@@ -44,7 +44,7 @@ public record BootstrapSettings(List<Peer> others, String name, List<Url> own, M
         return settings;
     }
 
-    private String initialCluster() {
+    String initialCluster() {
         var seats = new ArrayList<>(others);
         seats.add(new Peer(name, own));
         return seats.stream()

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.RefusalCode;
 import java.util.ArrayList;
@@ -42,7 +44,10 @@ record ContainerOverrides(
         if (container.command().contains("-c") || !unit.arguments().stream().allMatch(UnitOverrides::canBeQuoted)) {
             return refuse("starts etcd through a shell inside its container");
         }
-        return container.isPod() ? overridePodManifest(settings, dropped) : overrideRunCommand(settings, dropped);
+        return switch (unit.supervisor()) {
+            case SystemdUnit _ -> overrideRunCommand(settings, dropped);
+            case StaticPod _ -> overridePodManifest(settings, dropped);
+        };
     }
 
     private UnitOverrides.Result overrideRunCommand(SortedMap<String, String> settings, Predicate<String> dropped) {

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.StaticPod;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Planned;
 import java.util.Optional;
@@ -42,6 +44,13 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
         return view.flatMap(EtcdHost::of)
                 .filter(place ->
                         place.wal().filter(log -> log.member().equals(member)).isPresent());
+    }
+
+    public SystemdLauncher launcher() {
+        return switch (unit.supervisor()) {
+            case SystemdUnit _ -> new UnitLauncher(this);
+            case StaticPod _ -> new StaticPodLauncher(this);
+        };
     }
 
     public Address address() {
@@ -90,7 +99,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
 
     /// A static pod whose manifest is outside kubelet's folder.
     boolean hasParkedManifest() {
-        return unit.isPod() && !unit.startsAtBoot();
+        return unit.supervisor().isParked();
     }
 
     public HostFocus focus() {

@@ -32,7 +32,7 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Stop and mask " + unit + " on " + at + (place.unit().isPod() ? ", then stop etcd" : ""),
+                place.launcher().stopTitle(),
                 risk,
                 at.value(),
                 before,
@@ -89,8 +89,7 @@ public final class HostSteps {
                 30);
     }
 
-    /// Locks the start of a masked etcd. The undo of its stop lifts the lock if it starts etcd. A pod needs its
-    /// manifest back first, unless an earlier step has taken that away.
+    /// Locks the start of a masked etcd. The undo of its stop lifts the lock if it starts etcd.
     public static Step lockStart(EtcdHost place, StartLock.Reason reason, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
@@ -101,22 +100,8 @@ public final class HostSteps {
                 new HostCheck.Fenced(at, unit),
                 new Action.LockStart(at, unit, reason),
                 new HostCheck.StartLocked(at, unit),
-                place.unit().isPod() && place.unit().startsAtBoot() && reason == StartLock.Reason.REQUESTED
-                        ? new Undo.By(
-                                "put etcd's manifest back on " + at,
-                                List.of(new Action.Enable(at, unit)),
-                                new HostCheck.Enabled(at, unit, true))
-                        : new Undo.NotNeeded(),
+                place.launcher().undoLock(reason),
                 30);
-    }
-
-    /// Takes the mask off a locked etcd, so that its settings can be read and the units that require it can start. A
-    /// node gets its kubelet back.
-    public static Step unmaskLocked(EtcdHost place, Risk risk) {
-        var locked = new HostCheck.StartLocked(place.address(), place.unit().name());
-        return place.unit().isPod()
-                ? StaticPodSteps.startKubeletAlone(place, risk)
-                : unmaskWithoutUndo(place, locked, risk);
     }
 
     public static Step startEtcd(EtcdHost place, Url peerUrl, Risk risk, Check before, Check after, int waitSeconds) {
@@ -163,12 +148,7 @@ public final class HostSteps {
                 "move the data on " + at + " back",
                 List.of(new Action.PutBack(at, data, suffix)),
                 new HostCheck.NothingAside(at, data, suffix));
-        return moveDataAside(place, suffix, risk, putBack);
-    }
 
-    static Step moveDataAside(EtcdHost place, String suffix, Risk risk, Undo undo) {
-        var at = place.address();
-        var data = place.dataDirectory();
         return new Step(
                 "Move the data in " + data + " aside on " + at,
                 risk,
@@ -176,7 +156,7 @@ public final class HostSteps {
                 new HostCheck.Fenced(at, place.unit().name()),
                 new Action.SetAside(at, data, suffix),
                 new HostCheck.NoData(at, data),
-                undo,
+                putBack,
                 30);
     }
 
@@ -295,7 +275,27 @@ public final class HostSteps {
         return steps;
     }
 
-    static Step removeDropIn(EtcdHost place, UnitOverrides overrides, Check before, Risk risk) {
+    /// Stops an etcd that `serves`, removes the override, and ends with `start`. None of these steps has an undo.
+    static List<Step> restartWithoutOverride(EtcdHost place, UnitOverrides overrides, Check serves, Step start) {
+        var at = place.address();
+        var risk = start.risk();
+        var steps = new ArrayList<>(List.of(stopAndMask(place, risk, serves).forGood()));
+        steps.add(removeDropIn(
+                place, overrides, new HostCheck.Fenced(at, place.unit().name()), risk));
+        overrides.companion().ifPresent(file -> steps.add(removeSettings(place, file, risk)));
+        steps.add(unmaskWithoutUndo(place, new HostCheck.DropInGone(at, overrides.path()), risk));
+        steps.add(start);
+        return steps;
+    }
+
+    /// Starts an etcd that the same plan has started and stopped before.
+    static Step startAgain(EtcdHost place, String title, Url peerUrl, Check serves, Risk risk) {
+        var at = place.address();
+        var start = new Action.Start(at, place.unit().name(), peerUrl);
+        return new Step(title, risk, at.value(), new Check.Anything(), start, serves, new Undo.NotNeeded(), 250);
+    }
+
+    private static Step removeDropIn(EtcdHost place, UnitOverrides overrides, Check before, Risk risk) {
         var at = place.address();
         return new Step(
                 "Remove the drop-in on " + at,
@@ -308,7 +308,7 @@ public final class HostSteps {
                 30);
     }
 
-    static Step removeSettings(EtcdHost place, UnitOverrides.SettingsFile file, Risk risk) {
+    private static Step removeSettings(EtcdHost place, UnitOverrides.SettingsFile file, Risk risk) {
         var at = place.address();
         return new Step(
                 "Remove the settings file on " + at,
@@ -344,7 +344,7 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                place.unit().isPod() ? "Put etcd's manifest in place on " + at : "Enable " + unit + " on " + at,
+                place.launcher().bootTitle(true),
                 Risk.CHANGING,
                 at.value(),
                 new Check.Anything(),
@@ -363,7 +363,7 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                place.unit().isPod() ? "Move etcd's manifest aside on " + at : "Disable " + unit + " on " + at,
+                place.launcher().bootTitle(false),
                 risk,
                 at.value(),
                 new Check.Anything(),

@@ -26,7 +26,7 @@ public record RemovalSteps(PlanContext now, Member member, Optional<EtcdHost> pl
             steps.add(HostSteps.stopAndMask(host, Risk.CHANGING, new ClusterCheck.Absent(member.id()))
                     .forGood());
             steps.add(moveDataAside(host));
-            steps.add(HostSteps.unmaskLocked(host, Risk.CHANGING));
+            steps.add(host.launcher().unmaskLocked(Risk.CHANGING));
         });
         return steps;
     }
@@ -53,7 +53,7 @@ public record RemovalSteps(PlanContext now, Member member, Optional<EtcdHost> pl
         steps.add(now.waitUntilAnotherLeads(member));
         steps.add(now.removeMember(member, new ClusterCheck.StillDown(member.id())));
         place.ifPresent(host -> steps.add(moveDataAside(host)));
-        place.ifPresent(host -> steps.add(HostSteps.unmaskLocked(host, Risk.CHANGING)));
+        place.ifPresent(host -> steps.add(host.launcher().unmaskLocked(Risk.CHANGING)));
         return steps;
     }
 

@@ -65,7 +65,7 @@ public record SequentialJoinPlanner(PlanContext first, List<Address> hosts) {
     private static ClusterHealth.Clear withPlannedMember(ClusterHealth.Clear then, JoinSteps joining) {
         var member = new Member(
                 new MemberId(then.members().size() + 1),
-                joining.place().unit().memberName(),
+                joining.place().memberName(),
                 List.of(joining.peerUrl()),
                 List.of(),
                 false);

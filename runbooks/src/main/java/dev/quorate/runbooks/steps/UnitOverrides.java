@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.cluster.SystemdUnit;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -102,7 +103,7 @@ public record UnitOverrides(
     /// Disables the start timeout. With it, the transfer of a large database would be restarted again and again.
     private static Result withoutStartTimeout(EtcdHost place, Result result) {
         return result instanceof Built(var fit)
-                        && !place.unit().isPod()
+                        && place.unit().supervisor() instanceof SystemdUnit
                         && place.facts().symptoms().startSeconds() > 0
                 ? new Built(new UnitOverrides(
                         fit.path, fit.content + "TimeoutStartSec=infinity\n", fit.companion, fit.computed))

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -9,6 +10,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import java.util.Optional;
@@ -63,6 +65,22 @@ public final class VerifySteps {
                 ? Optional.of("Writes pause while I compare the data, because each member in turn reads its whole"
                         + " database (" + Amounts.bytes(inUse) + " in use). The pause is longer on a slow disk.")
                 : Optional.empty();
+    }
+
+    static Step replayed(String learner, Url peerUrl) {
+        return waitUntil(
+                peerUrl.toString(),
+                "Wait until the learner on " + learner + " has replayed the Raft log",
+                new SpaceCheck.Replayed(peerUrl),
+                3600);
+    }
+
+    static Step belowQuota(String learner, Url peerUrl, long quota) {
+        return waitUntil(
+                peerUrl.toString(),
+                "Verify that " + learner + " is below its quota",
+                new SpaceCheck.FitsQuota(peerUrl, quota),
+                30);
     }
 
     public static Step waitUntil(Ask ask, String title, Check after, int waitSeconds) {

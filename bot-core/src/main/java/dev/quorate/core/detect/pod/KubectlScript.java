@@ -2,6 +2,7 @@ package dev.quorate.core.detect.pod;
 
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
@@ -77,6 +78,11 @@ final class KubectlScript {
         return "patch pod " + pod.name() + " -p '{\"metadata\":{\"uid\":\"" + uid(pod)
                 + "\"},\"spec\":{\"containers\":[{\"name\":\"" + pod.template().container() + "\",\"image\":\""
                 + PodTemplate.HELD_IMAGE + "\"}]}}'";
+    }
+
+    /// Returns the arguments of kubectl that give a DNS name to pods that are not ready.
+    static String publishUnready(StatefulSetFacts set) {
+        return "patch service " + set.service() + " -p '{\"spec\":{\"publishNotReadyAddresses\":true}}'";
     }
 
     static String uid(ObservedPod pod) {

@@ -45,6 +45,9 @@ final class LostNodeCause implements PodCause {
                         + " service, which frees the volumes of all its pods, and delete " + pod.name()
                         + ". They delete no data. Ask `diagnose` afterwards, because a local volume cannot follow"
                         + " the pod. If the node ever returns, remove that taint.");
-        return new Cure.Choice("Can " + node + " be brought back online?", List.of(back), List.of(move));
+        return new Cure.Choice(
+                "Can " + node + " be brought back online?",
+                List.of(back),
+                List.of(new PodRepairs(pod).adviseNewVolume().orElse(move)));
     }
 }

@@ -60,7 +60,54 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
         return facts.status().filter(test).isPresent();
     }
 
-    /// Whether the printed commands have stopped etcd's container.
+    /// Whether this word is the pod's name, its address or its member's name.
+    public boolean isNamed(String word) {
+        return Stream.of(name(), host.address().value(), memberName()).anyMatch(word::equalsIgnoreCase);
+    }
+
+    public String memberName() {
+        return template().setting("ETCD_NAME").filter(Address::isValid).orElse(name());
+    }
+
+    /// As etcd's container sees it; empty if it is not known.
+    public String dataDirectory() {
+        return template().setting("ETCD_DATA_DIR").orElse("").replaceFirst("/+$", "");
+    }
+
+    /// Whether the bot has the Role for repairs.
+    public boolean mayBeChanged() {
+        return facts.repair().helperImage().isPresent();
+    }
+
+    /// Says in a clause why an ephemeral container cannot work on the pod's data.
+    Optional<String> findVolumeMisfit() {
+        var volume = template().dataVolume().orElse(null);
+        if (volume == null || !dataDirectory().startsWith("/")) {
+            return Optional.of("I cannot tell on which volume its data is");
+        }
+        if (volume.isEmptyDir()) {
+            return Optional.of("its data is on an emptyDir, so each new pod is empty again");
+        }
+        if (volume.hasSubPath()) {
+            return Optional.of("its data is mounted with a subPath, which an ephemeral container cannot do");
+        }
+        return Stream.of("ETCD_WAL_DIR", "ETCD_CONFIG_FILE")
+                        .anyMatch(variable -> template().setting(variable).isPresent())
+                ? Optional.of("etcd uses a wal-dir or a configuration file")
+                : Optional.empty();
+    }
+
+    /// Whether its volume is out of reach: its node is lost, or no node that can use the volume takes the pod.
+    public boolean isStranded() {
+        var hasNoNode = hasStatus(status -> status.node().isEmpty()
+                && status.unschedulable()
+                        .filter(why -> why.contains("node affinity"))
+                        .isPresent());
+        return (isNodeLost() || hasNoNode)
+                && facts.claim().flatMap(PodFacts.Claim::volume).isPresent();
+    }
+
+    /// Whether a plan or the printed commands have stopped etcd's container.
     public boolean isHeld() {
         return template().isHeld();
     }

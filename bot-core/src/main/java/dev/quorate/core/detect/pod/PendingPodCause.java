@@ -108,11 +108,15 @@ final class PendingPodCause implements PodCause {
                                 "describe statefulset " + set.name().name())));
     }
 
-    /// The policy cannot be changed, so the StatefulSet is made anew around its pods.
     private static List<Cure> adviseParallel(ObservedPod pod) {
+        return pod.host().quorum().isPresent() ? List.of() : List.of(makeParallel(pod));
+    }
+
+    /// The policy cannot be changed, so the StatefulSet is made anew around its pods.
+    static Cure makeParallel(ObservedPod pod) {
         var name = pod.set().name().name();
         var file = name + "-statefulset.json";
-        var cure = new KubectlScript(pod)
+        return new KubectlScript(pod)
                 .add(
                         "q_kubectl get statefulset " + name + " -o json | jq -e 'select(.status.updateRevision =="
                                 + " .status.currentRevision and .spec.persistentVolumeClaimRetentionPolicy.whenDeleted"
@@ -122,7 +126,6 @@ final class PendingPodCause implements PodCause {
                         "q_kubectl create -f " + file)
                 .toCure("Create the StatefulSet again with the policy Parallel, and set that in your chart too. Its"
                         + " pods and claims stay.");
-        return pod.host().quorum().isPresent() ? List.of() : List.of(cure);
     }
 
     private static Finding explainUnscheduled(ObservedPod pod, String why) {
@@ -153,8 +156,9 @@ final class PendingPodCause implements PodCause {
     }
 
     private static Cure adviseNewClaim(ObservedPod pod, String volume, Cure makeRoom) {
-        return new PodRepairs(pod)
-                .giveUpClaim()
+        var repairs = new PodRepairs(pod);
+        return repairs.adviseNewVolume()
+                .or(repairs::giveUpClaim)
                 .<Cure>map(giveUp -> new Cure.Choice(
                         "Does the node with the volume " + volume + " still exist, or come back?",
                         List.of(makeRoom),

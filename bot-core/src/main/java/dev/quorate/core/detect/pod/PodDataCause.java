@@ -25,8 +25,8 @@ final class PodDataCause implements PodCause {
             Layer.PROCESS,
             Severity.WARNING,
             "A pod has the image `" + PodTemplate.HELD_IMAGE + "`.",
-            "The commands that Quorate has printed are still running, or were not run to their end.",
-            "Run the commands that `diagnose` prints now.");
+            "A plan or the printed commands are still running, or did not run to their end.",
+            "Do what `diagnose` says now.");
 
     @Override
     public List<Code> codes() {
@@ -115,7 +115,7 @@ final class PodDataCause implements PodCause {
         }
         return finding.curedBy(
                 host.member().filter(Member::voter).isPresent()
-                        ? pod.release()
+                        ? new Cure.Command("Start it again, with its data.", BotCommand.restart(host.address()))
                         : new Cure.Command("Make it a member again.", BotCommand.replace(host.address())));
     }
 

@@ -33,17 +33,9 @@ public record PodRepairs(ObservedPod pod) {
         if (new DataLossCures(host).isDataInDoubt(health) && !isDivergent(health)) {
             return Remedy.diagnose().withCaution("The other members may not have all of the cluster's data.");
         }
-        var cause = DownPodDetector.findCause(pod).filter(_ -> !host.isUp());
-        // The log is read after the status, so it can show a fault of the data in a pod that seems not to have run.
-        var layer = cause.map(Finding::layer).orElse(Layer.UNKNOWN);
-        if (layer == Layer.HOST || (layer != Layer.DATA && !pod.hasRun())) {
-            return Remedy.diagnose(host.address()).withCaution("A new member would fail in the same way.");
-        }
-        var isHidden = ObservedMember.at(host.address(), pod.seen())
-                .filter(member -> member.isSilent(EndpointView.Silence.TUNNEL))
-                .isPresent();
-        if (isHidden && cause.isEmpty()) {
-            return Remedy.diagnose().withCaution("I cannot check etcd in " + pod.name() + ". It may be healthy.");
+        var reason = findReasonNotToReplace();
+        if (reason.isPresent()) {
+            return reason.get();
         }
         // etcd adds no member while another is down, so those that have lost their data too leave first.
         var removed = health.members().stream()
@@ -68,6 +60,38 @@ public record PodRepairs(ObservedPod pod) {
                         .map(why -> Remedy.byHand("I have no safe commands for " + pod.name() + ", because " + why
                                 + ". Follow your chart's manual for one member, and keep a copy of its volume.")))
                 .orElseGet(() -> Remedy.of(List.of(script.toCure(PodDataCause.isEmpty(pod)))));
+    }
+
+    /// Returns what to do instead, if the fault that was seen is not one that a new member would cure.
+    Optional<Remedy> findReasonNotToReplace() {
+        var host = pod.host();
+        var cause = DownPodDetector.findCause(pod).filter(_ -> !host.isUp());
+        // The log is read after the status, so it can show a fault of the data in a pod that seems not to have run.
+        var layer = cause.map(Finding::layer).orElse(Layer.UNKNOWN);
+        if (layer == Layer.HOST || (layer != Layer.DATA && !pod.hasRun() && !pod.isHeld())) {
+            return Optional.of(Remedy.diagnose(host.address()).withCaution("A new member would fail in the same way."));
+        }
+        var isHidden = ObservedMember.at(host.address(), pod.seen())
+                .filter(member -> member.isSilent(EndpointView.Silence.TUNNEL))
+                .isPresent();
+        if (isHidden && cause.isEmpty()) {
+            return Optional.of(
+                    Remedy.diagnose().withCaution("I cannot check etcd in " + pod.name() + ". It may be healthy."));
+        }
+        return Optional.empty();
+    }
+
+    /// Returns `replace member` for a pod whose volume is out of reach, if the bot could plan that.
+    Optional<Cure> adviseNewVolume() {
+        var canPlan = pod.mayBeChanged()
+                && pod.isStranded()
+                && pod.host().quorum().isPresent()
+                && !pod.template().isBitnami();
+        return canPlan
+                ? Optional.of(new Cure.Command(
+                        "Replace the member. It gets a new volume, and the old one is kept.",
+                        BotCommand.replace(pod.host().address())))
+                : Optional.empty();
     }
 
     /// Deletes the pod. That also ends a hold, so a pod without data would be free to found an empty cluster.
@@ -238,7 +262,7 @@ public record PodRepairs(ObservedPod pod) {
                 .isPresent();
     }
 
-    private static boolean hasLostData(ObservedPod other) {
+    static boolean hasLostData(ObservedPod other) {
         return DownPodDetector.findCause(other)
                 .filter(finding -> finding.layer() == Layer.DATA)
                 .isPresent();

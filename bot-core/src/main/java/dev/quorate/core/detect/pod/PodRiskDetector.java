@@ -91,7 +91,7 @@ public final class PodRiskDetector implements Detector {
                         .curedBy(pod.kubectl("Keep the volume beyond its claim:", PodFacts.retainCommand(volume))));
     }
 
-    private static Optional<Finding> detectScripts(ObservedPod pod) {
+    static Optional<Finding> detectScripts(ObservedPod pod) {
         var restores = pod.template().isBitnami()
                 && pod.template().setting("ETCD_DISASTER_RECOVERY").orElse("").matches("(?i)yes|true|1");
         if (restores) {

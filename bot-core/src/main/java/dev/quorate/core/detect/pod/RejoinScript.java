@@ -1,12 +1,9 @@
 package dev.quorate.core.detect.pod;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Cure;
-import dev.quorate.core.settings.ExecStartArguments;
-import dev.quorate.core.settings.SettingNames;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -14,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +23,6 @@ import java.util.stream.Stream;
 /// - `removed`: the members to remove first
 record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health, List<Member> removed) {
     private static final String SHELL_IMAGE = "busybox:1.37";
-    private static final String STATE = "ETCD_INITIAL_CLUSTER_STATE";
-    private static final String MEMBERS = "ETCD_INITIAL_CLUSTER";
     private static final int USUAL_PEER_PORT = 2380;
 
     /// What may stand in JSON, in jq's program and in the shell's quotes as it is.
@@ -39,42 +33,23 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
 
     /// Says in a clause why these commands do not fit the pod.
     Optional<String> findMisfit() {
-        var template = pod.template();
-        var volume = template.dataVolume().orElse(null);
-        if (volume == null || template.setting("ETCD_DATA_DIR").isEmpty()) {
-            return Optional.of("I cannot tell on which volume its data is");
-        }
-        if (volume.isEmptyDir()) {
-            return Optional.of("its data is on an emptyDir, so each new pod is empty again");
-        }
-        if (volume.hasSubPath()) {
-            return Optional.of("its data is mounted with a subPath, which an ephemeral container cannot do");
-        }
-        if (Stream.of("ETCD_WAL_DIR", "ETCD_CONFIG_FILE", "ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV")
-                .anyMatch(variable -> template.setting(variable).isPresent())) {
-            return Optional.of("etcd uses a wal-dir, a configuration file or discovery");
-        }
-        if (!template.isBitnami() && isOpaque()) {
-            return Optional.of("a script of its own starts etcd, and may change the members too");
-        }
-        return Stream.of(image(), dataDirectory(), volume.mountPath(), memberList())
-                        .allMatch(PLAIN.asMatchPredicate())
-                ? Optional.empty()
-                : Optional.of("its image, paths or member names have unusual characters");
+        return settings()
+                .findMisfit()
+                .or(() -> Stream.of(
+                                        image(),
+                                        pod.dataDirectory(),
+                                        pod.template()
+                                                .dataVolume()
+                                                .orElseThrow()
+                                                .mountPath(),
+                                        memberList())
+                                .allMatch(PLAIN.asMatchPredicate())
+                        ? Optional.empty()
+                        : Optional.of("its image, paths or member names have unusual characters"));
     }
 
-    /// In the text of a shell, only the state can be changed, and only if it is spelled out.
-    private boolean isOpaque() {
-        var template = pod.template();
-        if (!isShellText()) {
-            return !template.command().isEmpty()
-                    && !template.command().getFirst().startsWith("-")
-                    && !ExecStartArguments.isEtcd(template.command().getFirst());
-        }
-        return template.words().stream().noneMatch(ExecStartArguments::isEtcd)
-                || template.words().stream().anyMatch(word -> word.contains("etcdctl"))
-                || !template.flag(STATE).orElse("new").matches("new|existing")
-                || (template.flag(MEMBERS).isPresent() && !hasSameMembers());
+    private JoinSettings settings() {
+        return new JoinSettings(pod, memberList());
     }
 
     /// With `isEmpty`, etcd has said that the volume holds no log, so nothing has to be moved.
@@ -90,14 +65,14 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
                         + " .volumeMounts | map(select(.subPath == null))} | '\"$1]\" | q_kubectl replace --raw"
                         + " /api/v1/namespaces/" + pod.set().name().namespace() + "/pods/" + pod.name()
                         + "/ephemeralcontainers -f - >/dev/null; }",
-                "q_new_id() { q_etcdctl member list | grep -F \", started, " + memberName() + ", \" | cut -d, -f1; }",
+                "q_new_id() { q_etcdctl member list | grep -F \", started, " + pod.memberName()
+                        + ", \" | cut -d, -f1; }",
                 "q_pod . >/dev/null");
         if (pod.isRolloutPending()) {
             script.rollFrom(pod.isUpdated() ? pod.facts().ordinal() : pod.set().endOrdinal());
         }
         if (pod.set().publishesUnready().equals(Optional.of(false))) {
-            script.add("q_kubectl patch service " + pod.set().service()
-                    + " -p '{\"spec\":{\"publishNotReadyAddresses\":true}}'");
+            script.add("q_kubectl " + KubectlScript.publishUnready(pod.set()));
         }
         // Before Kubernetes 1.34, nothing tells whether kubelet has seen the change.
         script.add(
@@ -118,7 +93,7 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
                         ? "q_etcdctl member remove " + member.id() + " || true"
                         : "q_etcdctl member remove " + member.id()));
         script.add(
-                "q_retry q_etcdctl member add " + memberName() + " --learner --peer-urls=" + peerUrl(),
+                "q_retry q_etcdctl member add " + pod.memberName() + " --learner --peer-urls=" + peerUrl(),
                 "q_beside '" + describeJoin(stamp) + "'",
                 "echo Waiting for etcd in the container join-" + stamp,
                 "q_retry q_new_id",
@@ -134,7 +109,7 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
 
     /// Bitnami's scripts take any file in the data directory for data, and a log beside it for a removal.
     private String describeMove(String stamp) {
-        var data = dataDirectory();
+        var data = pod.dataDirectory();
         var mount = pod.template().dataVolume().orElseThrow().mountPath();
         var paths = pod.template().isBitnami() && !data.equals(mount)
                 ? data + " " + mount + "/member_removal.log"
@@ -144,58 +119,30 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
                 + "; do [ ! -e $f ] || mv $f $f.quorate-" + stamp + "; done\"]";
     }
 
-    /// etcd refuses a flag whose variable is set too, so each setting is overridden in the form that it has.
     private String describeJoin(String stamp) {
         var template = pod.template();
         var edits = new ArrayList<>(List.of(".name = \"join-" + stamp + "\"", ".image = \"" + image() + "\""));
         if (template.isBitnami()) {
             edits.add(".command = [\"etcd\"] | .args = null");
         }
-        var settings = new TreeMap<>(Map.of(STATE, "existing"));
-        if (!hasSameMembers()) {
-            settings.put(MEMBERS, memberList());
+        var changes = settings().changes(Map.of());
+        changes.variables()
+                .forEach((variable, value) ->
+                        edits.add(".env += [{name: \"" + variable + "\", value: \"" + value + "\"}]"));
+        changes.flags().forEach(flag -> edits.add(".args += [\"" + flag + "\"]"));
+        if (changes.rewritesState()) {
+            edits.add("(.command, .args | arrays[]) |= gsub(\"(?<f>initial-cluster-state\\\\W+)new\"; .f +"
+                    + " \"existing\")");
         }
-        settings.forEach((variable, value) -> {
-            if (template.isBitnami() || template.flag(variable).isEmpty()) {
-                edits.add(".env += [{name: \"" + variable + "\", value: \"" + value + "\"}]");
-            } else if (isShellText()) {
-                edits.add("(.command, .args | arrays[]) |= gsub(\"(?<f>initial-cluster-state\\\\W+)new\"; .f +"
-                        + " \"existing\")");
-            } else {
-                edits.add(".args += [\"--" + SettingNames.toFlag(variable) + "=" + value + "\"]");
-            }
-        });
         return String.join(" | ", edits);
-    }
-
-    private boolean isShellText() {
-        return ExecStartArguments.indexOfShellText(pod.template().command()) >= 0;
-    }
-
-    /// Whether the template lists exactly the members that there will be. etcd compares their URLs.
-    private boolean hasSameMembers() {
-        return pod.template()
-                .setting(MEMBERS)
-                .filter(list -> listUrls(list).equals(listUrls(memberList())))
-                .isPresent();
-    }
-
-    private static List<String> listUrls(String members) {
-        return Stream.of(members.split(",", -1))
-                .map(entry -> entry.substring(entry.indexOf('=') + 1))
-                .sorted()
-                .toList();
     }
 
     private String memberList() {
         var others = health.members().stream()
                 .filter(member -> !removed.contains(member))
                 .flatMap(member -> member.peerUrls().stream().map(url -> member.name() + "=" + url));
-        return Stream.concat(others, Stream.of(memberName() + "=" + peerUrl())).collect(Collectors.joining(","));
-    }
-
-    private String memberName() {
-        return pod.template().setting("ETCD_NAME").filter(Address::isValid).orElse(pod.name());
+        return Stream.concat(others, Stream.of(pod.memberName() + "=" + peerUrl()))
+                .collect(Collectors.joining(","));
     }
 
     /// That of its old member, or else like that of the others.
@@ -213,9 +160,5 @@ record RejoinScript(ObservedPod pod, ObservedPod via, ClusterHealth.Clear health
     /// A held pod no longer has its own.
     private String image() {
         return (pod.isHeld() ? via : pod).template().image();
-    }
-
-    private String dataDirectory() {
-        return pod.template().setting("ETCD_DATA_DIR").orElse("").replaceFirst("/+$", "");
     }
 }

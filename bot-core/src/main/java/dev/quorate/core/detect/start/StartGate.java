@@ -3,6 +3,7 @@ package dev.quorate.core.detect.start;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostSupervisor;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
@@ -58,12 +59,21 @@ public final class StartGate {
         return switch (supervisor) {
             case HostSupervisor onHost ->
                 onHost.fenced() ? Optional.empty() : Optional.of(judgeUnit(start, host, onHost.unit()));
-            case StatefulSetPod pod ->
-                Optional.of(
-                        pod.forcesNewCluster()
-                                ? refuseForcedStart(host, "Remove that setting from the template of the StatefulSet.")
-                                : new StartVerdict.Safe());
+            case StatefulSetPod pod -> Optional.of(judgePod(host, pod));
         };
+    }
+
+    private static StartVerdict judgePod(ObservedHost host, StatefulSetPod pod) {
+        if (pod.forcesNewCluster()) {
+            return refuseForcedStart(host, "Remove that setting from the template of the StatefulSet.");
+        }
+        return pod.pod().claim().filter(PodFacts.Claim::isDeleted).isPresent() && pod.fenced()
+                ? new StartVerdict.Unsafe(
+                        StartVerdict.Reason.DATA,
+                        "The claim of " + pod.name()
+                                + " was deleted, so its next pod would start with an empty volume.",
+                        Remedy.diagnose(host.address()).withCaution("Do not delete the pod."))
+                : new StartVerdict.Safe();
     }
 
     private static StartVerdict refuseForcedStart(ObservedHost host, String cure) {

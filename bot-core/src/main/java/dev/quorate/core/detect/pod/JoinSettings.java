@@ -1,0 +1,99 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.settings.ExecStartArguments;
+import dev.quorate.core.settings.SettingNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// How a copy of a pod's container must differ, so that its etcd joins the cluster. Plans and printed commands both
+/// ask here.
+///
+/// - `members`: the value of `initial-cluster`, with the new member
+public record JoinSettings(ObservedPod pod, String members) {
+    private static final String STATE = "ETCD_INITIAL_CLUSTER_STATE";
+    private static final String MEMBERS = "ETCD_INITIAL_CLUSTER";
+
+    /// `variables` and `flags` come after the container's own. `rewritesState` is for the state in the text of a shell.
+    public record Changes(SortedMap<String, String> variables, List<String> flags, boolean rewritesState) {
+        public Changes {
+            variables = new TreeMap<>(variables);
+            flags = List.copyOf(flags);
+        }
+    }
+
+    /// Says in a clause why etcd cannot be started like that in this pod.
+    public Optional<String> findMisfit() {
+        var template = pod.template();
+        return pod.findVolumeMisfit().or(() -> {
+            if (Stream.of("ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV")
+                    .anyMatch(variable -> template.setting(variable).isPresent())) {
+                return Optional.of("etcd uses discovery");
+            }
+            return !template.isBitnami() && isOpaque()
+                    ? Optional.of("a script of its own starts etcd, and may change the members too")
+                    : Optional.empty();
+        });
+    }
+
+    /// In the text of a shell, only the state can be changed, and only if it is spelled out.
+    private boolean isOpaque() {
+        var template = pod.template();
+        if (!isShellText()) {
+            return !template.command().isEmpty()
+                    && !template.command().getFirst().startsWith("-")
+                    && !ExecStartArguments.isEtcd(template.command().getFirst());
+        }
+        return template.words().stream().noneMatch(ExecStartArguments::isEtcd)
+                || template.words().stream().anyMatch(word -> word.contains("etcdctl") || word.contains("etcdutl"))
+                || !template.flag(STATE).orElse("new").matches("new|existing")
+                || (template.flag(MEMBERS).isPresent() && !hasSameMembers());
+    }
+
+    /// Whether `changes` can override this setting too.
+    public boolean canSet(String variable) {
+        return !isShellText() || pod.template().flag(variable).isEmpty();
+    }
+
+    /// etcd refuses a flag whose variable is set too, so each setting is overridden in the form that it has.
+    public Changes changes(Map<String, String> more) {
+        var settings = new TreeMap<>(more);
+        settings.put(STATE, "existing");
+        if (!hasSameMembers()) {
+            settings.put(MEMBERS, members);
+        }
+        var variables = new TreeMap<String, String>();
+        var flags = new ArrayList<String>();
+        settings.forEach((variable, value) -> {
+            if (pod.template().isBitnami() || pod.template().flag(variable).isEmpty()) {
+                variables.put(variable, value);
+            } else if (!isShellText()) {
+                flags.add("--" + SettingNames.toFlag(variable) + "=" + value);
+            }
+        });
+        return new Changes(variables, flags, isShellText() && !variables.containsKey(STATE));
+    }
+
+    private boolean isShellText() {
+        return ExecStartArguments.indexOfShellText(pod.template().command()) >= 0;
+    }
+
+    /// Whether the template lists exactly the members that there will be. etcd compares their URLs.
+    private boolean hasSameMembers() {
+        return pod.template()
+                .setting(MEMBERS)
+                .filter(list -> listUrls(list).equals(listUrls(members)))
+                .isPresent();
+    }
+
+    private static List<String> listUrls(String list) {
+        return Stream.of(list.split(",", -1))
+                .map(entry -> entry.substring(entry.indexOf('=') + 1))
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.plan.Step;
+import java.util.List;
+import java.util.function.Function;
+
+/// The steps that stop a member's etcd, start it once with other settings, and start it as usual. A runbook that is
+/// written against this works for a systemd unit, a static pod and the pod of a StatefulSet.
+///
+/// |            | unit          | static pod                | pod                    |
+/// |------------|---------------|---------------------------|------------------------|
+/// | stop       | mask          | mask kubelet, end etcd    | hold                   |
+/// | start once | a drop-in     | a manifest over its own   | an ephemeral container |
+/// | as usual   | unmask, start | unmask and start kubelet  | delete the pod         |
+public sealed interface Launcher permits SystemdLauncher, PodLauncher {
+    HostView.Reached host();
+
+    HostFocus focus();
+
+    /// The name that the member publishes when it starts as usual.
+    String memberName();
+
+    /// Stops an etcd that does not vote now, and keeps it stopped. Its data can then be read and moved. `before` is
+    /// the check that justifies doing so.
+    List<Step> stop(Check before);
+
+    /// Stops a member that is voting, for a restart. The undo starts it again.
+    List<Step> stopForRestart(Member member, Check before);
+
+    /// Starts a stopped member from its own log. `before` is checked first, and the last step is the start.
+    List<Step> startAsUsual(Url peerUrl, HostView.WalIdentity log, Check before);
+
+    /// Hands the start as a new member to `plan`, or refuses if etcd's settings cannot be overridden safely.
+    Planned planJoin(
+            PlanContext now, RefusalFactory refusals, BootstrapSettings bootstrap, Function<JoinStart, Planned> plan);
+
+    /// Returns a sentence about the state of an etcd that does not serve.
+    String describeFailure();
+
+    /// Whether the stop gives up etcd's data unread. The member must then be removed first.
+    default boolean abandonsData() {
+        return false;
+    }
+
+    /// What the approver of a plan that stops this etcd must know.
+    default Remarks remarks() {
+        return new Remarks(List.of());
+    }
+
+    default Address address() {
+        return host().address();
+    }
+
+    /// The check before a start as usual.
+    default Check holdsLog(HostView.WalIdentity log) {
+        return new HostCheck.HoldsLog(address(), focus().dataDirectory(), log);
+    }
+}

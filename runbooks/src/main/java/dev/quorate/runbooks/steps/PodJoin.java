@@ -1,0 +1,117 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.pod.JoinSettings;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The start as a new member in a held pod. Nothing can stop an ephemeral container, so no step here has an undo: a
+/// rollback removes the learner, whose etcd then exits.
+///
+/// - `quota`: present if a replay of the Raft log could outgrow it
+record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, Optional<Long> quota) implements JoinStart {
+    @Override
+    public Step moveDataAside(String suffix) {
+        var data = launcher.focus().dataDirectory();
+        return launcher.newStep(
+                "Move the data in " + data + " aside in " + name(),
+                launcher.held(),
+                new Action.SetAside(launcher.address(), data, suffix),
+                noData(),
+                30);
+    }
+
+    /// The pod stays held, because the next one would only crash.
+    @Override
+    public Undo leaveWithoutMember() {
+        return new Undo.NotNeeded();
+    }
+
+    @Override
+    public List<Step> makeStartable() {
+        return List.of();
+    }
+
+    @Override
+    public List<Step> prepare() {
+        return List.of();
+    }
+
+    @Override
+    public Step start(Risk risk, String suffix) {
+        var changes = settings.changes(liftsQuota() ? Map.of(MemberQuota.QUOTA_VARIABLE, "-1") : Map.of());
+        var start = new PodAction.StartInPod(
+                launcher.target(),
+                PodRepairFacts.JOIN_PREFIX + launcher.stamp(),
+                launcher.pod().facts().repair().usualImage().orElseThrow(),
+                peerUrl,
+                changes.variables(),
+                changes.flags(),
+                changes.rewritesState());
+        var title = "Start etcd as a new member in a temporary container of " + name();
+        return launcher.newStep(title, noData(), start, answers(), 120);
+    }
+
+    /// The learner cannot be defragmented here. So one that has outgrown its quota halts the run, before its usual
+    /// settings would raise NOSPACE for all.
+    @Override
+    public List<Step> settleLearner(Step catchUp) {
+        var steps = new ArrayList<Step>();
+        if (liftsQuota()) {
+            steps.add(VerifySteps.replayed(name(), peerUrl));
+            steps.add(VerifySteps.belowQuota(name(), peerUrl, quota.orElseThrow()));
+        } else {
+            steps.add(catchUp);
+        }
+        steps.add(launcher.recreate(peerUrl, answers()));
+        steps.add(catchUp);
+        return steps;
+    }
+
+    @Override
+    public List<Step> cleanUp(ClusterId cluster, boolean wasLearner) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> remarks() {
+        return quota
+                .map(bytes -> "While " + name() + " catches up, its database could grow past the quota of "
+                        + Amounts.bytes(bytes) + " and raise the NOSPACE alarm, which blocks all writes. "
+                        + (liftsQuota()
+                                ? "So it joins with its quota turned off, and I halt if it has grown too large."
+                                : "I cannot turn the quota off, because it is set in the text of a shell."))
+                .stream()
+                .toList();
+    }
+
+    private boolean liftsQuota() {
+        return quota.isPresent() && settings.canSet(MemberQuota.QUOTA_VARIABLE);
+    }
+
+    private Check answers() {
+        return new ClusterCheck.Answers(launcher.address(), name(), peerUrl);
+    }
+
+    private Check noData() {
+        return new HostCheck.NoData(launcher.address(), launcher.focus().dataDirectory());
+    }
+
+    private String name() {
+        return launcher.pod().name();
+    }
+}

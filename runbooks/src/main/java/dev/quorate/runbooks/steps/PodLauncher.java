@@ -1,0 +1,204 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.RaftLogReplay;
+import dev.quorate.core.cluster.StatefulSetPod;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.pod.JoinSettings;
+import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.PodRepairs;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodCheck;
+import dev.quorate.core.plan.PodTarget;
+import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// The steps for a pod of a StatefulSet. They change that one pod, and never the StatefulSet. Ask for steps only after
+/// the guards have accepted the pod.
+public record PodLauncher(ObservedPod pod) implements Launcher {
+    /// Enough to pull the helper's image, or for etcd's grace period.
+    private static final int CONTAINER_SECONDS = 120;
+
+    /// Enough to schedule a pod, and to provide and attach its volume.
+    private static final int POD_SECONDS = 300;
+
+    @Override
+    public HostView.Reached host() {
+        return pod.host().view();
+    }
+
+    @Override
+    public HostFocus focus() {
+        return new HostFocus(address(), target().helper(), pod.dataDirectory());
+    }
+
+    @Override
+    public String memberName() {
+        return pod.memberName();
+    }
+
+    PodTarget target() {
+        var facts = pod.facts();
+        return new PodTarget(
+                address(),
+                facts.set().name().namespace(),
+                facts.name(),
+                facts.template().container(),
+                PodRepairFacts.HELPER_PREFIX + stamp());
+    }
+
+    /// The name of a container has no capitals.
+    String stamp() {
+        return FileTimestamp.of(pod.host().seen()).toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public boolean abandonsData() {
+        return pod.isStranded();
+    }
+
+    @Override
+    public List<Step> stop(Check before) {
+        if (!abandonsData()) {
+            return List.of(addHelper(Optional.of(uid()), before), hold(Optional.empty(), before));
+        }
+        var claim = pod.facts().claim().orElseThrow();
+        var volume = claim.volume().orElseThrow();
+        var abandon = newStep(
+                "Delete the claim " + claim.name() + " and the pod " + pod.name() + ", and keep the volume " + volume,
+                before,
+                new PodAction.AbandonVolume(target(), uid(), claim.name(), claim.uid(), volume),
+                new PodCheck.Abandoned(target(), uid(), claim.uid()),
+                30);
+        var await = VerifySteps.waitUntil(
+                address().value(),
+                "Wait until " + pod.name() + " has a new volume",
+                new PodCheck.HasNewVolume(target(), claim.uid()),
+                POD_SECONDS);
+        return List.of(abandon, await, addHelper(Optional.empty(), before), hold(Optional.empty(), before));
+    }
+
+    @Override
+    public List<Step> stopForRestart(Member member, Check before) {
+        return List.of(addHelper(Optional.of(uid()), before), hold(Optional.of(member.id()), before));
+    }
+
+    /// It comes before the hold, because without it the gate could not read the data, and would allow no start.
+    private Step addHelper(Optional<String> uid, Check before) {
+        var image = pod.facts().repair().helperImage().orElseThrow();
+        return newStep(
+                "Add a helper container (" + image + ") to " + pod.name(),
+                before,
+                new PodAction.AddHelper(target(), uid, image),
+                new PodCheck.HelperRuns(target()),
+                CONTAINER_SECONDS);
+    }
+
+    private Step hold(Optional<MemberId> voter, Check before) {
+        var release = new Undo.By(
+                "delete the held pod " + pod.name() + ", so that etcd starts again, if that is safe",
+                List.of(new PodAction.ReleasePod(target())),
+                new PodCheck.Released(target()));
+        var hold = new PodAction.HoldPod(target(), voter);
+        return newStep("Stop etcd and hold the pod " + pod.name(), before, hold, held(), CONTAINER_SECONDS)
+                .withUndo(release);
+    }
+
+    @Override
+    public List<Step> startAsUsual(Url peerUrl, HostView.WalIdentity log, Check before) {
+        var start = recreate(peerUrl, holdsLog(log));
+        return before instanceof Check.Anything
+                ? List.of(start)
+                : List.of(VerifySteps.waitUntil(address().value(), "Verify that " + before.words(), before, 30), start);
+    }
+
+    Step recreate(Url peerUrl, Check before) {
+        return newStep(
+                "Delete the pod " + pod.name() + ", so that etcd starts from the template",
+                before,
+                new PodAction.RecreatePod(target(), peerUrl),
+                new PodCheck.Recreated(target(), peerUrl),
+                POD_SECONDS);
+    }
+
+    @Override
+    public Planned planJoin(
+            PlanContext now, RefusalFactory refusals, BootstrapSettings bootstrap, Function<JoinStart, Planned> plan) {
+        var peerUrl = bootstrap.own().getFirst();
+        var settings = new JoinSettings(pod, bootstrap.initialCluster());
+        var misfit = settings.findMisfit()
+                .or(() -> pod.facts().template().isBitnami()
+                        ? Optional.of("Bitnami's scripts add members and delete data by themselves")
+                        : Optional.empty())
+                .or(() -> now.version().hasLearners()
+                        ? Optional.empty()
+                        : Optional.of("etcd " + now.version() + " has no learners"));
+        if (misfit.isPresent()) {
+            return refusals.refuse(
+                    RefusalCode.UNSUPPORTED_INSTALLATION,
+                    "I do not change " + pod.name() + " myself, because " + misfit.get() + ".",
+                    new PodRepairs(pod).replace());
+        }
+        var quota = MemberQuota.forHost(address(), now.seen(), Set.of()).bytes();
+        var mayOutgrow = RaftLogReplay.estimateForJoiner(address(), now.seen()).canExceedQuota(quota);
+        return plan.apply(new PodJoin(this, settings, peerUrl, mayOutgrow ? Optional.of(quota) : Optional.empty()));
+    }
+
+    @Override
+    public String describeFailure() {
+        return pod.isNodeLost()
+                ? "Its node " + pod.node().orElse("") + " does not report to Kubernetes."
+                : "The pod " + new StatefulSetPod(pod.facts()).describeState() + ".";
+    }
+
+    @Override
+    public Remarks remarks() {
+        var remarks = new Remarks.Builder();
+        if (abandonsData()) {
+            remarks.add(
+                    Remark.Kind.DATA_RISK,
+                    "I cannot stop the old etcd or read its data. I remove its member first, so the others reject it"
+                            + " if its node comes back. The volume "
+                            + pod.facts()
+                                    .claim()
+                                    .flatMap(PodFacts.Claim::volume)
+                                    .orElseThrow()
+                            + " is kept, and " + pod.name() + " needs a new one on another node.");
+        }
+        remarks.add("I change only pods, and not the StatefulSet. Do not deploy it or drain its nodes during the run."
+                + " A held pod has the image " + PodTemplate.HELD_IMAGE + ", so kubectl shows InvalidImageName.");
+        return remarks.build();
+    }
+
+    Check held() {
+        return new PodCheck.Held(target());
+    }
+
+    Step newStep(String title, Check before, Action action, Check after, int waitSeconds) {
+        return new Step(
+                title, Risk.CHANGING, address().value(), before, action, after, new Undo.NotNeeded(), waitSeconds);
+    }
+
+    private String uid() {
+        return pod.facts().status().orElseThrow().uid();
+    }
+}
