@@ -89,6 +89,9 @@ public record Container(
         return unit.equals(KUBELET);
     }
 
+    /// @deprecated Use [HostView.UnitFacts#supervisor()].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public boolean isPod() {
         return engine.equals("kubelet");
     }

@@ -434,6 +434,9 @@ public sealed interface HostView {
             return Container.isKubelet(name) ? new StaticPod(this) : new SystemdUnit(this);
         }
 
+        /// @deprecated Use [#supervisor()].
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
         public boolean isPod() {
             return Container.isKubelet(name);
         }

@@ -37,9 +37,7 @@ final class LostHostGuard {
                 Optional.of(refusals.refuse(
                         RefusalCode.HOST_NOT_READY,
                         "No unit on " + at + " runs etcd: " + why + ".",
-                        now.seen().hosts().stream()
-                                        .flatMap(host -> host.supervisor().stream())
-                                        .anyMatch(StaticPod.class::isInstance)
+                        StaticPod.isOnAnyHost(now.seen())
                                 ? Remedy.byHand("If the manifest was only moved, put it back.")
                                         .orCommand("After `kubeadm reset`, remove the member.", BotCommand.remove(at))
                                         .thenByHand("Then run `kubeadm join --control-plane` there.")

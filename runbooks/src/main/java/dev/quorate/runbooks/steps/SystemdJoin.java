@@ -10,9 +10,9 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
-/// The start as a new member on a host, with a drop-in that the same plan removes.
 import java.util.List;
 
+/// The start as a new member on a host, with a drop-in that the same plan removes.
 record SystemdJoin(SystemdLauncher launcher, UnitOverrides overrides, Url peerUrl) implements JoinStart {
     @Override
     public Step moveDataAside(String suffix) {
