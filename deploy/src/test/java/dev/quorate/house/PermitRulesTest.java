@@ -14,8 +14,10 @@ import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.core.runner.ClusterPorts;
 import dev.quorate.host.script.HostScript;
+import dev.quorate.kubernetes.api.KubernetesWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +91,7 @@ final class PermitRulesTest {
                         .anyMatch(field ->
                                 field.getAllInvolvedRawTypes().stream().anyMatch(PermitRulesTest::isActingPort)));
 
-        // KubernetesConnection keeps the pods, which refuse every action, and RehearsalBot its simulated cluster.
+        // KubernetesConnection keeps the pods, to ask them about port-forwards, and RehearsalBot its simulated cluster.
         assertThat(namesOf(holders))
                 .containsExactly("ClusterPorts", "KubernetesConnection", "OpenPorts", "RehearsalBot");
     }
@@ -105,7 +107,7 @@ final class PermitRulesTest {
 
     @Test
     void in_the_adapters_only_the_methods_that_act_reach_the_code_that_changes() {
-        var changing = Set.of("HostActionRunner", "MutatingCalls");
+        var changing = Set.of("HostActionRunner", "MutatingCalls", "PodActionRunner");
         var callers = accesses(all)
                 .filter(access -> changing.contains(access.getTargetOwner().getSimpleName()))
                 .filter(access -> !access.getOriginOwner()
@@ -119,9 +121,29 @@ final class PermitRulesTest {
                         "ContainerVolumeScripts.setAside",
                         "SshHosts.execute",
                         "SshHosts.executeAndObserve",
+                        "PodHosts.execute",
+                        "PodHosts.executeAndObserve",
                         "GrpcEtcd.<init>",
                         "GrpcEtcd.call",
                         "GrpcEtcd.save");
+    }
+
+    @Test
+    void only_the_runner_of_pod_actions_changes_a_pod_or_its_volume() {
+        assertThat(callersOf(KubernetesWriter.class, "patch", "delete")).containsExactly("PodChanger");
+        assertThat(callersOf(VolumeScripts.class, "setAside")).containsExactly("PodActionRunner");
+        assertThat(originsOf(
+                        all,
+                        access -> access.getTargetOwner().getSimpleName().equals("PodChanger")
+                                && access.getName().equals("change")))
+                .containsExactly("PodActionRunner");
+    }
+
+    private Set<String> callersOf(Class<?> port, String... methods) {
+        return originsOf(
+                all,
+                access -> access.getTargetOwner().isAssignableTo(port)
+                        && List.of(methods).contains(access.getName()));
     }
 
     @Test

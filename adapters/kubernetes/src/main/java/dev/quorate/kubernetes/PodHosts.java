@@ -8,17 +8,18 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.ContainerShell;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.VolumeScripts;
 import dev.quorate.core.port.WalResult;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException;
@@ -30,36 +31,39 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/// The pods of a StatefulSet as hosts. It only reads, and refuses every action. Thread-safe.
+/// The pods of a StatefulSet as hosts. Thread-safe.
 public final class PodHosts implements HostPort {
-    private static final String REFUSAL_REASON = "this member runs in a pod, and I change nothing in Kubernetes";
-    private static final String NO_FILES = "this member runs in a pod, whose files I cannot read";
-    private static final Pattern VERSION_TAG = Pattern.compile("[^@]*:v?([23]\\.\\d++\\.\\d++)[^/:@]*+(?:@.*)?");
-
     private final KubernetesReader api;
+    private final Optional<RepairAccess> repairs;
     private final StatefulSetName set;
     private final Clock clock;
+    private final Redactor redaction;
     private final PodReader pods;
-    private final PodLogReader logs;
+    private final PodObserver observer;
     private final Map<Address, Address> aliases = new ConcurrentHashMap<>();
     private final Map<String, PodTemplate> lastTemplates = new ConcurrentHashMap<>();
 
+    /// - `repairs`: without it, every action is refused, and nothing is sent but GETs
     /// - `container`: the name of etcd's container; without it, the container is recognized
     /// - `context`: the context of kubectl, for the commands that are printed
     public PodHosts(
             KubernetesReader api,
+            Optional<RepairAccess> repairs,
             StatefulSetName set,
             Optional<String> container,
             Optional<String> context,
             Clock clock,
             Redactor redaction) {
         this.api = api;
+        this.repairs = repairs;
         this.set = set;
         this.clock = clock;
+        this.redaction = redaction;
         this.pods = new PodReader(set, container, context, clock, redaction);
-        this.logs = new PodLogReader(api, clock, redaction);
+        this.observer = new PodObserver(pods, repairs, set.namespace(), clock);
     }
 
     /// Returns the name of the pod behind an endpoint, which is the first label of its host.
@@ -91,10 +95,10 @@ public final class PodHosts implements HostPort {
     public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         var started = clock.elapsed();
         try {
-            var pod = pods.read(
-                    podOf(aliases.getOrDefault(host, host)), new Requests(api, set.namespace(), clock, deadline));
-            lastTemplates.put(pod.name(), pod.template());
-            return new HostView.Reached(host, evidenceSince(started), toFacts(pod));
+            var facts = observer.observe(nameOf(host), focus, startRequests(deadline));
+            var view = new HostView.Reached(host, evidenceSince(started), facts);
+            view.pod().ifPresent(pod -> lastTemplates.put(pod.name(), pod.template()));
+            return view;
         } catch (KubernetesException e) {
             return new HostView.Unreached(
                     host, evidenceSince(started), HostView.Obstacle.KUBERNETES_API, e.why(), e.instead());
@@ -105,24 +109,17 @@ public final class PodHosts implements HostPort {
         return new Evidence(clock.now(), "Kubernetes", clock.elapsed().minus(started));
     }
 
-    private static HostView.Facts toFacts(PodFacts pod) {
-        var tag = VERSION_TAG.matcher(pod.template().image());
-        return new HostView.Facts(
-                pod.claim().map(PodFacts.Claim::uid).orElse(""),
-                pod.status().map(PodFacts.Status::uid).orElse(""),
-                pod.name(),
-                Duration.ZERO,
-                new HostView.Pod(pod),
-                Optional.empty(),
-                0,
-                0,
-                tag.matches() ? Version.parse(tag.group(1)) : Optional.empty(),
-                List.of());
+    private String nameOf(Address host) {
+        return podOf(aliases.getOrDefault(host, host));
+    }
+
+    private Requests startRequests(Duration deadline) {
+        return new Requests(api, set.namespace(), clock, deadline);
     }
 
     @Override
     public Optional<HostExam> readDiagnostics(HostView.Reached host, Duration deadline) {
-        return host.pod().map(pod -> new HostExam(logs.read(pod, deadline)));
+        return host.pod().map(pod -> new HostExam(new PodLogReader(api, clock, redaction).read(pod, deadline)));
     }
 
     @Override
@@ -132,22 +129,77 @@ public final class PodHosts implements HostPort {
 
     @Override
     public CallOutcome execute(Action.OnHost action, Duration deadline) {
-        return new CallOutcome.Refused(REFUSAL_REASON);
+        return PodActionRunner.run(
+                repairs, pods, nameOf(action.host()), action, Optional.empty(), startRequests(deadline));
     }
 
+    /// kubelet acts only after the request has been answered, so a view from that moment would be of no use.
     @Override
     public ActionResult executeAndObserve(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return ActionResult.withoutView(execute(action, deadline));
+        return ActionResult.withoutView(PodActionRunner.run(
+                repairs, pods, nameOf(action.host()), action, Optional.of(focus), startRequests(deadline)));
     }
 
     @Override
     public WalResult readWal(Address host, String dataDirectory, Duration deadline) {
-        return new WalResult.NotRead(NO_FILES);
+        return inHelper(
+                host,
+                deadline,
+                WalResult.NotRead::new,
+                helper -> helper.pod().stopped()
+                        ? helper.scripts().readWal(helper.shell(), host, dataDirectory, helper.timeLeft())
+                        : new WalResult.NotRead("etcd may be running, because "
+                                + helper.pod().name() + " " + helper.pod().describeState()));
     }
 
     @Override
     public WalResult readWalInUse(Address host, String dataDirectory, Duration deadline) {
-        return new WalResult.NotRead(NO_FILES);
+        return inHelper(
+                host,
+                deadline,
+                WalResult.NotRead::new,
+                helper -> helper.scripts().readWalInUse(helper.shell(), host, dataDirectory, helper.timeLeft()));
+    }
+
+    @Override
+    public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return inHelper(
+                host,
+                deadline,
+                _ -> Shared.UNKNOWN,
+                helper -> helper.scripts().hasWalEntry(helper.shell(), dataDirectory, entry, helper.timeLeft()));
+    }
+
+    @Override
+    public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
+        return inHelper(
+                host,
+                deadline,
+                _ -> Optional.empty(),
+                helper -> helper.scripts().readSetAsideDatabase(helper.shell(), directory, helper.timeLeft()));
+    }
+
+    private record Helper(StatefulSetPod pod, VolumeScripts scripts, ContainerShell shell, Duration timeLeft) {}
+
+    /// `failed` gets a clause that says why no helper is at hand.
+    private <T> T inHelper(Address host, Duration deadline, Function<String, T> failed, Function<Helper, T> read) {
+        var name = nameOf(host);
+        var noHelper = "I cannot read the files of " + name + ", because no helper container runs in it";
+        if (repairs.isEmpty()) {
+            return failed.apply(noHelper);
+        }
+        var access = repairs.get();
+        var requests = startRequests(deadline);
+        try {
+            var pod = pods.read(name, requests);
+            return pod.findHelper(Optional.empty())
+                    .map(helper -> access.writer().shell(set.namespace(), name, helper))
+                    .map(shell ->
+                            read.apply(new Helper(pod.supervisor(), access.scripts(), shell, requests.timeLeft())))
+                    .orElseGet(() -> failed.apply(noHelper));
+        } catch (KubernetesException e) {
+            return failed.apply(e.why());
+        }
     }
 
     @Override
@@ -157,18 +209,17 @@ public final class PodHosts implements HostPort {
     }
 
     @Override
-    public Shared hasWalEntry(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
-        return Shared.UNKNOWN;
-    }
-
-    @Override
-    public Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
-        return Optional.empty();
-    }
-
-    @Override
     public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
-        return Map.of();
+        var known = probes.stream().filter(PodProber::isKnown).distinct().toList();
+        if (repairs.isEmpty() || known.isEmpty()) {
+            return Map.of();
+        }
+        var requests = startRequests(deadline);
+        try {
+            return new PodProber(repairs.get(), pods.read(nameOf(host), requests), requests).probe(known);
+        } catch (KubernetesException e) {
+            return known.stream().collect(Collectors.toMap(probe -> probe, _ -> new Probe.Result.Unreached(e.why())));
+        }
     }
 
     @Override
@@ -176,6 +227,7 @@ public final class PodHosts implements HostPort {
 
     @Override
     public JournalTail followJournal(Address host, String unit, Consumer<String> line) {
-        return JournalTail.NONE;
+        return PodLogFollower.start(
+                api, Requests.pathOf(set.namespace(), "pods/" + nameOf(host)), unit, redaction, line);
     }
 }

@@ -1,9 +1,12 @@
 package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redactor;
 import dev.quorate.kubernetes.api.KubernetesException;
@@ -11,12 +14,10 @@ import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Collects the facts of one pod. Thread-safe.
 final class PodReader {
@@ -26,11 +27,8 @@ final class PodReader {
     private final StatefulSetName name;
     private final Optional<String> container;
     private final Optional<String> context;
-    private final Clock clock;
     private final Redactor redaction;
-    private final Map<String, SharedRequest> shared = new ConcurrentHashMap<>();
-
-    private record SharedRequest(Duration started, Future<JsonNode> answer) {}
+    private final SharedRequests<JsonNode> shared;
 
     PodReader(
             StatefulSetName name,
@@ -41,17 +39,18 @@ final class PodReader {
         this.name = name;
         this.container = container;
         this.context = context;
-        this.clock = clock;
+        this.shared = new SharedRequests<>(clock, SHARE_TIME);
         this.redaction = redaction;
     }
 
-    PodFacts read(String podName, Requests requests) throws KubernetesException {
+    /// The facts have no `helperImage`, and nothing about the volume.
+    PodObject read(String podName, Requests requests) throws KubernetesException {
         var ordinal = parseOrdinal(podName);
         var podRequest = requests.start("pods/" + podName);
-        var set = new StatefulSetObject(name, requests.await(share("statefulset", () -> requests.start(name))));
+        var set = new StatefulSetObject(name, requests.await(shared.share("statefulset", () -> requests.start(name))));
         var service = Optional.of(set.service())
                 .filter(one -> !one.isEmpty())
-                .map(one -> share("services/" + one, () -> requests.start("services/" + one)));
+                .map(one -> shared.share("services/" + one, () -> requests.start("services/" + one)));
         var pod = requests.find(podRequest);
         var template = EtcdContainer.find(name, pod.orElseGet(() -> set.makePod(podName)), container)
                 .toTemplate(new SettingRedactor(redaction));
@@ -78,7 +77,13 @@ final class PodReader {
         var publishesUnready = service.flatMap(request -> readPart(unread, () -> requests.await(request)))
                 .map(one -> one.at("/spec/publishNotReadyAddresses").asBoolean());
         var setFacts = set.toFacts(context, publishesUnready);
-        return new PodFacts(
+        var json = pod.orElse(MissingNode.getInstance());
+        var repair = new PodRepairFacts(
+                Optional.empty(),
+                findUsualImage(json, template, set),
+                template.isHeld() && parser.isHoldSeen(json, events),
+                parser.parseEphemerals(json));
+        var facts = new PodFacts(
                 podName,
                 ordinal,
                 setFacts,
@@ -86,7 +91,9 @@ final class PodReader {
                 status,
                 claim,
                 events,
-                unread.stream().distinct().toList());
+                unread.stream().distinct().toList(),
+                repair);
+        return new PodObject(facts, json);
     }
 
     private int parseOrdinal(String podName) throws KubernetesException {
@@ -99,14 +106,21 @@ final class PodReader {
         return Integer.parseInt(podName.substring(name.name().length() + 1));
     }
 
-    private Future<JsonNode> share(String key, Supplier<Future<JsonNode>> request) {
-        var now = clock.elapsed();
-        return shared.compute(
-                        key,
-                        (_, last) -> last != null && now.minus(last.started()).compareTo(SHARE_TIME) < 0
-                                ? last
-                                : new SharedRequest(now, request.get()))
-                .answer();
+    /// A pod that the printed commands have held has no annotation.
+    private static Optional<String> findUsualImage(JsonNode pod, PodTemplate template, StatefulSetObject set) {
+        if (!template.isHeld()) {
+            return Optional.of(template.image());
+        }
+        var revision = Fields.findName(pod.at("/metadata/labels/controller-revision-hash"));
+        var isUpdated = revision.isPresent()
+                && revision.equals(Fields.findName(set.json().at("/status/updateRevision")));
+        var usual = Fields.findItem(set.json().at("/spec/template/spec/containers"), "name", template.container());
+        return Stream.of(
+                        Fields.text(pod.at("/metadata/annotations").path(PodPatches.IMAGE_ANNOTATION)),
+                        isUpdated ? Fields.text(usual.path("image")) : "")
+                .filter(image -> !image.isEmpty() && !PodTemplate.HELD_IMAGE.equals(image))
+                .findFirst()
+                .map(TextEscaper::escapeLine);
     }
 
     /// An earlier pod of the same name has another UID, so its events are left out.

@@ -2,6 +2,8 @@ package dev.quorate.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.redaction.Redactor;
 import java.time.Instant;
 import java.util.Comparator;
@@ -36,6 +38,34 @@ record PodStatusParser(String container, Redactor redaction) {
                 parseState(pod, own.path("state"), created),
                 parseExit(own.at("/lastState/terminated"), created),
                 own.path("restartCount").asInt());
+    }
+
+    /// One that kubelet has not reported yet is waiting. The statuses are sorted by name, so the order is the spec's.
+    List<PodRepairFacts.Ephemeral> parseEphemerals(JsonNode pod) {
+        return Fields.items(pod.at("/spec/ephemeralContainers"))
+                .flatMap(one -> Fields.findName(one.path("name")).stream())
+                .map(name -> new PodRepairFacts.Ephemeral(
+                        name,
+                        parseState(
+                                pod,
+                                Fields.findItem(pod.at("/status/ephemeralContainerStatuses"), "name", name)
+                                        .path("state"),
+                                Instant.EPOCH)))
+                .toList();
+    }
+
+    /// Whether kubelet has acted on the hold of this pod. Before Kubernetes 1.34, only its complaint about the image
+    /// shows that. The reason for waiting alternates, so the events count too.
+    boolean isHoldSeen(JsonNode pod, List<PodFacts.Event> events) {
+        var observed = pod.at("/status/observedGeneration");
+        if (observed.isNumber()) {
+            return observed.asLong() == pod.at("/metadata/generation").asLong(-1);
+        }
+        var own = Fields.findItem(pod.at("/status/containerStatuses"), "name", container);
+        return Stream.concat(
+                        Stream.of(Fields.text(own.at("/state/waiting/message"))),
+                        events.stream().map(PodFacts.Event::message))
+                .anyMatch(message -> message.contains(PodTemplate.HELD_IMAGE));
     }
 
     PodFacts.Claim parseClaim(String name, Optional<JsonNode> claim) {

@@ -49,6 +49,20 @@ final class Requests {
         return run(new FutureTask<>(() -> api.getText(pathOf(namespace, resource), timeLeft())));
     }
 
+    /// A request that ends within its deadline.
+    @FunctionalInterface
+    interface Call<T> {
+        T send(Duration deadline) throws KubernetesException;
+    }
+
+    <T> Future<T> startCall(Call<T> call) {
+        return run(new FutureTask<>(() -> call.send(timeLeft())));
+    }
+
+    JsonNode readVolume(String name) throws KubernetesException {
+        return api.get("/api/v1/persistentvolumes/" + name, timeLeft());
+    }
+
     /// Returns empty if there is no such object.
     Optional<JsonNode> find(Future<JsonNode> request) throws KubernetesException {
         try {
@@ -84,7 +98,7 @@ final class Requests {
                 "Check it with `kubectl get --raw /readyz`.");
     }
 
-    private Duration timeLeft() {
+    Duration timeLeft() {
         var left = end.minus(clock.elapsed());
         return left.isPositive() ? left : Duration.ofMillis(1);
     }

@@ -30,7 +30,7 @@ record RunLogParser(Redactor redaction) {
     private static final Pattern START = Pattern.compile("[\"\\t]Running: |etcd Version: |configuring peer listeners");
     private static final Pattern READY = Pattern.compile("ready to serve client requests|serving client traffic");
 
-    private record Line(Instant at, String text) {}
+    record Line(Instant at, String text) {}
 
     /// Each line of `log` begins with Kubernetes' timestamp.
     List<LogLine> parse(String log) {
@@ -43,7 +43,7 @@ record RunLogParser(Redactor redaction) {
                 .toList();
     }
 
-    private static Optional<Line> parseLine(String line) {
+    static Optional<Line> parseLine(String line) {
         var parts = line.split(" ", 2);
         var text = parts.length < 2 ? "" : shorten(COLOR.matcher(parts[1]).replaceAll(""));
         return Fields.parseTime(parts[0]).map(at -> new Line(at, text));

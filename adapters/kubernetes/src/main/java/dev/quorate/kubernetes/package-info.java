@@ -1,4 +1,4 @@
-/// Reads the pods of a StatefulSet as hosts, and reaches their etcd. It changes no object of Kubernetes.
+/// Reads the pods of a StatefulSet as hosts, reaches their etcd, and repairs them. It never changes the StatefulSet.
 @NullMarked
 package dev.quorate.kubernetes;
 

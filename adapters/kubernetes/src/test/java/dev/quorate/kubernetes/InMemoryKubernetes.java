@@ -109,7 +109,7 @@ final class InMemoryKubernetes implements KubernetesReader {
     }
 
     PodHosts hosts() {
-        return new PodHosts(this, SET, Optional.empty(), Optional.of("prod"), clock, new Redactor());
+        return new PodHosts(this, Optional.empty(), SET, Optional.empty(), Optional.of("prod"), clock, new Redactor());
     }
 
     HostView observe() {

@@ -1,7 +1,10 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.planning.RepairPreflight;
@@ -40,10 +43,27 @@ record RepairReadinessCheck(ClusterState seen) {
         };
     }
 
-    /// It is no warning, because nothing in the configuration can change it.
+    /// A bot that may not repair is no warning, because that is the operator's choice.
     CheckLine describeStatefulSet() {
-        return CheckLine.ok(
-                withPrefix("not needed for a StatefulSet; for a repair I print kubectl commands that you run"));
+        var pods = seen.hosts().stream().flatMap(host -> host.pod().stream()).toList();
+        var barred = pods.stream()
+                .filter(pod -> pod.repair().helperImage().isEmpty())
+                .map(PodFacts::name)
+                .toList();
+        if (pods.isEmpty()) {
+            return CheckLine.warn(
+                    withPrefix("I cannot tell whether repairs are allowed, because I can read no pod"),
+                    "run `quorate diagnose " + seen.name() + "`");
+        }
+        if (barred.isEmpty()) {
+            return CheckLine.ok(withPrefix("repairs are allowed; I may change a pod after an approval"));
+        }
+        return barred.size() == pods.size()
+                ? CheckLine.ok(withPrefix("repairs are not allowed, so I print kubectl commands that you run; to allow"
+                        + " them, apply " + PodRepairFacts.ROLE_FILE))
+                : CheckLine.warn(
+                        withPrefix("repairs are allowed, but not for " + Amounts.list(barred)),
+                        "add the missing pods to the Role in " + PodRepairFacts.ROLE_FILE);
     }
 
     private List<CheckLine> describeRepairs(RepairPreflight.Checked checked) {

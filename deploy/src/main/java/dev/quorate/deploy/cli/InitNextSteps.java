@@ -72,7 +72,7 @@ record InitNextSteps(Path config) {
                         .map(context -> " --context " + Usage.quoteWord(context))
                         .orElse("");
         return List.of(
-                "  - prints kubectl commands for a repair of a pod, which you run yourself",
+                "  - repairs a pod after an approval if its rights allow that, and prints kubectl commands otherwise",
                 "",
                 "The bot has the rights of "
                         + kubeconfig.file().map(Path::toString).orElse("the kubeconfig of the user who starts it")
@@ -80,7 +80,11 @@ record InitNextSteps(Path config) {
                 "It needs only those of the service account quorate in this file. Read the file, then apply it:",
                 "  " + kubectl + " apply -f " + Usage.quotePath(role.file()),
                 "Then run the bot in a pod with that service account, or name a kubeconfig for that account in",
-                "`kubernetes.kubeconfig`.");
+                "`kubernetes.kubeconfig`.",
+                "",
+                "Apply the second file only if you want the bot to repair pods itself, after a second person's"
+                        + " approval:",
+                "  " + kubectl + " apply -f " + Usage.quotePath(role.repairFile()));
     }
 
     static List<String> describeSharedSocket(List<String> logins, Path socket) {

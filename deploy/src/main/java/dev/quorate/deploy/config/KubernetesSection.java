@@ -24,7 +24,11 @@ final class KubernetesSection {
             "container",
             "connect",
             "tls-secret",
-            "password-secret");
+            "password-secret",
+            "helper-image");
+    private static final String USUAL_HELPER_IMAGE = "busybox:1.37";
+    private static final Pattern IMAGE = Pattern.compile(
+            "([a-z0-9.-]++:\\d++/)?[a-z0-9][a-z0-9._/-]{0,254}+(:\\w[\\w.-]{0,127}+)?(@sha256:[0-9a-f]{64})?");
 
     private KubernetesSection() {}
 
@@ -43,7 +47,9 @@ final class KubernetesSection {
                 section.readOptional("container", KubernetesSection::readName),
                 section.readOptional("connect", KubernetesSection::readRoute),
                 section.find("tls-secret").map(secret -> readTls(secret, cluster)),
-                section.find("password-secret").map(secret -> readLogin(secret, cluster)));
+                section.find("password-secret").map(secret -> readLogin(secret, cluster)),
+                Optional.of(section.readOptional("helper-image", KubernetesSection::readImage)
+                        .orElse(USUAL_HELPER_IMAGE)));
     }
 
     /// The first label of an endpoint says which pod a port-forward goes to.
@@ -60,6 +66,14 @@ final class KubernetesSection {
             throw field.error("not a name of Kubernetes; use only small letters, digits, dots and dashes");
         }
         return name;
+    }
+
+    private static String readImage(YamlField field) {
+        var image = field.asText(USUAL_HELPER_IMAGE);
+        if (!IMAGE.matcher(image).matches()) {
+            throw field.error("not the name of an image; write one like registry.example.com/" + USUAL_HELPER_IMAGE);
+        }
+        return image;
     }
 
     private static Route readRoute(YamlField field) {

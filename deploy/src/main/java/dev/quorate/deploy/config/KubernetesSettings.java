@@ -9,13 +9,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A cluster that runs as a StatefulSet. Without a `route`, it depends on whether the bot runs in a pod.
+/// Without a `helperImage`, as for a cluster that only flags name, no pod is ever changed.
 public record KubernetesSettings(
         StatefulSetName set,
         KubeconfigChoice kubeconfig,
         Optional<String> container,
         Optional<Route> route,
         Optional<TlsSecret> tls,
-        Optional<SecretLogin> login) {
+        Optional<SecretLogin> login,
+        Optional<String> helperImage) {
     private static final String KEY = "([\\w.-]{1,253})";
 
     /// How etcd's port is reached.

@@ -4,7 +4,7 @@ import dev.quorate.kubernetes.StatefulSetLayout;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The ServiceAccount, Role and RoleBinding with which the bot can watch one StatefulSet. Pure.
+/// The rights with which the bot can watch one StatefulSet and, in a second file, repair its pods. Pure.
 record RoleManifest(StatefulSetLayout layout, List<String> secrets, boolean usesPortForward) {
     static final String FILE = "quorate-role.yaml";
 
@@ -28,6 +28,54 @@ record RoleManifest(StatefulSetLayout layout, List<String> secrets, boolean uses
             subjects:
               - {kind: ServiceAccount, name: quorate, namespace: "%1$s"}
             """.formatted(layout.name().namespace(), layout.name().name(), renderRules());
+    }
+
+    /// The name of the cluster-wide objects has the namespace in it, so that two StatefulSets do not share them.
+    String renderRepairs() {
+        return """
+            # What Quorate needs to repair the pods of the StatefulSet %2$s, in addition to %4$s.
+            # Apply it only if the bot is to change pods. These rights can run any image in these pods, and so reach
+            # every Secret that the pods mount. If you scale the StatefulSet up, add the new pods and claims.
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: Role
+            metadata: {name: quorate-repair-%2$s, namespace: "%1$s"}
+            rules:
+            %3$s---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: {name: quorate-repair-%2$s, namespace: "%1$s"}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorate-repair-%2$s}
+            subjects:
+              - {kind: ServiceAccount, name: quorate, namespace: "%1$s"}
+            ---
+            # The rest is needed only for a lost node. Before it deletes a claim, the bot checks that its volume is kept.
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata: {name: "quorate-repair:%1$s:%2$s"}
+            rules:
+              - apiGroups: [""]
+                resources: [persistentvolumes]
+                verbs: [get]
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: {name: "quorate-repair:%1$s:%2$s"}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "quorate-repair:%1$s:%2$s"}
+            subjects:
+              - {kind: ServiceAccount, name: quorate, namespace: "%1$s"}
+            """.formatted(layout.name().namespace(), layout.name().name(), renderRepairRules(), FILE);
+    }
+
+    private String renderRepairRules() {
+        var pods = layout.pods();
+        return rule("Stops etcd in a pod, and has the pod made anew.", "pods", pods, "patch, delete")
+                + rule(
+                        "Adds the helper, and starts etcd once as a new member.",
+                        "pods/ephemeralcontainers",
+                        pods,
+                        "patch")
+                + rule("Reads and renames the data, in the helper.", "pods/exec", pods, "get, create")
+                + rule("Gives up the volume on a lost node.", "persistentvolumeclaims", layout.claims(), "delete");
     }
 
     private String renderRules() {

@@ -2,6 +2,7 @@ package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
@@ -73,8 +74,8 @@ public final class SetupWizard {
             Optional<Path> sharedSocket,
             Optional<Role> role) {}
 
-    /// The file with the bot's rights on a StatefulSet, which nobody has applied yet.
-    public record Role(Path file, KubernetesSettings settings) {}
+    /// The files with the bot's rights to watch a StatefulSet and to repair it, which nobody has applied yet.
+    public record Role(Path file, Path repairFile, KubernetesSettings settings) {}
 
     private final Path config;
     private final Choices choices;
@@ -245,7 +246,10 @@ public final class SetupWizard {
     private Role writeKubernetes(StatefulSetDiscovery.Found pods) {
         new StatefulSetYaml(this::appendYamlKey).write(pods);
         var manifest = new RoleManifest(pods.layout(), pods.settings().secretNames(), pods.usesPortForward());
-        return new Role(writer.addScript(RoleManifest.FILE, manifest.render()), pods.settings());
+        return new Role(
+                writer.addScript(RoleManifest.FILE, manifest.render()),
+                writer.addScript(PodRepairFacts.ROLE_FILE, manifest.renderRepairs()),
+                pods.settings());
     }
 
     /// Returns the shared socket, if colleagues need one.

@@ -86,7 +86,8 @@ public record StatefulSetDiscovery(
                 named.container(),
                 Optional.empty(),
                 named.tls(),
-                named.login());
+                named.login(),
+                Optional.empty());
     }
 
     private <T> T connect(

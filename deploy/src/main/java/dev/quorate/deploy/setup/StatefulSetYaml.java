@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 record StatefulSetYaml(BiConsumer<String, String> append) {
     void write(StatefulSetDiscovery.Found found) {
         var settings = found.settings();
-        append.accept("    kubernetes:", "The cluster runs as a StatefulSet. Quorate changes no Kubernetes object.");
+        append.accept("    kubernetes:", "The cluster runs as a StatefulSet.");
         writeKey("namespace", settings.set().namespace(), "Where the StatefulSet and its Secrets are.");
         writeKey("statefulset", settings.set().name(), "Its pods are the members.");
         var kubeconfig = settings.kubeconfig();
@@ -21,6 +21,7 @@ record StatefulSetYaml(BiConsumer<String, String> append) {
                                 "      # context: NAME",
                                 "Without this, the bot uses the kubeconfig's current context."));
         settings.container().ifPresent(container -> writeKey("container", container, "etcd's container."));
+        append.accept("      # helper-image: busybox:1.37", "A repair adds a container with this image to the pod.");
         settings.tls()
                 .filter(_ -> KubernetesConnection.isTls(found.layout()))
                 .ifPresent(tls -> writeKey("tls-secret", tls.format(), "The certificates, read again when renewed."));

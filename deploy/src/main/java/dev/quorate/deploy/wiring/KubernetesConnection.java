@@ -12,7 +12,9 @@ import dev.quorate.deploy.config.KubernetesSettings;
 import dev.quorate.deploy.config.KubernetesSettings.Route;
 import dev.quorate.deploy.yaml.ConfigException;
 import dev.quorate.etcd.connection.EtcdAccess;
+import dev.quorate.host.ContainerVolumeScripts;
 import dev.quorate.kubernetes.PodHosts;
+import dev.quorate.kubernetes.RepairAccess;
 import dev.quorate.kubernetes.SecretReader;
 import dev.quorate.kubernetes.StatefulSetLayout;
 import dev.quorate.kubernetes.api.KubernetesClient;
@@ -42,7 +44,9 @@ public final class KubernetesConnection implements AutoCloseable {
         this.client = client;
         this.clock = clock;
         var context = settings.kubeconfig().context();
-        pods = new PodHosts(client, settings.set(), settings.container(), context, clock, redaction);
+        var repairs = settings.helperImage()
+                .map(image -> new RepairAccess(client, new ContainerVolumeScripts(redaction), image));
+        pods = new PodHosts(client, repairs, settings.set(), settings.container(), context, clock, redaction);
         var reader = new SecretReader(client, settings.set().namespace(), clock);
         secrets = new SecretCredentials(settings, reader, redaction, clock);
     }

@@ -40,6 +40,7 @@ final class PodAccessCheckTest {
     private List<String> check() {
         var pods = new PodHosts(
                 api,
+                Optional.empty(),
                 new StatefulSetName("store", "etcd"),
                 Optional.empty(),
                 Optional.empty(),

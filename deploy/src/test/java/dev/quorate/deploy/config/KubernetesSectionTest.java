@@ -48,10 +48,24 @@ final class KubernetesSectionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        context: a                                    | busybox:1.37
+        helper-image: "mirror.example:5000/a/tools:1" | mirror.example:5000/a/tools:1
+        """)
+    void a_configured_cluster_has_a_helper_image(String kubernetes, String image) {
+        var yaml = REST + "clusters:\n" + cluster("a", kubernetes, "watch: true");
+        var cluster = ConfigurationFile.read(ConfigurationFolder.in(temporary).write(yaml))
+                .clusters()
+                .getFirst();
+        assertThat(cluster.kubernetes().orElseThrow().helperImage()).contains(image);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         context: a         | ssh: {user: core}                   | ssh: a cluster with `kubernetes` has no SSH login
         context: a         | hosts: {}                           | hosts: a cluster with `kubernetes` has no SSH login
         connect: ssh       | watch: true                         | write port-forward or direct
         container: Etcd    | watch: true                         | not a name of Kubernetes
+        helper-image: Busy box | watch: true                     | not the name of an image
         tls-secret: a/b/c  | watch: true                         | not a Secret
         tls-secret: a      | tls: {ca: ca.pem}                   | names the certificates too
         tls-secret: a      | endpoints: ["http://etcd-0.e:2379"] | remove tls-secret

@@ -17,9 +17,17 @@ final class RoleManifestTest {
     }
 
     @Test
+    void the_role_for_repairs_names_each_object_that_it_may_change() {
+        var manifest = new RoleManifest(layout(List.of("data-etcd-0", "data-etcd-1")), List.of("client"), true);
+        Golden.matches("statefulset-repair-role", manifest.renderRepairs().stripTrailing());
+    }
+
+    @Test
     void a_rule_without_names_is_left_out_because_it_would_grant_every_object() {
         assertThat(new RoleManifest(layout(List.of()), List.of(), false).render())
                 .doesNotContain("secrets", "persistentvolumeclaims", "portforward");
+        assertThat(new RoleManifest(layout(List.of()), List.of(), false).renderRepairs())
+                .doesNotContain("persistentvolumeclaims");
     }
 
     private static StatefulSetLayout layout(List<String> claims) {

@@ -49,7 +49,7 @@ public final class RecordedKubernetes implements KubernetesReader {
     }
 
     public PodHosts hosts(Clock clock) {
-        return new PodHosts(this, SET, Optional.empty(), Optional.empty(), clock, new Redactor());
+        return new PodHosts(this, Optional.empty(), SET, Optional.empty(), Optional.empty(), clock, new Redactor());
     }
 
     public String read(String document) {

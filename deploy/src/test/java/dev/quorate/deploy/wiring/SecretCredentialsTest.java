@@ -83,7 +83,8 @@ final class SecretCredentialsTest {
                 Optional.empty(),
                 Optional.empty(),
                 TlsSecret.parse(tls),
-                SecretLogin.parse(Optional.empty(), "etcd/password"));
+                SecretLogin.parse(Optional.empty(), "etcd/password"),
+                Optional.empty());
         return new SecretCredentials(settings, new SecretReader(api, "store", clock), redaction, clock);
     }
 

@@ -1,0 +1,158 @@
+package dev.quorate.kubernetes;
+
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.kubernetes.api.KubernetesException;
+import dev.quorate.kubernetes.api.KubernetesException.Kind;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides from the pod as it is now whether an action is done already, must not be done, or is to be sent.
+record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
+    private static final Optional<CallOutcome> SEND = Optional.empty();
+    private static final Optional<CallOutcome> DONE = Optional.of(new CallOutcome.Done(List.of()));
+    private static final String START_OVER = ". Say `abort`, and then ask for the repair again.";
+
+    /// `focus` names the plan's helper.
+    static CallOutcome run(
+            Optional<RepairAccess> access,
+            PodReader pods,
+            String name,
+            Action.OnHost action,
+            Optional<HostFocus> focus,
+            Requests requests) {
+        if (access.isEmpty()) {
+            return new CallOutcome.Refused("this member runs in a pod, which only a bot with a configuration changes");
+        }
+        try {
+            return new PodActionRunner(access.get(), pods.read(name, requests), requests).execute(action, focus);
+        } catch (KubernetesException e) {
+            return toOutcome(e);
+        }
+    }
+
+    private static CallOutcome toOutcome(KubernetesException failure) {
+        if (failure.mayHaveActed()) {
+            return new CallOutcome.Unknown(failure.why());
+        }
+        return failure.kind() == Kind.THROTTLED || failure.kind() == Kind.UNAVAILABLE
+                ? new CallOutcome.NotNow(failure.why())
+                : new CallOutcome.Refused(failure.why() + ". " + failure.instead());
+    }
+
+    private CallOutcome execute(Action.OnHost action, Optional<HostFocus> focus) throws KubernetesException {
+        if (action instanceof PodAction change) {
+            var settled = judge(change);
+            if (settled.isEmpty()) {
+                PodChanger.change(access.writer(), change, pod, requests);
+            }
+            return settled.orElseGet(DONE::orElseThrow);
+        }
+        return action instanceof Action.SetAside aside && focus.isPresent()
+                ? setAside(aside, focus.get().unit())
+                : new CallOutcome.Refused("this step is for a host, and " + pod.name() + " is a pod" + START_OVER);
+    }
+
+    /// The script cannot see the processes of another container, so only the pod's status shows that etcd is down.
+    private CallOutcome setAside(Action.SetAside action, String helper) {
+        return requireHelper(helper)
+                .or(this::requireStopped)
+                .orElseGet(() -> access.scripts()
+                        .setAside(
+                                access.writer().shell(pod.namespace(), pod.name(), helper),
+                                action,
+                                requests.timeLeft()));
+    }
+
+    /// Returns the outcome if nothing is to be sent.
+    private Optional<CallOutcome> judge(PodAction action) throws KubernetesException {
+        var target = action.pod();
+        if (!target.name().equals(pod.name()) || !target.namespace().equals(pod.namespace())) {
+            return refuse("the plan is for the pod " + target.namespace() + "/" + target.name()
+                    + ", and its address now leads to " + pod.namespace() + "/" + pod.name());
+        }
+        var isHeld = pod.supervisor().fenced();
+        var isGone = requireHelper(target.helper()).isPresent();
+        return switch (action) {
+            case PodAction.AddHelper add -> judgeHelper(add);
+            case PodAction.HoldPod _ -> requireHelper(target.helper()).or(() -> isHeld ? DONE : SEND);
+            case PodAction.StartInPod start -> requireHelper(target.helper()).or(() -> judgeStart(start));
+            case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
+            case PodAction.ReleasePod _ -> isGone || !isHeld ? DONE : SEND;
+            case PodAction.AbandonVolume abandon -> judgeAbandon(abandon);
+        };
+    }
+
+    private Optional<CallOutcome> judgeHelper(PodAction.AddHelper action) {
+        var live = pod.facts().liveUid();
+        if (action.podUid().isPresent() && !action.podUid().equals(live)) {
+            return refuseOtherPod();
+        }
+        if (live.isEmpty()) {
+            return Optional.of(new CallOutcome.NotNow(describePod()));
+        }
+        return pod.hasContainer(action.pod().helper()) ? DONE : SEND;
+    }
+
+    private Optional<CallOutcome> judgeStart(PodAction.StartInPod action) {
+        return pod.listStarts(action.container()).stream().allMatch(PodRepairFacts.Ephemeral::hasEnded)
+                ? requireStopped()
+                : DONE;
+    }
+
+    /// The volume is checked at a repetition too, because a deleted claim lasts until its pod is gone.
+    private Optional<CallOutcome> judgeAbandon(PodAction.AbandonVolume action) throws KubernetesException {
+        if (!pod.uid().equals(action.podUid())) {
+            var isClaimKept = requests.find(requests.start("persistentvolumeclaims/" + action.claim()))
+                    .map(claim -> claim.path("metadata"))
+                    .filter(claim -> action.claimUid().equals(claim.path("uid").asText()))
+                    .filter(claim -> !claim.hasNonNull("deletionTimestamp"))
+                    .isPresent();
+            return isClaimKept ? refuseOtherPod() : DONE;
+        }
+        var volume = VolumeObject.read(action.volume(), requests);
+        if (!volume.isBoundTo(action.claimUid())) {
+            return refuse("the volume " + action.volume() + " no longer belongs to the claim " + action.claim());
+        }
+        return volume.findLoss()
+                .map(why -> new CallOutcome.Refused(why + ". Keep it with `"
+                        + pod.facts().set().kubectl(PodFacts.retainCommand(action.volume())) + "`."));
+    }
+
+    private Optional<CallOutcome> requireHelper(String helper) {
+        return pod.facts().liveUid().isPresent() && pod.hasContainer(helper) ? SEND : refuseOtherPod();
+    }
+
+    private Optional<CallOutcome> requireHeld() {
+        return pod.supervisor().fenced() ? SEND : refuse(pod.name() + " is not held, so etcd may be running in it");
+    }
+
+    private Optional<CallOutcome> requireStopped() {
+        var isJoining = !pod.facts().repair().joinContainers().allMatch(PodRepairFacts.Ephemeral::hasEnded);
+        return requireHeld()
+                .or(() -> isJoining ? refuse(describePod()) : SEND)
+                .or(() -> pod.supervisor().stopped()
+                        ? SEND
+                        : Optional.of(new CallOutcome.NotNow(
+                                "kubelet has not confirmed yet that etcd in " + pod.name() + " is stopped")));
+    }
+
+    private Optional<CallOutcome> refuseOtherPod() {
+        return refuse(
+                pod.facts().liveUid().isPresent()
+                        ? pod.name() + " is not the pod that this plan has checked"
+                        : describePod());
+    }
+
+    private String describePod() {
+        return pod.name() + " " + pod.supervisor().describeState();
+    }
+
+    private static Optional<CallOutcome> refuse(String why) {
+        return Optional.of(new CallOutcome.Refused(why + START_OVER));
+    }
+}

@@ -1,0 +1,109 @@
+package dev.quorate.kubernetes;
+
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.VolumeScripts;
+import dev.quorate.kubernetes.api.KubernetesException;
+import dev.quorate.kubernetes.api.Right;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+
+/// Observes a pod as a host: its facts, whether the bot may repair it, and what a helper sees on its volume.
+/// Thread-safe.
+final class PodObserver {
+    private static final Duration RIGHT_SHARE_TIME = Duration.ofSeconds(2);
+    private static final Pattern VERSION_TAG = Pattern.compile("[^@]*:v?([23]\\.\\d++\\.\\d++)[^/:@]*+(?:@.*)?");
+
+    private final PodReader pods;
+    private final Optional<RepairAccess> repairs;
+    private final String namespace;
+    private final SharedRequests<Boolean> reviews;
+    private final Map<String, Boolean> mayPatch = new ConcurrentHashMap<>();
+
+    PodObserver(PodReader pods, Optional<RepairAccess> repairs, String namespace, Clock clock) {
+        this.pods = pods;
+        this.repairs = repairs;
+        this.namespace = namespace;
+        this.reviews = new SharedRequests<>(clock, RIGHT_SHARE_TIME);
+    }
+
+    HostView.Facts observe(String name, Optional<HostFocus> focus, Requests requests) throws KubernetesException {
+        var right = new Right(namespace, "patch", "pods", "", name);
+        var review = repairs.map(access -> reviews.share(
+                name, () -> requests.startCall(left -> access.writer().isAllowed(right, left))));
+        var pod = pods.read(name, requests);
+        var look = repairs.flatMap(access -> lookAtVolume(access, pod, focus, requests));
+        var isAllowed =
+                review.filter(answer -> awaitReview(name, answer, requests)).isPresent();
+        var unread = new ArrayList<>(pod.facts().unread());
+        if (look.orElse(null) instanceof VolumeScripts.NotSeen(var why)) {
+            unread.add("the volume of " + name + " cannot be read: " + why);
+        }
+        var facts = complete(pod.facts(), repairs.filter(_ -> isAllowed).map(RepairAccess::helperImage), unread);
+        return toFacts(facts, look.filter(VolumeScripts.Seen.class::isInstance).map(VolumeScripts.Seen.class::cast));
+    }
+
+    /// Without an answer, the last one stands, so that a slow API server does not take repairs away in the middle.
+    private boolean awaitReview(String name, Future<Boolean> review, Requests requests) {
+        try {
+            var answer = requests.await(review);
+            mayPatch.put(name, answer);
+            return answer;
+        } catch (KubernetesException _) {
+            return mayPatch.getOrDefault(name, false);
+        }
+    }
+
+    private Optional<VolumeScripts.Look> lookAtVolume(
+            RepairAccess access, PodObject pod, Optional<HostFocus> focus, Requests requests) {
+        var directory = focus.map(HostFocus::dataDirectory)
+                .or(() -> pod.facts()
+                        .template()
+                        .setting("ETCD_DATA_DIR")
+                        .filter(_ -> pod.supervisor().fenced())
+                        .map(path -> path.replaceFirst("/+$", "")));
+        return directory.flatMap(path -> pod.findHelper(focus.map(HostFocus::unit))
+                .map(helper -> access.scripts()
+                        .look(access.writer().shell(namespace, pod.name(), helper), path, requests.timeLeft())));
+    }
+
+    private static PodFacts complete(PodFacts pod, Optional<String> helperImage, List<String> unread) {
+        var read = pod.repair();
+        var repair = new PodRepairFacts(helperImage, read.usualImage(), read.isHoldSeen(), read.containers());
+        return new PodFacts(
+                pod.name(),
+                pod.ordinal(),
+                pod.set(),
+                pod.template(),
+                pod.status(),
+                pod.claim(),
+                pod.events(),
+                unread,
+                repair);
+    }
+
+    private static HostView.Facts toFacts(PodFacts pod, Optional<VolumeScripts.Seen> volume) {
+        var tag = VERSION_TAG.matcher(pod.repair().usualImage().orElse(""));
+        return new HostView.Facts(
+                pod.claim().map(PodFacts.Claim::uid).orElse(""),
+                pod.status().map(PodFacts.Status::uid).orElse(""),
+                pod.name(),
+                Duration.ZERO,
+                new HostView.Pod(pod),
+                volume.map(VolumeScripts.Seen::data),
+                volume.map(VolumeScripts.Seen::freeBytes).orElse(0L),
+                volume.map(VolumeScripts.Seen::memberBytes).orElse(0L),
+                tag.matches() ? Version.parse(tag.group(1)) : Optional.empty(),
+                List.of());
+    }
+}

@@ -1,0 +1,7 @@
+package dev.quorate.kubernetes;
+
+import dev.quorate.core.port.VolumeScripts;
+import dev.quorate.kubernetes.api.KubernetesWriter;
+
+/// What it takes to change pods, and to look into their volumes. `helperImage` has a shell.
+public record RepairAccess(KubernetesWriter writer, VolumeScripts scripts, String helperImage) {}

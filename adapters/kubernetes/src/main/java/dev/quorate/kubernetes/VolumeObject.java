@@ -1,0 +1,24 @@
+package dev.quorate.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.kubernetes.api.KubernetesException;
+import java.util.Optional;
+
+/// A PersistentVolume as the API server has sent it.
+record VolumeObject(String name, JsonNode json) {
+    static VolumeObject read(String name, Requests requests) throws KubernetesException {
+        return new VolumeObject(name, requests.readVolume(name));
+    }
+
+    boolean isBoundTo(String claimUid) {
+        return claimUid.equals(Fields.text(json.at("/spec/claimRef/uid")));
+    }
+
+    /// Says in a clause why the volume would not outlive its claim.
+    Optional<String> findLoss() {
+        return "Retain".equals(Fields.text(json.at("/spec/persistentVolumeReclaimPolicy")))
+                ? Optional.empty()
+                : Optional.of("the volume " + name
+                        + " would be deleted with its claim, because its reclaim policy is not Retain");
+    }
+}

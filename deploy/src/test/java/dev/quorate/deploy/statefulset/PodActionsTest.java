@@ -1,0 +1,206 @@
+package dev.quorate.deploy.statefulset;
+
+import static dev.quorate.deploy.statefulset.WritableKubernetes.HOST;
+import static dev.quorate.deploy.statefulset.WritableKubernetes.POD;
+import static dev.quorate.deploy.statefulset.WritableKubernetes.TARGET;
+import static dev.quorate.deploy.statefulset.WritableKubernetes.hold;
+import static dev.quorate.deploy.statefulset.WritableKubernetes.peerUrl;
+import static dev.quorate.deploy.statefulset.WritableKubernetes.start;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodTarget;
+import dev.quorate.core.port.CallOutcome;
+import dev.quorate.kubernetes.api.KubernetesException.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PodActionsTest {
+    private static final CallOutcome DONE = new CallOutcome.Done(List.of());
+    private static final Action.SetAside SET_ASIDE = new Action.SetAside(HOST, "/var/lib/etcd/data", "quorate-1");
+    private static final PodAction RECREATE = new PodAction.RecreatePod(TARGET, peerUrl());
+    private static final PodAction RELEASE = new PodAction.ReleasePod(TARGET);
+
+    private final WritableKubernetes api = new WritableKubernetes("wiped");
+    private final String uid = api.uid();
+
+    @Test
+    void each_change_of_a_replacement_names_the_uid_and_is_sent_once() {
+        assertSentOnce(api.addHelper(), "patch pods/etcd-1/ephemeralcontainers " + uid);
+        api.report(WritableKubernetes.HELPER, "running");
+        assertSentOnce(hold(), "patch pods/etcd-1 " + uid);
+        api.report("etcd", "waiting");
+        assertSentOnce(start(), "patch pods/etcd-1/ephemeralcontainers " + uid);
+        api.report("join-1", "running");
+        assertThat(api.act(start())).isEqualTo(DONE);
+        assertSentOnce(RECREATE, "delete pods/etcd-1 " + uid);
+    }
+
+    @Test
+    void a_release_deletes_only_a_held_pod() {
+        assertThat(api.withHelper().act(RELEASE)).isEqualTo(DONE);
+        assertRefused(RECREATE, "is not held");
+        api.held();
+        assertSentOnce(RELEASE, "delete pods/etcd-1 " + uid);
+    }
+
+    @Test
+    void a_pod_without_the_helper_is_never_touched_even_if_it_is_held() {
+        var planned = api.addHelper();
+        api.held().recorded.edit(POD, pod -> {
+            pod.withObject("/metadata").put("uid", "next");
+            pod.withObject("/spec").remove("ephemeralContainers");
+        });
+        List.<Action.OnHost>of(planned, hold(), start(), SET_ASIDE)
+                .forEach(action -> assertRefused(action, "not the pod that this plan has checked"));
+        assertThat(List.of(api.act(RECREATE), api.act(RELEASE))).containsOnly(DONE);
+        assertThat(api.sent).isEmpty();
+    }
+
+    @Test
+    void a_helper_without_a_planned_uid_waits_for_a_pod_and_names_the_uid_of_that() {
+        var add = new PodAction.AddHelper(TARGET, Optional.empty(), "busybox:1.37");
+        assertSentOnce(add, "patch pods/etcd-1/ephemeralcontainers " + uid);
+        api.recorded.fail("pod-", Kind.NOT_FOUND);
+        assertThat(api.act(add)).isEqualTo(new CallOutcome.NotNow("etcd-1 does not exist"));
+    }
+
+    @Test
+    void data_is_moved_and_etcd_is_started_only_while_the_pod_is_known_to_be_stopped() {
+        api.withHelper();
+        assertRefused(SET_ASIDE, "is not held");
+        assertRefused(start(), "is not held");
+        assertThat(api.act(hold())).isEqualTo(DONE);
+        assertThat(List.of(api.act(SET_ASIDE), api.act(start()))).hasOnlyElementsOfType(CallOutcome.NotNow.class);
+        assertThat(api.report("etcd", "running").act(SET_ASIDE)).isInstanceOf(CallOutcome.NotNow.class);
+        assertThat(api.scripts.ran).isEmpty();
+
+        assertThat(api.report("etcd", "waiting").act(SET_ASIDE)).isEqualTo(DONE);
+        assertThat(api.scripts.ran).containsExactly("setAside in quorate-helper-1");
+        api.scripts.ran.clear();
+        assertThat(api.act(start())).isEqualTo(DONE);
+        api.report("join-1", "running");
+        assertRefused(SET_ASIDE, "its container join-1 runs");
+    }
+
+    @Test
+    void a_start_that_has_ended_is_followed_by_the_next_number() {
+        assertThat(api.held().act(start())).isEqualTo(DONE);
+        api.report("join-1", "terminated");
+        assertSentOnce(start(), "patch pods/etcd-1/ephemeralcontainers " + uid);
+        assertThat(api.patches
+                        .getLast()
+                        .at("/spec/$setElementOrder~1ephemeralContainers")
+                        .findValuesAsText("name"))
+                .containsExactly("quorate-helper-1", "join-1", "join-1-2");
+    }
+
+    @Test
+    void the_helper_gets_the_user_and_the_data_volume_and_nothing_else() {
+        api.recorded.edit(POD, pod -> {
+            pod.withObject("/spec/containers/0/securityContext").put("runAsNonRoot", true);
+            pod.withObject("/status/containerStatuses/0/user/linux")
+                    .put("uid", 1001)
+                    .put("gid", 0);
+        });
+        var helper = api.withHelper().patches.getLast().at("/spec/ephemeralContainers/0");
+        assertThat(helper.fieldNames())
+                .toIterable()
+                .containsOnly("name", "image", "command", "securityContext", "volumeMounts");
+        assertThat(helper.path("securityContext"))
+                .hasToString("{\"runAsNonRoot\":true,\"runAsUser\":1001,\"runAsGroup\":0}");
+        assertThat(helper.path("volumeMounts")).hasToString("[{\"name\":\"data\",\"mountPath\":\"/var/lib/etcd\"}]");
+    }
+
+    @Test
+    void the_join_container_is_a_copy_with_overrides_and_without_probes_ports_and_sub_paths() {
+        api.recorded.edit(POD, pod -> {
+            var etcd = pod.withObject("/spec/containers/0");
+            etcd.putArray("command")
+                    .add("sh")
+                    .add("-c")
+                    .add("exec etcd --data-dir=/var/lib/etcd/d --initial-cluster-state new");
+            etcd.withArrayProperty("env").insertObject(0).put("name", "A").putObject("valueFrom");
+            etcd.withArrayProperty("volumeMounts")
+                    .addObject()
+                    .put("name", "tls")
+                    .put("mountPath", "/x")
+                    .put("subPath", "x");
+        });
+        var variables = new TreeMap<>(Map.of("A", "1", "B", "2"));
+        assertThat(api.held()
+                        .act(new PodAction.StartInPod(
+                                TARGET, "join-1", "etcd:usual", peerUrl(), variables, List.of("--flag"), true)))
+                .isEqualTo(DONE);
+
+        var join = api.patches.getLast().at("/spec/ephemeralContainers/0");
+        assertThat(join.fieldNames())
+                .toIterable()
+                .containsOnly("name", "image", "command", "args", "env", "imagePullPolicy", "volumeMounts");
+        assertThat(join.path("image").asText()).isEqualTo("etcd:usual");
+        assertThat(join.at("/command/2").asText()).endsWith("--initial-cluster-state existing");
+        assertThat(join.path("args")).hasToString("[\"--flag\"]");
+        assertThat(join.path("env").findValuesAsText("name")).containsExactly("A", "POD", "B");
+        assertThat(join.at("/env/0")).hasToString("{\"name\":\"A\",\"value\":\"1\"}");
+        assertThat(join.findValuesAsText("mountPath")).containsExactly("/var/lib/etcd", "/tls");
+    }
+
+    @Test
+    void data_on_a_sub_path_gets_no_helper() {
+        api.recorded.edit(
+                POD, pod -> pod.withObject("/spec/containers/0/volumeMounts/0").put("subPath", "etcd"));
+        assertRefused(api.addHelper(), "without a subPath");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNAVAILABLE,true,Unknown",
+        "THROTTLED,false,NotNow",
+        "INVALID,false,Refused",
+        "NOT_ADMITTED,false,Refused",
+        "FORBIDDEN,false,Refused"
+    })
+    void a_failed_request_is_not_repeated_and_says_whether_it_may_have_acted(
+            Kind kind, boolean isLost, String outcome) {
+        api.withHelper().fail("patch", kind, isLost);
+        assertThat(api.act(hold()).getClass().getSimpleName()).isEqualTo(outcome);
+        assertThat(api.sent).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOT_FOUND", "CONFLICT"})
+    void a_pod_that_goes_just_before_its_deletion_is_deleted(Kind kind) {
+        api.held().fail("delete", kind, false);
+        assertThat(api.act(RECREATE)).isEqualTo(DONE);
+    }
+
+    @Test
+    void actions_for_hosts_other_pods_and_clusters_without_a_configuration_are_refused() {
+        api.held();
+        assertRefused(new Action.PutBack(HOST, "/var/lib/etcd/data", "quorate-1"), "is a pod");
+        var elsewhere = new PodTarget(HOST, "other", "etcd-1", "etcd", WritableKubernetes.HELPER);
+        assertRefused(new PodAction.ReleasePod(elsewhere), "the plan is for the pod other/etcd-1");
+        assertThat(api.recorded.hosts(api.clock).execute(RELEASE, WritableKubernetes.DEADLINE))
+                .isInstanceOf(CallOutcome.Refused.class);
+    }
+
+    private void assertSentOnce(PodAction action, String request) {
+        assertThat(List.of(api.act(action), api.act(action))).containsOnly(DONE);
+        assertThat(api.sent).containsExactly(request);
+    }
+
+    private void assertRefused(Action.OnHost action, String why) {
+        assertThat(api.act(action))
+                .isInstanceOfSatisfying(
+                        CallOutcome.Refused.class,
+                        refused -> assertThat(refused.why()).contains(why));
+        assertThat(api.sent).isEmpty();
+        assertThat(api.scripts.ran).noneMatch(script -> script.startsWith("setAside"));
+    }
+}
