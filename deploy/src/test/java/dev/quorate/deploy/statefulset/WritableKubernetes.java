@@ -32,7 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Lets the recorded pod etcd-1 be changed as an API server would, and plays its kubelet on request.
-final class WritableKubernetes implements KubernetesWriter {
+public final class WritableKubernetes implements KubernetesWriter {
     static final Address HOST = RecordedKubernetes.addressOf("etcd-1");
     static final String HELPER = "quorate-helper-1";
     static final PodTarget TARGET = new PodTarget(HOST, "store", "etcd-1", "etcd", HELPER);
@@ -58,12 +58,16 @@ final class WritableKubernetes implements KubernetesWriter {
 
     String webhookImagePrefix = "";
 
-    WritableKubernetes(String fault) {
+    public WritableKubernetes(String fault) {
         recorded = new RecordedKubernetes(fault);
         clock = new SettableClock(recorded.recordedAt());
         var access = Optional.of(new RepairAccess(this, scripts, "busybox:1.37"));
         hosts = new PodHosts(
                 recorded, access, RecordedKubernetes.SET, Optional.empty(), Optional.empty(), clock, new Redactor());
+    }
+
+    public PodHosts hosts() {
+        return hosts;
     }
 
     HostView.Facts observe(Optional<HostFocus> focus) {
