@@ -280,7 +280,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 ? founders
                 : List.<Address>of();
         Predicate<Address> isUnfit = host -> hasDamagedData(host) || second.contains(host);
-        var survivor = source.rankSurvivors().stream().filter(isUnfit.negate()).findFirst();
+        var survivor = source.rankSurvivors().stream().filter(isUnfit.negate()).findFirst().or(this::findUnreadPod);
         var snapshot = source.findBetterSnapshot(survivor);
         if (survivor.isPresent() && snapshot.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
             return adviseAcrossBreak(survivor.get(), mayAsk);
@@ -323,6 +323,13 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 .orElseGet(() -> Copy.atRevision(Optional.empty(), 1, seen.lineage()));
         return new SetAsideData(seen)
                 .adviseIfAhead(best, Stream.concat(salvage, Stream.of(restore)).toList());
+    }
+
+    /// The volume of a pod is not read, so one whose etcd is silent may have the data.
+    private Optional<Address> findUnreadPod() {
+        return seen.voterHosts().stream()
+                .filter(host -> seen.pod(host).isPresent() && Copy.on(host, seen).isEmpty() && !lacksData(host))
+                .findFirst();
     }
 
     private boolean isOn(Copy.Timeline side, Address host) {

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
 import dev.quorate.core.detect.pod.ObservedPod;
+import dev.quorate.core.detect.pod.PodRebuild;
 import dev.quorate.core.detect.pod.PodRepairs;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
@@ -88,8 +89,8 @@ final class StatefulSetGuard {
             case "recover-cluster" ->
                 hasQuorum
                         ? Remedy.byHand("The cluster has its quorum, so there is nothing to recover.")
-                        : new PodRepairs(any).protectData();
-            case "restore-cluster" -> new PodRepairs(any).protectData();
+                        : forPod(ask.target("X"), seen, one -> rebuild(ask, seen).recover(one.pod()));
+            case "restore-cluster" -> rebuild(ask, seen).restore(ask.word("SNAPSHOT"));
             default ->
                 Remedy.byHand(
                         "Its size, its version and its certificates belong to its chart or manifest. Make this change"
@@ -103,6 +104,11 @@ final class StatefulSetGuard {
         return pod.mayBeChanged() && pod.host().quorum().isPresent()
                 ? Remedy.ofCommand(command.apply(pod.host().address()))
                 : byHand.apply(repairs);
+    }
+
+    private static PodRebuild rebuild(Ask ask, ClusterState seen) {
+        var lost = ask.targets("Y,Z").stream().flatMap(target -> HostFinder.findMeant(seen, target).stream());
+        return new PodRebuild(seen, lost.toList());
     }
 
     private static Remedy forPod(Target target, ClusterState seen, Function<PodRepairs, Remedy> repair) {

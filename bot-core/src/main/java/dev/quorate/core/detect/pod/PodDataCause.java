@@ -107,6 +107,12 @@ final class PodDataCause implements PodCause {
                         REPAIR_UNFINISHED, "etcd is held down in " + pod.name() + " for a repair that has not ended.")
                 .meaning("If somebody is running its commands right now, wait for them.");
         var host = pod.host();
+        var held = ObservedPod.all(pod.seen()).filter(ObservedPod::isHeld).count();
+        // Only a recovery or a restore holds a majority, whose pods may be empty by now.
+        if (host.quorum().isEmpty() && 2 * held > pod.set().replicas()) {
+            return finding.curedBy(new Cure.ByHand("Delete no held pod, because pods without data could start an empty"
+                    + " cluster. Ask again for the recovery or the restore that you had begun."));
+        }
         if (host.quorum().isEmpty()) {
             return finding.curedBy(new Cure.Choice(
                     "Was it held only to stop it, with its data untouched?",

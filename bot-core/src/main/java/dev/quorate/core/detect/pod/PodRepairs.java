@@ -157,18 +157,6 @@ public record PodRepairs(ObservedPod pod) {
                                 + " make it a member again."))));
     }
 
-    /// Pods without data could found an empty cluster as soon as no member with data answers them.
-    public Remedy protectData() {
-        var holds = ObservedPod.all(pod.seen())
-                .filter(other -> !other.isHeld() && !other.host().isUp() && hasLostData(other))
-                .map(other -> new PodRepairs(other)
-                        .hold("Hold " + other.name() + " down now, so that it cannot start an empty cluster:"));
-        var rest = new Cure.ByHand("I have no tested commands to rebuild a cluster of pods. Delete no claim, and do not"
-                + " scale or restart the StatefulSet. Copy every volume that still has data. Then follow your chart's"
-                + " manual for disaster recovery.");
-        return Remedy.of(Stream.concat(holds, Stream.of(rest)).toList());
-    }
-
     Cure hold(String words) {
         return pod.kubectl(words, KubectlScript.hold(pod));
     }
