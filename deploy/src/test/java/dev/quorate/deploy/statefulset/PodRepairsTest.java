@@ -67,14 +67,8 @@ final class PodRepairsTest {
     }
 
     @Test
-    void holdsTwoWipedPodsSoThatTheyFoundNoEmptyCluster() {
-        var cluster = new RecordedCluster("wiped").spreadFault();
-
-        assertNoRejoin(cluster);
-        assertThat(List.of(cluster.diagnose(), cluster.refuse("recover cluster from etcd-0")))
-                .allSatisfy(answer -> assertThat(answer.text())
-                        .contains("patch pod etcd-1", "patch pod etcd-2", HOLD)
-                        .doesNotContain("patch pod etcd-0", "delete pod"));
+    void rejoinsNoPodWithoutAQuorum() {
+        assertNoRejoin(new RecordedCluster("wiped").spreadFault());
     }
 
     @Test

@@ -45,6 +45,7 @@ final class ScriptedEtcd implements SnapshotReader {
     private final Map<String, Member> members = new ConcurrentHashMap<>();
     private final Map<String, EndpointView.Silence> silences = new ConcurrentHashMap<>();
     private List<Alarm> alarms = List.of();
+    private List<Snapshot> snapshots = List.of();
     private long usedBytes = 1L << 20;
 
     ScriptedEtcd(Clock clock) {
@@ -79,6 +80,10 @@ final class ScriptedEtcd implements SnapshotReader {
 
     void raise(Alarm.Kind kind) {
         alarms = List.of(new Alarm(MemberId.NOBODY, kind));
+    }
+
+    void keep(Snapshot snapshot) {
+        snapshots = List.of(snapshot);
     }
 
     /// Each database file is twice as large as its data.
@@ -158,12 +163,12 @@ final class ScriptedEtcd implements SnapshotReader {
 
     @Override
     public List<Snapshot> listSnapshots() {
-        return List.of();
+        return snapshots;
     }
 
     @Override
     public boolean isIntact(Snapshot snapshot) {
-        return false;
+        return snapshots.contains(snapshot);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.detect.facts.AbsentHostCures;
@@ -49,13 +50,16 @@ public final class MissingMembersDetector implements Detector {
                     + seen.endpoints().size() + " endpoints, but only "
                     + Amounts.count(voters.size(), "member is", "members are") + " left.";
             var hosts = voters.stream().map(Member::where).collect(Collectors.joining(" or "));
-            var hint = seen.lineage().heldDown().isEmpty()
+            // A pod that is no member has a finding of its own, which says how it rejoins.
+            var hasPods = outside.stream()
+                    .anyMatch(host -> seen.pod(host).flatMap(PodFacts::status).isPresent());
+            var hint = seen.lineage().heldDown().isEmpty() && !hasPods
                     ? " If the others were removed on purpose, take them out of `endpoints` in my configuration."
                     : "";
             return List.of(FEW_MEMBERS
                     .inCluster(summary)
                     .meaning("Losing " + hosts + " stops the cluster." + hint)
-                    .curedBy(adviseAdding(outside, clear, seen)));
+                    .curedBy(hasPods ? List.of() : adviseAdding(outside, clear, seen)));
         }
         var leftOut =
                 outside.stream().filter(seen.lineage().heldDown()::contains).toList();

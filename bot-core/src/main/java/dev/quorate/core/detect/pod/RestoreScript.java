@@ -29,8 +29,9 @@ record RestoreScript(ObservedPod first, List<ObservedPod> pods, Snapshot snapsho
                         "[ -r \"$file\" ] || file=./${file##*/}",
                         "[ -r \"$file\" ] || { echo \"Copy $file from the machine of the bot to here.\"; exit 1; }")
                 .addShells(running)
-                .requireRoom(2 * snapshot.bytes() / 1024 + "")
-                .add("q_sh " + pod + " 'cat >" + file + "' -i <\"$file\"")
+                .requireRoom(Long.toString(2 * snapshot.bytes() / 1024))
+                // containerd ends the input when the output is closed, as by a shell whose last command redirects it.
+                .add("q_sh " + pod + " 'cat >" + file + "; sync' -i <\"$file\"")
                 .require(
                         "echo \"" + snapshot.sha256() + "  " + file + "\" | sha256sum -c",
                         "This is not the snapshot that the bot has verified.")
@@ -41,8 +42,8 @@ record RestoreScript(ObservedPod first, List<ObservedPod> pods, Snapshot snapsho
                         "q_pod " + pod + " " + state + ".exitCode == 0' >/dev/null || { q_kubectl logs " + pod + " -c "
                                 + tool + "; exit 1; }")
                 .holdAll();
-        running.forEach(one -> script.add("q_sh " + one.name() + " '[ ! -e member ] || mv member "
-                + script.name("member.quorate-") + "; sync'"));
+        running.forEach(one -> script.add(
+                "q_sh " + one.name() + " '[ ! -e member ] || mv member " + script.name("member.quorate-") + "; sync'"));
         return script.add("q_sh " + pod + " 'mv " + restored + "/member member; rmdir " + restored + "; sync'")
                 .release(
                         "These commands hold every pod, rename its data, and restore the snapshot in " + pod

@@ -1,0 +1,200 @@
+package dev.quorate.deploy.statefulset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.Snapshot;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// When the commands for a recovery or a restore are printed, and in which order they act. The lab's stories
+/// `lost-quorum` and `restore` run them.
+final class PodRebuildTest {
+    private static final String RECOVER = "recover cluster from etcd-0";
+    private static final String RESTORE = "restore cluster from latest";
+    private static final String FORCE = "ETCD_FORCE_NEW_CLUSTER";
+    private static final String SHA256 = "ab".repeat(32);
+
+    @Test
+    void holdsTheEmptyPodsBeforeTheSurvivorAndCopiesItsData() {
+        var cluster = wipeTwo();
+
+        assertThat(List.of(cluster.diagnose(), cluster.refuse(RECOVER))).allSatisfy(answer -> {
+            assertThat(answer.text()).contains("Writes that never reached etcd-0 will be lost", "No second person");
+            assertThat(answer.script())
+                    .containsSubsequence(
+                            "member/wal/*.wal",
+                            "q_stopped etcd-1",
+                            "q_stopped etcd-2",
+                            "q_stopped etcd-0",
+                            "cp -a member",
+                            FORCE,
+                            "ETCD_SNAPSHOT_COUNT",
+                            "delete pod etcd-0\n")
+                    .doesNotContain("delete pod etcd-1", "delete pod etcd-2", "patch statefulset");
+        });
+    }
+
+    @Test
+    void overridesAFlagWithAFlag() {
+        var cluster = wipeTwo()
+                .editContainers(container -> container.withArray("/command").add("--snapshot-count=10000"));
+
+        assertThat(cluster.refuse(RECOVER).script())
+                .contains("--snapshot-count=1\"")
+                .doesNotContain("ETCD_SNAPSHOT_COUNT");
+    }
+
+    @Test
+    void recoversFromNoEmptyPod() {
+        var answer = wipeTwo().refuse("recover cluster from etcd-1");
+
+        assertThat(answer.text()).contains("etcd-1 has no usable data");
+        assertThat(answer.shell()).isEmpty();
+    }
+
+    @Test
+    void givesUpAPodThatMayHaveDataOnlyByName() {
+        var cluster = new RecordedCluster("lost-node").spreadFault();
+
+        assertThat(cluster.refuse(RECOVER).text())
+                .contains("etcd-1 and etcd-2 may still have data")
+                .doesNotContain(FORCE);
+        assertThat(cluster.refuse(RECOVER + " lost etcd-1").text()).doesNotContain(FORCE);
+        var answer = cluster.refuse(RECOVER + " lost etcd-1,etcd-2");
+        assertThat(answer.text()).contains("You have given up etcd-1 and etcd-2", "really off");
+        assertThat(answer.script()).contains(FORCE, "patch pod etcd-1").doesNotContain("q_stopped etcd-1");
+    }
+
+    @Test
+    void advisesNeitherARestoreNorAReleaseAfterARecoveryThatFailedHalfWay() {
+        var cluster = saveSnapshot(holdAll(wipeTwo()));
+
+        assertThat(cluster.diagnose().text()).contains(FORCE).doesNotContain("etcdutl", "Delete the pod");
+    }
+
+    @Test
+    void releasesNoPodAfterARestoreThatFailedHalfWay() {
+        var answer = holdAll(new RecordedCluster("healthy")).diagnose();
+
+        assertThat(answer.text()).contains("Delete no held pod");
+        assertThat(answer.script()).doesNotContain("delete pod");
+    }
+
+    @Test
+    void advisesToRejoinAHeldPodFromTheOnlyMember() {
+        var cluster = holdAll(wipeTwo()).editPod("etcd-0", pod -> setImage(pod, "etcd"));
+        cluster.etcd.start("etcd-0");
+        List.of("etcd-1", "etcd-2").forEach(cluster.etcd::remove);
+
+        assertThat(cluster.diagnose().text())
+                .contains("member add etcd-1 --learner")
+                .doesNotContain("Prepare other hosts", "out of `endpoints`");
+    }
+
+    @Test
+    void restoresBesideTheDataBeforeItHoldsAnyPod() {
+        var answer = saveSnapshot(new RecordedCluster("healthy")).refuse(RESTORE);
+
+        assertThat(answer.text())
+                .contains("All writes since the snapshot will be lost", "3 h old", "revision 100", "stops it");
+        assertThat(answer.script())
+                .containsSubsequence(
+                        "file='/my snapshots/one.db'",
+                        SHA256,
+                        "--bump-revision=1000000400",
+                        "--mark-compacted",
+                        "q_stopped etcd-0",
+                        "q_stopped etcd-2",
+                        "q_sh etcd-2 '[ ! -e member ] || mv member",
+                        "delete pod etcd-0\n",
+                        "accept data loss");
+    }
+
+    @Test
+    void restoresWithoutALostNodeOnlyByName() {
+        var cluster = saveSnapshot(new RecordedCluster("lost-node"));
+
+        assertThat(cluster.refuse(RESTORE).text())
+                .contains("etcd-1 may still have data")
+                .doesNotContain("etcdutl");
+        assertThat(cluster.refuse(RESTORE + " lost etcd-1").script())
+                .contains("etcdutl", "patch pod etcd-1")
+                .doesNotContain("q_sh etcd-1");
+    }
+
+    @Test
+    void restoresNoSnapshotThatItLacks() {
+        assertThat(saveSnapshot(wipeTwo())
+                        .refuse("restore cluster from other.db")
+                        .text())
+                .contains("I have no snapshot `other.db`")
+                .doesNotContain("etcdutl");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("listMisfits")
+    void onlyHoldsTheEmptyPodsIfTheCommandsDoNotFit(String reason, Consumer<RecordedCluster> change) {
+        var cluster = saveSnapshot(wipeTwo());
+        change.accept(cluster);
+
+        assertThat(List.of(cluster.refuse(RECOVER), cluster.refuse(RESTORE)))
+                .allSatisfy(answer -> assertThat(answer.text())
+                        .contains(reason, "patch pod etcd-1", "patch pod etcd-2")
+                        .doesNotContain("patch pod etcd-0", "delete pod"));
+    }
+
+    static Stream<Arguments> listMisfits() {
+        return Stream.of(
+                misfit("a script starts etcd", RecordedCluster::useBitnami),
+                misfit("a script starts etcd", cluster -> cluster.setCommand("/scripts/start.sh")),
+                misfit("emptyDir", RecordedCluster::useEmptyDir),
+                misfit("was deleted", RecordedCluster::deleteClaim),
+                misfit("wal-dir", cluster -> cluster.setVariable("ETCD_WAL_DIR", "/wal")),
+                misfit(
+                        "subPath",
+                        cluster -> cluster.editContainers(container ->
+                                container.withObject("/volumeMounts/0").put("subPath", "etcd"))),
+                misfit("OrderedReady", editSet("/spec", "podManagementPolicy", "OrderedReady")),
+                misfit("a rollout is pending", editSet("/status", "updateRevision", "etcd-next")));
+    }
+
+    private static Arguments misfit(String reason, Consumer<RecordedCluster> change) {
+        return Arguments.of(reason, change);
+    }
+
+    private static Consumer<RecordedCluster> editSet(String part, String key, String value) {
+        return cluster ->
+                cluster.api.edit("statefulset", set -> set.withObject(part).put(key, value));
+    }
+
+    private static RecordedCluster wipeTwo() {
+        return new RecordedCluster("wiped").spreadFault();
+    }
+
+    private static RecordedCluster holdAll(RecordedCluster cluster) {
+        for (var name : ScriptedEtcd.PODS) {
+            cluster.editPod(name, pod -> setImage(pod, PodTemplate.HELD_IMAGE));
+            cluster.etcd.silence(Silence.REFUSED, name);
+        }
+        return cluster;
+    }
+
+    private static void setImage(ObjectNode pod, String image) {
+        pod.withObject("/spec/containers/0").put("image", image);
+    }
+
+    private static RecordedCluster saveSnapshot(RecordedCluster cluster) {
+        var at = cluster.api.recordedAt().minus(Duration.ofHours(3));
+        cluster.etcd.keep(new Snapshot(at, "/my snapshots/one.db", 1 << 20, SHA256, 100));
+        return cluster;
+    }
+}
