@@ -20,10 +20,13 @@ story_restore() {
   saved=$(count_writes)
   run_plan 'save snapshot'
   for pod in etcd-0 etcd-1 etcd-2; do lab break "$pod" wipe >/dev/null; done
-  lab heal >/dev/null
   await advises_rebuild revision-went-back 'restore the snapshot in etcd-0'
   paste_lines "$(commands_for revision-went-back)"
+  # The writers have no token, because the empty cluster asked for none.
+  lab load stop
   expect_loss_after "$saved" 'the snapshot is older'
+  lab load start >/dev/null
+  write_keys 20
   run_plan 'accept data loss'
   rejoin_held_pods
 }

@@ -154,8 +154,11 @@ final class PodRebuildTest {
 
     static Stream<Arguments> listMisfits() {
         return Stream.of(
-                misfit("a script starts etcd", RecordedCluster::useBitnami),
-                misfit("a script starts etcd", cluster -> cluster.setCommand("/scripts/start.sh")),
+                misfit("a script of its own", RecordedCluster::useBitnami),
+                misfit(
+                        "a script of its own",
+                        cluster -> cluster.setCommand("/scripts/start.sh", "--data-dir=/var/lib/etcd/data")),
+                misfit("a script of its own", cluster -> cluster.setCommand("sh", "-c", "exec etcd")),
                 misfit("emptyDir", RecordedCluster::useEmptyDir),
                 misfit("was deleted", RecordedCluster::deleteClaim),
                 misfit("wal-dir", cluster -> cluster.setVariable("ETCD_WAL_DIR", "/wal")),

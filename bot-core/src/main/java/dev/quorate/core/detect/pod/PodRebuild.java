@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.finding.Cure;
-import dev.quorate.core.finding.Layer;
 import dev.quorate.core.settings.ExecStartArguments;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +34,8 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
         var source = new RebuildSource(seen);
         var address = survivor.host().address();
         var copy = Copy.on(address, seen);
-        if (hasLostData(survivor) || (copy.isPresent() && !source.rankSurvivors().contains(address))) {
+        if (hasLostData(survivor)
+                || (copy.isPresent() && !source.rankSurvivors().contains(address))) {
             return Remedy.diagnose().withCaution(name + " has no usable data.");
         }
         if (!canRun(survivor) || isGivenUp(survivor)) {
@@ -44,7 +44,8 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
         var others = list(pod -> !pod.name().equals(name));
         var unknown = others.stream().filter(pod -> !hasLostData(pod)).toList();
         var newer = unknown.stream()
-                .filter(pod -> copy.flatMap(own -> Copy.on(pod.host().address(), seen).filter(one -> one.isAheadOf(own)))
+                .filter(pod -> copy.flatMap(
+                                own -> Copy.on(pod.host().address(), seen).filter(one -> one.isAheadOf(own)))
                         .isPresent())
                 .toList();
         if (!newer.isEmpty()) {
@@ -64,7 +65,9 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
     /// `word` is a file name, `latest`, or a moment. A request has fetched or replayed its file, but advice has not.
     public Remedy restore(String word) {
         var asked = new BotCommand(BotCommand.Verb.RESTORE_CLUSTER, word, "");
-        var snapshot = (word.equalsIgnoreCase("latest") ? seen.snapshot() : seen.catalog().findByName(word))
+        var snapshot = (word.equalsIgnoreCase("latest")
+                        ? seen.snapshot()
+                        : seen.catalog().findByName(word))
                 .filter(seen.catalog()::isOnDisk)
                 .orElse(null);
         if (snapshot == null) {
@@ -119,17 +122,17 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
         if (misfit.isPresent() || unknown.stream().allMatch(this::isGivenUp)) {
             return misfit;
         }
-        var without = asked.losing(unknown.stream().map(pod -> pod.host().address()).toList());
-        return Optional.of(protectData(listNames(unknown) + " may still have data. Bring that back first: `diagnose`"
-                + " says what keeps it down. Only if that data is lost for good, ask " + without + "."));
+        var without =
+                asked.losing(unknown.stream().map(pod -> pod.host().address()).toList());
+        return Optional.of(protectData(listNames(unknown) + " may still have data. Bring back the members first,"
+                + " as `diagnose` says. Only if that data is lost for good, ask " + without + "."));
     }
 
     /// Says in a clause why the commands do not fit the pod.
     private static Optional<String> findMisfit(ObservedPod pod) {
         var template = pod.template();
-        var command = template.command().stream().findFirst().filter(word -> !word.startsWith("-"));
-        if (template.isBitnami() || command.filter(Predicate.not(ExecStartArguments::isEtcd)).isPresent()) {
-            return Optional.of("a script starts etcd, and may change the members or the data too");
+        if (template.isBitnami() || ExecStartArguments.indexOfShellText(template.command()) >= 0) {
+            return Optional.of("a script of its own starts etcd, and may change the members or the data too");
         }
         if (pod.facts().status().isEmpty()) {
             return Optional.of(pod.name() + " has no pod that could be held");
@@ -143,21 +146,11 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
         if (PodRiskDetector.detectDeletedClaim(pod).isPresent()) {
             return Optional.of("the claim of " + pod.name() + " was deleted, and ends with its pod");
         }
-        var words = Stream.of(RebuildScript.dataDirectory(pod), findPeerUrl(pod).orElse(""));
-        return findVolumeMisfit(pod).or(() -> Optional.of("I cannot read its peer URL, or its paths are unusual")
-                .filter(_ -> !words.allMatch(PLAIN.asMatchPredicate())));
-    }
-
-    private static Optional<String> findVolumeMisfit(ObservedPod pod) {
-        var template = pod.template();
-        var volume = template.dataVolume().orElse(null);
-        if (volume == null || volume.isEmptyDir() || volume.hasSubPath()) {
-            return Optional.of("its data is on an emptyDir, under a subPath, or on no volume that I know");
-        }
-        return Stream.of("ETCD_WAL_DIR", "ETCD_CONFIG_FILE", "ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV")
-                .flatMap(variable -> template.setting(variable).stream())
-                .findAny()
-                .map(_ -> "etcd uses a wal-dir, a configuration file or discovery");
+        var words = Stream.of(pod.dataDirectory(), findPeerUrl(pod).orElse(""));
+        return new JoinSettings(pod, "")
+                .findMisfit()
+                .or(() -> Optional.of("I cannot read its peer URL, or its paths are unusual")
+                        .filter(_ -> !words.allMatch(PLAIN.asMatchPredicate())));
     }
 
     /// Pods without data could found an empty cluster as soon as no member with data answers them.
@@ -173,19 +166,12 @@ public record PodRebuild(ClusterState seen, List<Address> lost) {
         return pod.hasRun() && !pod.isNodeLost() && !pod.isTerminating();
     }
 
-    static String memberName(ObservedPod pod) {
-        return pod.template().setting("ETCD_NAME").filter(Address::isValid).orElse(pod.name());
-    }
-
     static Optional<String> findPeerUrl(ObservedPod pod) {
         return pod.template().setting("ETCD_INITIAL_ADVERTISE_PEER_URLS");
     }
 
     private static boolean hasLostData(ObservedPod pod) {
-        return !pod.host().isUp()
-                && DownPodDetector.findCause(pod)
-                        .filter(finding -> finding.layer() == Layer.DATA)
-                        .isPresent();
+        return !pod.host().isUp() && PodRepairs.hasLostData(pod);
     }
 
     private boolean isGivenUp(ObservedPod pod) {

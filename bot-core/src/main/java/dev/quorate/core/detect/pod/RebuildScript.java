@@ -36,15 +36,12 @@ final class RebuildScript {
                                 + " q_kubectl replace --raw \"/api/v1/namespaces/"
                                 + first.set().name().namespace() + "/pods/$1/ephemeralcontainers\" -f - >/dev/null; }",
                         "q_sh() { q_kubectl exec \"$1\" -c " + name("shell-") + " \"${@:3}\" -- sh -ec \"mkdir -p "
-                                + dataDirectory(first) + "; cd " + dataDirectory(first) + "; $2\"; }",
-                        "image=$(q_kubectl get statefulset " + first.set().name().name()
-                                + " -o json | jq -er '.spec.template.spec.containers[] | " + isEtcd + ".image')");
+                                + first.dataDirectory() + "; cd " + first.dataDirectory() + "; $2\"; }",
+                        "image=$(q_kubectl get statefulset "
+                                + first.set().name().name() + " -o json | jq -er '.spec.template.spec.containers[] | "
+                                + isEtcd + ".image')");
         pods.forEach(pod -> script.add("q_kubectl " + KubectlScript.hold(pod) + " --dry-run=server >/dev/null"));
         script.add("q_kubectl delete pod " + first.name() + " --dry-run=server >/dev/null");
-    }
-
-    static String dataDirectory(ObservedPod pod) {
-        return pod.template().setting("ETCD_DATA_DIR").orElse("").replaceFirst("/+$", "");
     }
 
     /// Returns a name for a container or a file that no earlier commands have used.

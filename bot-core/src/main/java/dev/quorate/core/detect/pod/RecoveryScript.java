@@ -37,7 +37,9 @@ record RecoveryScript(ObservedPod survivor, List<ObservedPod> others) {
                 .release(
                         "These commands hold every pod, copy the data of " + pod + " on its volume, and make " + pod
                                 + " the only member.",
-                        pod + " is the only member now. Ask diagnose, and replace each held pod, one at a time.");
+                        pod
+                                + " is the only member now. Ask the bot \"replace member\" for each held pod, one at a"
+                                + " time.");
     }
 
     /// etcd refuses a flag whose variable is set too, so a setting is overridden in the form that it has. A switch has

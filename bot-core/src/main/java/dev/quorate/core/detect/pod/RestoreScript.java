@@ -51,14 +51,14 @@ record RestoreScript(ObservedPod first, List<ObservedPod> pods, Snapshot snapsho
                                 + (snapshot.revision() + findBump())
                                 + ", so that clients that watch keys notice the restore. They read " + snapshot.path()
                                 + " on my machine. To run them elsewhere, copy that file into your current directory.",
-                        "The cluster has a new id. Ask accept data loss, and have it approved. Then ask diagnose, and"
-                                + " replace each held pod, one at a time.");
+                        "The cluster has a new id. Ask the bot \"accept data loss\", and have that approved. Then ask"
+                                + " \"replace member\" for each held pod, one at a time.");
     }
 
     /// The token gives the cluster an id that no old data has.
     private String describeRestore(String file, String restored, String token) {
-        var data = RebuildScript.dataDirectory(first);
-        var name = PodRebuild.memberName(first);
+        var data = first.dataDirectory();
+        var name = first.memberName();
         var url = PodRebuild.findPeerUrl(first).orElseThrow();
         return Stream.of(
                         "etcdutl",
