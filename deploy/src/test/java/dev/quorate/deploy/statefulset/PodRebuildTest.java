@@ -63,7 +63,9 @@ final class PodRebuildTest {
 
     @Test
     void givesUpAPodThatMayHaveDataOnlyByName() {
-        var cluster = new RecordedCluster("lost-node").spreadFault();
+        var cluster = new RecordedCluster("lost-node");
+        cluster.editPod("etcd-1", lost -> cluster.editPod("etcd-2", pod -> pod.set("status", lost.get("status"))));
+        cluster.etcd.silence(Silence.TIMEOUT, "etcd-2");
 
         assertThat(cluster.refuse(RECOVER).text())
                 .contains("etcd-1 and etcd-2 may still have data")
