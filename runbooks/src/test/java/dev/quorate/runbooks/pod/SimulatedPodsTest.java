@@ -58,4 +58,16 @@ class SimulatedPodsTest {
             assertThat(bot.pods.areAllReady()).isTrue();
         }
     }
+
+    @Test
+    void a_stuck_rollout_is_named_when_it_has_cost_the_quorum() throws InterruptedException {
+        try (var bot = new PodBot(3)) {
+            bot.pods.breakTemplate();
+            bot.pods.evict(1);
+            bot.waitAWhile();
+
+            assertThat(bot.answer("alice", "diagnose"))
+                    .contains("without quorum", "The rollout is stuck", "rollout undo");
+        }
+    }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.StatefulSetFacts;
+import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
 import dev.quorate.core.finding.Clue;
@@ -200,11 +201,11 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
                 .isPresent();
     }
 
-    /// Returns a pod in which etcd is up with an older template than this pod's.
+    /// Returns a pod in which etcd answers, with or without a quorum, and whose template is older than this pod's.
     Optional<ObservedPod> findWorkingOlderPod() {
         return all(seen())
                 .filter(other -> isUpdated() && other.facts.status().isPresent() && !other.isUpdated())
-                .filter(other -> other.host.isUp())
+                .filter(other -> AbsentHostCures.isAnswering(other.host.address(), seen()))
                 .findFirst();
     }
 
