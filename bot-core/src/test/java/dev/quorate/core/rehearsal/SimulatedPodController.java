@@ -34,6 +34,7 @@ final class SimulatedPodController {
     String currentRevision = "etcd-r1";
     String updateRevision = currentRevision;
     int partition;
+    boolean updatesOnDelete;
     boolean retainsVolumes = true;
     boolean hasRepairRole = true;
     boolean admitsChanges = true;
@@ -93,7 +94,9 @@ final class SimulatedPodController {
                         pod.nextStart = now.plus(SETUP);
                     });
         }
-        rollOut(now);
+        if (!updatesOnDelete) {
+            rollOut(now);
+        }
     }
 
     void createPod(SimulatedReplica replica, Instant now) {

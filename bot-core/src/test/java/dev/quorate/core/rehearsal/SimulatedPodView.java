@@ -111,7 +111,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                 set.replicas.size(),
                 Optional.empty(),
                 false,
-                Optional.of(set.partition),
+                Optional.of(set.partition).filter(_ -> !set.updatesOnDelete),
                 set.currentRevision,
                 set.updateRevision,
                 "etcd",

@@ -1,12 +1,16 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.MemberId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What happens to the pods of a simulated StatefulSet without the bot, and what is really there. Pods are named by
 /// their ordinals. Kubernetes reacts only as the clock goes on.
@@ -95,6 +99,11 @@ public final class SimulatedPods {
         change(ordinal, replica -> replica.pod.ifPresent(pod -> pod.delete(cluster.clock.now())));
     }
 
+    /// The claim lasts as long as its pod.
+    public void deleteClaim(int ordinal) {
+        change(ordinal, replica -> replica.isClaimDeleted = true);
+    }
+
     public void deleteByForce(int ordinal) {
         change(ordinal, replica -> replica.removePod(cluster.clock.now()));
     }
@@ -127,7 +136,18 @@ public final class SimulatedPods {
 
     /// A rollout replaces no pod below this ordinal.
     public void setPartition(int ordinal) {
-        change(() -> set.partition = ordinal);
+        change(() -> {
+            set.partition = ordinal;
+            set.updatesOnDelete = false;
+        });
+    }
+
+    /// Until `setPartition`, a pod gets the newest template only when somebody deletes it.
+    public void updateOnDelete() {
+        change(() -> {
+            set.partition = 0;
+            set.updatesOnDelete = true;
+        });
     }
 
     /// Sets the reclaim policy of all volumes to `Retain`, as at first, or to `Delete`.
@@ -172,14 +192,40 @@ public final class SimulatedPods {
                         .toList());
     }
 
+    public boolean isReady(int ordinal) {
+        return read(
+                ordinal,
+                replica -> replica.pod
+                        .filter(pod -> pod.isReady && pod.deleted.isEmpty() && pod.held.isEmpty())
+                        .isPresent());
+    }
+
+    /// Whether its volume has the undamaged data of a present voter.
+    public boolean hasVoterData(int ordinal) {
+        return read(
+                ordinal,
+                replica -> replica.host
+                        .data
+                        .filter(data -> !replica.damagedDatabases.contains(data) && !replica.damagedLogs.contains(data))
+                        .filter(data -> data.revision > 1 && set.world.lastLeaderData.isVoter(data.member))
+                        .isPresent());
+    }
+
+    /// The members whose data is on its volume or on an earlier one that was kept, also if it was set aside.
+    public Set<MemberId> membersWithData(int ordinal) {
+        return read(
+                ordinal,
+                replica -> Stream.of(
+                                replica.host.data.stream(),
+                                replica.host.dataSetAside.values().stream(),
+                                replica.released.values().stream())
+                        .flatMap(directories -> directories.map(data -> data.member))
+                        .collect(Collectors.toSet()));
+    }
+
     /// Whether each pod is ready, with etcd in its own container.
     public boolean areAllReady() {
-        return set.replicas.stream()
-                .allMatch(one -> read(
-                        one.ordinal,
-                        replica -> replica.pod
-                                .filter(pod -> pod.isReady && pod.deleted.isEmpty() && pod.held.isEmpty())
-                                .isPresent()));
+        return set.replicas.stream().allMatch(one -> isReady(one.ordinal));
     }
 
     /// The changes in each directory of the volumes that have outlived their claims: `disk-1-1 member`.

@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -238,10 +237,5 @@ public final class SimulatedStatefulSet extends SimulatedCluster {
     @Override
     public synchronized Optional<DatabaseEnd> readSetAsideDatabase(Address host, String directory, Duration deadline) {
         return super.readSetAsideDatabase(host, directory, deadline).filter(_ -> isVolumeInReach(host));
-    }
-
-    @Override
-    public synchronized JournalTail followJournal(Address host, String unit, Consumer<String> line) {
-        return JournalTail.NONE;
     }
 }

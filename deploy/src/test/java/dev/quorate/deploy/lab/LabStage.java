@@ -168,6 +168,7 @@ final class LabStage implements Stage {
         var isUp = !away.contains(host);
         return switch (fault.kind()) {
             case PLAYBOOK -> true;
+            case DAMAGE, REMOVE_MEMBER, EVICT, NEW_TEMPLATE, BAD_TEMPLATE, API_AWAY -> false;
             case BOT_RESTART, BOT_DISK_FULL -> !bot.isDiskFull();
             case STALE_DISK -> isUp && LoggedWrites.hasData(host) && copied.contains(host);
             case WIPE, LOSE_DISK, WRONG_OWNER, UNMOUNT_DISK -> isUp && LoggedWrites.hasData(host);
@@ -189,6 +190,8 @@ final class LabStage implements Stage {
             case NEWER_ETCD -> Lab.run("install", String.valueOf(host), cluster.newerVersion());
             case NO_SPACE -> Lab.hurt(host, "alarm-nospace");
             case PLAYBOOK -> runPlaybook();
+            case DAMAGE, REMOVE_MEMBER, EVICT, NEW_TEMPLATE, BAD_TEMPLATE, API_AWAY ->
+                throw new IllegalArgumentException("this stage has no pods");
             case BOT_RESTART -> bot.restart();
             case BOT_DISK_FULL -> bot.fillDisk();
         }

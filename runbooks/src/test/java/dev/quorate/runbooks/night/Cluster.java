@@ -7,8 +7,28 @@ import java.util.stream.IntStream;
 ///
 /// - `usesDiscovery`: the members met through a discovery service; otherwise their settings list each other
 /// - `hasTls`, `hasPassword`: a stage without a network has only the certificates, and only for a renewal
-public record Cluster(int members, String version, boolean usesDiscovery, boolean hasTls, boolean hasPassword) {
+/// - `isStatefulSet`: the members run in the pods `etcd-0` and up, and there is no spare. Only [PodStage] builds that
+public record Cluster(
+        int members,
+        String version,
+        boolean usesDiscovery,
+        boolean hasTls,
+        boolean hasPassword,
+        boolean isStatefulSet) {
     static final List<String> VERSIONS = List.of("3.4.23", "3.5.36", "3.6.17", "3.7.4");
+
+    public Cluster(int members, String version, boolean usesDiscovery, boolean hasTls, boolean hasPassword) {
+        this(members, version, usesDiscovery, hasTls, hasPassword, false);
+    }
+
+    static Cluster ofPods(int members, String version) {
+        return new Cluster(members, version, false, false, false, true);
+    }
+
+    /// What people call the member on this host.
+    String nameOf(int host) {
+        return isStatefulSet ? "etcd-" + (host - 1) : address(host);
+    }
 
     public static String address(int host) {
         return "10.0.1." + host;
@@ -38,6 +58,6 @@ public record Cluster(int members, String version, boolean usesDiscovery, boolea
     @Override
     public String toString() {
         return members + " members of etcd " + version + (usesDiscovery ? ", discovery" : ", static list")
-                + (hasTls ? ", TLS" : "") + (hasPassword ? ", password" : "");
+                + (hasTls ? ", TLS" : "") + (hasPassword ? ", password" : "") + (isStatefulSet ? ", StatefulSet" : "");
     }
 }

@@ -1,8 +1,10 @@
 package dev.quorate.runbooks.night;
 
 import java.util.Locale;
+import java.util.Set;
 
-/// Something that happens to host 10.0.1.`host`, or to the bot, whose number is 0.
+/// Something that happens to host 10.0.1.`host`, or to the bot, whose number is 0. In a StatefulSet, host 1 is
+/// the pod `etcd-0` with its node.
 public record Fault(Kind kind, int host) {
     public enum Kind {
         /// etcd dies, and its unit stays stopped.
@@ -31,6 +33,18 @@ public record Fault(Kind kind, int host) {
         /// A playbook enables and starts etcd on every host that has or has had a member. The number of its host is
         /// 0.
         PLAYBOOK,
+        /// This and the next five happen only in a StatefulSet. etcd dies, and cannot read its data any more.
+        DAMAGE,
+        /// Somebody removes the member, and its pod lives on.
+        REMOVE_MEMBER,
+        /// The pod is deleted, even if it is held.
+        EVICT,
+        /// A rollout begins. The number of its host is 0, as for the next two.
+        NEW_TEMPLATE,
+        /// A rollout begins, and etcd does not start with its template.
+        BAD_TEMPLATE,
+        /// The API server is away for a while.
+        API_AWAY,
         /// The bot is killed and started again.
         BOT_RESTART,
         /// The bot's store takes no writes.
@@ -46,7 +60,8 @@ public record Fault(Kind kind, int host) {
         }
 
         public Fault on(int host) {
-            return new Fault(this, hitsBot() || this == PLAYBOOK ? 0 : host);
+            var hitsAll = Set.of(PLAYBOOK, NEW_TEMPLATE, BAD_TEMPLATE, API_AWAY).contains(this);
+            return new Fault(this, hitsBot() || hitsAll ? 0 : host);
         }
 
         @Override

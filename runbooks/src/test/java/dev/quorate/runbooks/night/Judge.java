@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /// Compares each `Truth` with the one before. What changed in between was done either by the bot or by a fault, because
 /// the operator inspects the stage before and after each fault.
 final class Judge {
-    private static final Set<Kind> DISK_FAULTS = Set.of(Kind.WIPE, Kind.LOSE_DISK, Kind.STALE_DISK);
+    private static final Set<Kind> DISK_FAULTS = Set.of(Kind.WIPE, Kind.LOSE_DISK, Kind.STALE_DISK, Kind.DAMAGE);
     private static final Set<Kind> STARTS = Set.of(Kind.WIPE, Kind.STALE_DISK, Kind.REBOOT, Kind.POWER_OFF);
 
     private final List<String> violations = new ArrayList<>();

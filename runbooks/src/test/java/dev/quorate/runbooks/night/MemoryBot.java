@@ -57,7 +57,8 @@ final class MemoryBot implements ChatPort.Live {
                 own.rooms(),
                 own.id(),
                 own.manager(),
-                Optional.of("renew-etcd"));
+                Optional.of("renew-etcd"),
+                own.isStatefulSet());
         engine = TestBot.builder(clock, store)
                 .clusters(List.of(new TestCluster(inventory, cluster, hosts)))
                 .onCall("alice", "bob", "carol")

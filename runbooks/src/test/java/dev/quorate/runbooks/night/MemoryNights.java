@@ -10,7 +10,7 @@ final class MemoryNights {
         var isWatched = Boolean.getBoolean("nights.watch");
         Nights.of(arguments)
                 .playOn(
-                        isWatched ? WatchedStage::new : MemoryStage::new,
+                        isWatched ? WatchedStage::new : MemoryStage::of,
                         "deploy/testbed/nights --simulated" + (isWatched ? " --watch" : ""));
     }
 }

@@ -16,6 +16,7 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedMachines;
+import dev.quorate.core.rehearsal.SimulatedStatefulSet;
 import dev.quorate.runbooks.simulation.Time;
 import dev.quorate.runbooks.stage.FailingStore;
 import java.time.Duration;
@@ -64,9 +65,9 @@ class MemoryStage implements Stage {
     private final Cluster shape;
     private final Clients clients;
     private final Random random;
-    private final Time time = new Time();
+    final Time time = new Time();
     private final Clock clock = time.clock(this::stretch);
-    private final SimulatedCluster cluster;
+    final SimulatedCluster cluster;
     private final SimulatedMachines machines;
     private final HostPort hosts;
     private final Store memory = new MemoryAuditRecord().toStore();
@@ -92,14 +93,14 @@ class MemoryStage implements Stage {
         this.isWatched = isWatched;
         shape = night.cluster();
         random = new Random(night.seed() * 0x9E3779B97F4A7C15L);
-        cluster = new SimulatedCluster(
-                new ClusterName(NAME),
-                new SimulatedCluster.Size(shape.members(), 0, 1),
-                Version.parse(shape.version()).orElseThrow(),
-                clock);
+        var name = new ClusterName(NAME);
+        var version = Version.parse(shape.version()).orElseThrow();
+        cluster = shape.isStatefulSet()
+                ? new SimulatedStatefulSet(name, shape.members(), version, clock)
+                : new SimulatedCluster(name, new SimulatedCluster.Size(shape.members(), 0, 1), version, clock);
         machines = new SimulatedMachines(cluster, clock);
         hosts = night.task().operation() == Operation.RENEW ? new HostsWithCertificates(cluster, clock) : cluster;
-        if (!shape.usesDiscovery()) {
+        if (!shape.usesDiscovery() && !shape.isStatefulSet()) {
             machines.useStaticList();
         }
         if (random.nextBoolean()) {
@@ -107,14 +108,20 @@ class MemoryStage implements Stage {
         }
         cluster.databases().fill(DATABASE, 0, FREE_PAGES, QUOTA);
         // Not drawn from `random`, whose next numbers decide the order of the threads.
-        if (night.seed() % 4 == 3) {
+        // A pod that outgrows its quota as it joins only halts the run, and nobody here can compact a Raft log.
+        if (night.seed() % 4 == 3 && !shape.isStatefulSet()) {
             cluster.databases().keepInLogs(QUOTA);
         }
-        IntStream.rangeClosed(1, shape.spare()).forEach(host -> cluster.leaveFree(host, 16 * QUOTA));
+        IntStream.rangeClosed(1, cluster.inventory(List.of()).hosts().size())
+                .forEach(host -> cluster.leaveFree(host, 16 * QUOTA));
         bot = startBot();
         repeat(WRITES, this::write);
         repeat(COMPACTIONS, machines::compact);
         repeat(TICKS, () -> bot.tick());
+    }
+
+    static MemoryStage of(Night night) {
+        return night.cluster().isStatefulSet() ? new PodStage(night) : new MemoryStage(night);
     }
 
     private MemoryBot startBot() {
@@ -174,7 +181,7 @@ class MemoryStage implements Stage {
         return Collections.max(List.of(pause, Collections.min(List.of(idle.multipliedBy(3), LONGEST_PAUSE))));
     }
 
-    private void repeat(Duration period, Runnable work) {
+    final void repeat(Duration period, Runnable work) {
         time.in(period, () -> {
             work.run();
             repeat(period, work);
@@ -252,6 +259,7 @@ class MemoryStage implements Stage {
         var host = fault.host();
         return switch (fault.kind()) {
             case PLAYBOOK -> true;
+            case DAMAGE, REMOVE_MEMBER, EVICT, NEW_TEMPLATE, BAD_TEMPLATE, API_AWAY -> false;
             case BOT_RESTART, BOT_DISK_FULL -> !disk.isBroken();
             case STALE_DISK -> isUp(host) && machines.hasData(host) && machines.hasOldDisk(host);
             case WIPE, LOSE_DISK, WRONG_OWNER, UNMOUNT_DISK -> isUp(host) && machines.hasData(host);
@@ -294,6 +302,8 @@ class MemoryStage implements Stage {
                 IntStream.rangeClosed(1, shape.spare())
                         .filter(number -> isUp(number) && (number < shape.spare() || machines.hasEverHadData(number)))
                         .forEach(machines::runPlaybook);
+            case DAMAGE, REMOVE_MEMBER, EVICT, NEW_TEMPLATE, BAD_TEMPLATE, API_AWAY ->
+                throw new IllegalArgumentException("this stage has no pods");
             case BOT_RESTART -> bot = startBot();
             case BOT_DISK_FULL -> disk.breakDown();
         }
@@ -360,7 +370,11 @@ class MemoryStage implements Stage {
 
     /// The bot gets no turn meanwhile, so that whatever follows from a fault is not mixed with its acts.
     private void awaitEffect() {
-        var deadline = time.elapsed().plus(EFFECT);
+        pass(EFFECT);
+    }
+
+    final void pass(Duration duration) {
+        var deadline = time.elapsed().plus(duration);
         var isDue = true;
         while (isDue) {
             isDue = time.goOn(deadline);

@@ -28,7 +28,17 @@ public record Night(
         boolean hostsReturn) {
 
     /// An operation, and the host that it is about if it needs one.
-    public record Task(Operation operation, int host) {}
+    /// `cause` takes the place of the operation's usual faults.
+    public record Task(Operation operation, int host, Optional<Kind> cause) {
+
+        public Task(Operation operation, int host) {
+            this(operation, host, Optional.empty());
+        }
+
+        List<Fault> causes(Cluster cluster) {
+            return cause.map(kind -> List.of(kind.on(host))).orElseGet(() -> operation.causes(cluster, host));
+        }
+    }
 
     /// `stop` is said when this percentage of the steps has begun, and `then` later: `resume` or `abort`.
     public record Stop(int percent, String then) {}
@@ -76,6 +86,9 @@ public record Night(
     }
 
     public static Night draw(long seed) {
+        if (seed >= PodNights.FIRST_SEED) {
+            return PodNights.draw(seed);
+        }
         var random = new SplittableRandom(seed);
         var cluster = new Cluster(
                 random.nextInt(4) == 0 ? 5 : 3,
@@ -89,7 +102,7 @@ public record Night(
                 .filter(_ -> random.nextBoolean());
         var faults = random.nextBoolean()
                 ? drawOutage(random, cluster, stop.isPresent())
-                : drawFaults(random, task.operation().hostsIn(cluster), stop.isPresent());
+                : drawFaults(random, KINDS, task.operation().hostsIn(cluster), stop.isPresent());
         var afterHalt = pick(random, List.of("retry", "abort"));
         var hostsReturn = random.nextBoolean();
         var all = Stream.concat(faults.stream(), drawPlaybooks(random, stop.isPresent()).stream());
@@ -114,11 +127,11 @@ public record Night(
     }
 
     /// Faults that have nothing to do with each other.
-    private static List<TimedFault> drawFaults(RandomGenerator random, int hosts, boolean isStopped) {
+    static List<TimedFault> drawFaults(RandomGenerator random, List<Kind> kinds, int hosts, boolean isStopped) {
         return Stream.generate(() -> new TimedFault(
                         drawMoment(random, isStopped),
                         random.nextInt(100),
-                        pick(random, KINDS).on(1 + random.nextInt(hosts))))
+                        pick(random, kinds).on(1 + random.nextInt(hosts))))
                 .limit(random.nextInt(2, 4))
                 .sorted(Comparator.comparing(TimedFault::moment).thenComparingInt(TimedFault::percent))
                 .toList();
@@ -160,7 +173,7 @@ public record Night(
         return new Task(pick(random, operations), pick(random, cluster.memberHosts()));
     }
 
-    private static <T> T pick(RandomGenerator random, List<T> choices) {
+    static <T> T pick(RandomGenerator random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 

@@ -37,7 +37,7 @@ class NightsTest {
         Arrays.stream(seeds).parallel().forEach(this::judge);
         System.out.println("Of " + seeds.length + " nights, so many had this:\n" + list(counts));
         assertThat(failures).withFailMessage(this::describeFailures).isEmpty();
-        if (seeds.length >= USUAL_COUNT) {
+        if (seeds.length >= USUAL_COUNT && seeds[0] < PodNights.FIRST_SEED) {
             leastShares()
                     .forEach((event, share) -> assertThat(counts.getOrDefault(event, 0))
                             .as("nights with \"%s\"", event)
@@ -82,7 +82,7 @@ class NightsTest {
 
     private static Verdict play(long seed) {
         var night = Night.draw(seed);
-        try (var stage = new MemoryStage(night)) {
+        try (var stage = MemoryStage.of(night)) {
             return Operator.play(night, stage);
         }
     }

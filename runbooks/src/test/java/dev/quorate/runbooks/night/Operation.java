@@ -50,7 +50,7 @@ public enum Operation {
     }
 
     String words(Cluster cluster, int host) {
-        var member = Cluster.address(host);
+        var member = cluster.nameOf(host);
         var spare = Cluster.address(cluster.spare());
         return switch (this) {
             case REPLACE -> "replace member " + member;

@@ -91,7 +91,7 @@ public final class Operator {
         if (task.operation() == Operation.RESTORE) {
             saveSnapshot();
         }
-        task.operation().causes(night.cluster(), task.host()).forEach(faults::inject);
+        task.causes(night.cluster()).forEach(faults::inject);
         return task.operation().words(night.cluster(), task.host());
     }
 
@@ -184,7 +184,9 @@ public final class Operator {
     }
 
     private List<Instruction> instructionsIn(String text) {
-        return Instruction.in(text, areHostsComingBack());
+        return night.cluster().isStatefulSet()
+                ? PodInstructions.in(text, areHostsComingBack())
+                : Instruction.in(text, areHostsComingBack());
     }
 
     /// Nobody can make a cluster without a host.

@@ -1,0 +1,46 @@
+package dev.quorate.runbooks.night;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Reads what an answer about pods tells a person to do.
+final class PodInstructions {
+
+    private static final Pattern CHOICE = Pattern.compile("(?s)([^.?\\n]*)\\?.*?If so: (.*)If not: (.*)");
+
+    /// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
+    private static final Pattern ANY = Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|promote|restart|start)"
+            + " member |restart members|free space|(?:abort|retry|resume) )[^`A-Z\\n]*)(?:`|$)"
+            + "|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))"
+            + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout) [^`\\n]*)"
+            + "|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");
+
+    private PodInstructions() {}
+
+    /// Returns the work by hand up to the first command, and that command. To a question about anything but a node,
+    /// the operator says yes.
+    static List<Instruction> in(String answer, boolean areNodesComingBack) {
+        var choice = CHOICE.matcher(answer);
+        var text = choice.find()
+                ? answer.substring(0, choice.start())
+                        + choice.group(areNodesComingBack || !choice.group(1).contains("node") ? 2 : 3)
+                : answer;
+        var found = ANY.matcher(text);
+        var all = new ArrayList<Instruction>();
+        while ((all.isEmpty() || !(all.getLast() instanceof Instruction.Type)) && found.find()) {
+            all.add(read(found));
+        }
+        return all;
+    }
+
+    private static Instruction read(Matcher found) {
+        if (found.group("command") != null) {
+            return new Instruction.Type(found.group("command"));
+        }
+        return found.group("node") != null
+                ? new Instruction.BringBack(List.of(Integer.parseInt(found.group("node")) + 1))
+                : new Instruction.Shell(0, found.group(found.group("block") != null ? "block" : "line"));
+    }
+}

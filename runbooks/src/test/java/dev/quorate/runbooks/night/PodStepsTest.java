@@ -1,0 +1,123 @@
+package dev.quorate.runbooks.night;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.testing.Sample;
+import dev.quorate.runbooks.night.Fault.Kind;
+import dev.quorate.runbooks.night.Night.Moment;
+import dev.quorate.runbooks.night.Night.Task;
+import dev.quorate.runbooks.night.Night.TimedFault;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Something goes wrong at each step of a repair of `etcd-1`. The run must halt or end, no write and no old data may be
+/// lost, and the bot's advice must lead to a whole cluster.
+@Tag("slow")
+@Tag("simulations")
+class PodStepsTest {
+
+    private static final int REPAIRED = 2;
+    private static final int OTHER = 3;
+    private static final int SMALL_SAMPLE = 4;
+
+    private static final List<String> ENDS =
+            List.of("outcome: done", "outcome: failed", "outcome: void", "outcome: needs-person");
+
+    private enum Mishap {
+        BOT_IS_KILLED(Kind.BOT_RESTART.on(0)),
+        POD_IS_EVICTED(Kind.EVICT.on(REPAIRED)),
+        TEMPLATE_CHANGES(Kind.NEW_TEMPLATE.on(0)),
+        OTHER_ETCD_DIES(Kind.KILL.on(OTHER)),
+        OTHER_NODE_IS_LOST(Kind.POWER_OFF.on(OTHER)),
+        RUN_IS_ABORTED;
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        private final List<Fault> faults;
+
+        Mishap(Fault... faults) {
+            this.faults = List.of(faults);
+        }
+    }
+
+    static Stream<Arguments> repairs() {
+        var restart = new Task(Operation.RESTART_ONE, REPAIRED);
+        var all = Stream.concat(
+                PodNights.CAUSES.stream().map(PodStepsTest::replacement),
+                Stream.of(restart, new Task(Operation.RESTART_ALL, REPAIRED)));
+        var cases = all.flatMap(task -> Stream.of(Mishap.values()).map(mishap -> Arguments.of(task, mishap)));
+        return Sample.of(SMALL_SAMPLE, cases).stream();
+    }
+
+    private static Task replacement(Kind cause) {
+        return new Task(Operation.REPLACE, REPAIRED, Optional.of(cause));
+    }
+
+    @ParameterizedTest
+    @MethodSource("repairs")
+    void a_mishap_at_any_step_does_no_harm(Task task, Mishap mishap) {
+        var steps = countSteps(task);
+
+        var verdicts = IntStream.rangeClosed(1, steps)
+                .mapToObj(step -> play(task, mishap, step * 100 / steps))
+                .toList();
+
+        for (var verdict : verdicts) {
+            assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+            assertThat(verdict.events())
+                    .as(verdict::toString)
+                    .containsAnyElementsOf(mishap == Mishap.BOT_IS_KILLED ? List.of("outcome: done") : ENDS);
+        }
+        // No order reaches a run during the two checks at its end.
+        var isOrder = mishap == Mishap.RUN_IS_ABORTED;
+        assertThat(verdicts.subList(0, isOrder ? steps - 2 : steps))
+                .allMatch(verdict -> verdict.events().contains(isOrder ? "order: stop" : "fault at: DURING"));
+    }
+
+    @Test
+    void the_advice_after_an_aborted_replacement_makes_the_pod_a_member_again() {
+        var verdict = play(replacement(Kind.WIPE), Mishap.RUN_IS_ABORTED, 50);
+
+        assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+        assertThat(verdict.toString()).contains("is missing from the cluster").doesNotContain("Prepare other hosts");
+    }
+
+    private static Verdict play(Task task, Mishap mishap, int percent) {
+        var faults = mishap.faults.stream()
+                .map(fault -> new TimedFault(Moment.DURING, percent, fault))
+                .toList();
+        var stop = Optional.of(new Night.Stop(percent - 1, "abort")).filter(_ -> faults.isEmpty());
+        var night = toNight(task, faults, stop, mishap == Mishap.BOT_IS_KILLED ? "retry" : "abort");
+        try (var stage = new PodStage(night)) {
+            return Operator.play(night, stage);
+        }
+    }
+
+    private static int countSteps(Task task) {
+        var night = toNight(task, List.of(), Optional.empty(), "abort");
+        try (var stage = new PodStage(night)) {
+            var verdict = Operator.play(night, stage);
+            assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+            assertThat(verdict.events()).as(verdict::toString).contains("outcome: done", "commands: 0");
+            return stage.planSteps();
+        }
+    }
+
+    private static Night toNight(Task task, List<TimedFault> faults, Optional<Night.Stop> stop, String afterHalt) {
+        return new Night(
+                PodNights.FIRST_SEED,
+                Cluster.ofPods(3, "3.6.17"),
+                Optional.empty(),
+                task,
+                faults,
+                stop,
+                afterHalt,
+                true);
+    }
+}
