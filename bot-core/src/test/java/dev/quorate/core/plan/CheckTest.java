@@ -812,6 +812,21 @@ class CheckTest {
         assertVerdict(name, check, scene, verdict, words);
     }
 
+    static Stream<Arguments> pods() {
+        var covered = new DataCheck.Covered(HOST);
+        return Stream.concat(
+                PodCheckRows.all(),
+                Stream.of(
+                        row("covered", covered, data(41).gone(2), "holds", "has all its data"),
+                        row("not covered", covered, data(298).gone(2), "never", "revision 298")));
+    }
+
+    @ParameterizedTest(name = "{0}: {3}")
+    @MethodSource("pods")
+    void a_check_of_a_pod(String name, Check check, Scene scene, String verdict, String words) {
+        assertVerdict(name, check, scene, verdict, words);
+    }
+
     private static void assertVerdict(String name, Check check, Scene scene, String verdict, String words) {
         switch (check.on(scene.state())) {
             case Verdict.Holds(var proof) -> {
@@ -827,7 +842,7 @@ class CheckTest {
 
     @Test
     void no_kind_of_check_is_without_a_row_here() {
-        var tried = Stream.of(cluster(), hosts(), settings())
+        var tried = Stream.of(cluster(), hosts(), settings(), pods())
                 .flatMap(rows -> rows)
                 .map(row -> row.get()[1].getClass().getSimpleName())
                 .collect(Collectors.toSet());

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,25 +25,38 @@ final class SlackRoom implements AutoCloseable {
     private final Path transcript;
     private final LabBot bot;
 
-    private SlackRoom(FakeSlack slack, Path folder, String transcript) throws IOException, InterruptedException {
+    private SlackRoom(FakeSlack slack, Path folder, String transcript, Map<String, String> edits)
+            throws IOException, InterruptedException {
         this.slack = slack;
         this.transcript = Lab.checkout().resolve("deploy/target").resolve(transcript);
         slack.channel(ID, ALICE, BOB, CAROL);
         List.of(ALICE, BOB, CAROL).forEach(slack::person);
         slack.faults().doubled(true);
-        bot = LabBot.in(folder, configuration(folder, slack));
+        var all = new HashMap<>(edits);
+        all.putAll(configuration(folder, slack));
+        bot = LabBot.in(folder, all);
         Await.until("a socket", () -> slack.openSockets() > 0);
     }
 
     /// - `folder`: for the bot's configuration and store; `transcript`: the name of the file with what was written
     static SlackRoom in(Path folder, String transcript) throws IOException, InterruptedException {
+        return in(folder, transcript, Map.of());
+    }
+
+    /// `edits` are replacements in the text of the configuration.
+    static SlackRoom in(Path folder, String transcript, Map<String, String> edits)
+            throws IOException, InterruptedException {
         var slack = FakeSlack.start(new WallClock());
         try {
-            return new SlackRoom(slack, folder, transcript);
+            return new SlackRoom(slack, folder, transcript, edits);
         } catch (IOException | InterruptedException | RuntimeException | AssertionError e) {
             slack.close();
             throw e;
         }
+    }
+
+    LabBot bot() {
+        return bot;
     }
 
     FakeSlack slack() {

@@ -20,7 +20,10 @@ import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.question.DiagnoseQuestion;
 import dev.quorate.core.question.Questions;
+import dev.quorate.core.redaction.Redactor;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.kubernetes.PodHosts;
+import dev.quorate.kubernetes.RepairAccess;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +41,7 @@ final class RecordedCluster {
 
     private final SettableClock clock;
     private Optional<Sighting> before = Optional.empty();
+    private Optional<RepairAccess> repairs = Optional.empty();
 
     RecordedCluster(String fault) {
         api = new RecordedKubernetes(fault);
@@ -52,6 +56,13 @@ final class RecordedCluster {
         if (fault.equals("removed")) {
             etcd.remove(MIDDLE);
         }
+    }
+
+    /// Gives the bot the Role for repairs.
+    RecordedCluster allowRepairs() {
+        var writer = new WritableKubernetes("healthy");
+        repairs = Optional.of(new RepairAccess(writer, writer.scripts, "busybox:1.37"));
+        return this;
     }
 
     RecordedCluster editPod(String pod, Consumer<ObjectNode> change) {
@@ -170,7 +181,9 @@ final class RecordedCluster {
     private ClusterReader connect() {
         var endpoints = ScriptedEtcd.PODS.stream().map(ScriptedEtcd::endpointOf).toList();
         var inventory = new Inventory(new ClusterName("store"), endpoints, List.of(), List.of());
-        return new ReadOnlyCluster(inventory, etcd, api.hosts(clock));
+        var hosts = new PodHosts(
+                api, repairs, RecordedKubernetes.SET, Optional.empty(), Optional.empty(), clock, new Redactor());
+        return new ReadOnlyCluster(inventory, etcd, hosts);
     }
 
     private ClusterState observe(ClusterReader reader, Set<Detail> details) {

@@ -1,0 +1,110 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.PodRepairFacts;
+import dev.quorate.core.cluster.PodTemplate;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.StatefulSetFacts;
+import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.deploy.cli.io.Arguments;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The rows of [CheckTest] for the pod of member 2.
+final class PodCheckRows {
+    private static final PodTarget POD = new PodTarget(Scene.address(2), "store", "etcd-1", "etcd", "quorate-helper-1");
+    private static final PodFacts.State RUNS = new PodFacts.Running(Scene.AT);
+    private static final PodFacts.State WAITS = new PodFacts.Waiting("ErrImagePull", "");
+    private static final PodFacts.State ENDED = new PodFacts.Exited(1, "Error", Scene.AT, Scene.AT);
+
+    private PodCheckRows() {}
+
+    static Stream<Arguments> all() {
+        var helperRuns = new PodCheck.HelperRuns(POD);
+        var held = new PodCheck.Held(POD);
+        var recreated = new PodCheck.Recreated(POD, Scene.peer(2));
+        var abandoned = new PodCheck.Abandoned(POD, "old", "old");
+        var hasNewVolume = new PodCheck.HasNewVolume(POD, "old");
+        var join = new PodRepairFacts.Ephemeral("join-1", RUNS);
+        return Stream.of(
+                Arguments.of("helper", helperRuns, usual("old", RUNS, helper(RUNS)), "holds", "can read its volume"),
+                Arguments.of("no image", helperRuns, usual("old", RUNS, helper(WAITS)), "not", "ErrImagePull"),
+                Arguments.of("helper ended", helperRuns, usual("old", RUNS, helper(ENDED)), "never", "the code 1"),
+                Arguments.of("held", held, held(true, ENDED, helper(RUNS)), "holds", "no etcd runs"),
+                Arguments.of("hold not seen", held, held(false, ENDED, helper(RUNS)), "not", "has ended"),
+                Arguments.of("still runs", held, held(true, RUNS, helper(RUNS)), "not", "that runs"),
+                Arguments.of("joins", held, held(true, ENDED, helper(RUNS), join), "not", "join-1 runs"),
+                Arguments.of("another pod", held, held(true, ENDED), "not", "has no container"),
+                Arguments.of("released", new PodCheck.Released(POD), usual("new", WAITS), "holds", "not held"),
+                Arguments.of("not released", new PodCheck.Released(POD), held(true, ENDED), "not", "is held"),
+                Arguments.of("recreated", recreated, usual("new", RUNS), "holds", "answers"),
+                Arguments.of("old pod answers", recreated, held(true, ENDED, helper(RUNS), join), "not", "is held"),
+                Arguments.of("abandoned", abandoned, usual("new", WAITS), "holds", "are deleted"),
+                Arguments.of("not abandoned", abandoned, usual("old", RUNS), "not", "old pod"),
+                Arguments.of("new volume", hasNewVolume, usual("new", ENDED), "holds", "a new volume"),
+                Arguments.of("not set up", hasNewVolume, usual("new", WAITS), "not", "waits"),
+                Arguments.of("old volume", hasNewVolume, usual("old", RUNS), "not", "runs"));
+    }
+
+    private static PodRepairFacts.Ephemeral helper(PodFacts.State state) {
+        return new PodRepairFacts.Ephemeral(POD.helper(), state);
+    }
+
+    private static Scene usual(String uid, PodFacts.State state, PodRepairFacts.Ephemeral... containers) {
+        return toScene(uid, "etcd:v3.6.17", false, state, containers);
+    }
+
+    private static Scene held(boolean isSeen, PodFacts.State state, PodRepairFacts.Ephemeral... containers) {
+        return toScene("old", PodTemplate.HELD_IMAGE, isSeen, state, containers);
+    }
+
+    /// The pod and its claim have the same UID.
+    private static Scene toScene(
+            String uid,
+            String image,
+            boolean isHoldSeen,
+            PodFacts.State state,
+            PodRepairFacts.Ephemeral... containers) {
+        var set = new StatefulSetFacts(
+                new StatefulSetName("store", "etcd"),
+                Optional.empty(),
+                0,
+                3,
+                Optional.empty(),
+                false,
+                Optional.of(0),
+                "a",
+                "a",
+                "etcd",
+                Optional.of(true));
+        var template = new PodTemplate(
+                "etcd",
+                image,
+                List.of(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
+        var status = new PodFacts.Status(
+                uid,
+                Optional.of("node2"),
+                "a",
+                Scene.AT,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                state,
+                Optional.empty(),
+                0);
+        var claim = new PodFacts.Claim("data-etcd-1", uid, "Bound", Optional.of("disk-2"), false);
+        var repair = new PodRepairFacts(Optional.empty(), Optional.empty(), isHoldSeen, List.of(containers));
+        var pod = new PodFacts(
+                "etcd-1", 1, set, template, Optional.of(status), Optional.of(claim), List.of(), List.of(), repair);
+        return Scene.of(3).host(2, host -> host.owner = Optional.of(new HostView.Pod(pod)));
+    }
+}

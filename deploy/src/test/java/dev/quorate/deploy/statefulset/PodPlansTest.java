@@ -1,0 +1,257 @@
+package dev.quorate.deploy.statefulset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.plan.Commands;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.Step;
+import dev.quorate.deploy.cli.io.Arguments;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The plans for pods, and what is refused before the card, on recordings of a real Kubernetes.
+final class PodPlansTest {
+    private static final String REPLACE = "replace member etcd-1";
+    private static final String RESTART = "restart member etcd-1";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wiped", "damaged", "damaged-wal"})
+    void holdsThePodBeforeItsMemberIsRemoved(String fault) {
+        var cluster = repairable(fault);
+
+        assertThat(listActions(cluster, REPLACE))
+                .containsExactly(
+                        "SaveSnapshot",
+                        "AddHelper",
+                        "HoldPod",
+                        "RemoveMember",
+                        "SetAside",
+                        "AddLearner",
+                        "StartInPod",
+                        "RecreatePod",
+                        "Promote");
+        assertThat(cluster.diagnose().text()).contains(REPLACE).doesNotContain("kubectl");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lost-node", "lost-node-evicted"})
+    void removesTheMemberOfALostNodeBeforeItsPodGetsAnEmptyVolume(String fault) {
+        assertThat(listActions(repairable(fault), REPLACE))
+                .containsSubsequence("RemoveMember", "AbandonVolume", "AddHelper", "HoldPod", "SetAside", "AddLearner");
+    }
+
+    @Test
+    void bringsBackARemovedMember() {
+        var cluster = repairable("removed");
+
+        assertThat(listActions(cluster, REPLACE))
+                .contains("SetAside", "Promote")
+                .doesNotContain("RemoveMember");
+        assertThat(plan(cluster, REPLACE).steps()).anyMatch(step -> step.after() instanceof DataCheck.Covered);
+    }
+
+    @Test
+    void restartsOnePodAfterTheOther() {
+        var plan = plan(repairable("healthy"), "restart members");
+
+        assertThat(plan.actions(PodAction.class).map(action -> action.getClass().getSimpleName()))
+                .containsExactly(
+                        "AddHelper",
+                        "HoldPod",
+                        "RecreatePod",
+                        "AddHelper",
+                        "HoldPod",
+                        "RecreatePod",
+                        "AddHelper",
+                        "HoldPod",
+                        "RecreatePod");
+        assertThat(plan.forecast().worst().during().healthy()).isEqualTo(2);
+    }
+
+    @Test
+    void overridesEachSettingInTheFormThatItHas() {
+        var members = ScriptedEtcd.PODS.stream()
+                .map(pod -> pod + "=https://" + RecordedKubernetes.addressOf(pod) + ":2380")
+                .collect(Collectors.joining(","));
+        var shell = repairable("wiped")
+                .setCommand(
+                        "sh",
+                        "-c",
+                        "exec etcd --data-dir=/var/lib/etcd/data --initial-cluster-state new --initial-cluster "
+                                + members);
+        var variables = repairable("wiped").setCommand("etcd").setVariable("ETCD_DATA_DIR", "/var/lib/etcd/data");
+
+        assertThat(findStart(repairable("wiped")).flags()).contains("--initial-cluster-state=existing");
+        assertThat(findStart(shell).rewritesState()).isTrue();
+        assertThat(findStart(shell).flags()).isEmpty();
+        assertThat(findStart(variables).variables()).containsKeys("ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE");
+    }
+
+    static Stream<Arguments> obstacles() {
+        return Stream.of(
+                obstacle(
+                        "preStop hook of etcd-1, which removes",
+                        "take that hook out",
+                        cluster -> setHook(cluster, "sh", "-c", "etcdctl member remove $(member_hash)")),
+                obstacle("which may remove", "take that hook out", cluster -> setHook(cluster, "/scripts/leave.sh")),
+                obstacle(
+                        "Bitnami's preStop hook",
+                        "removeMemberOnContainerTermination=false",
+                        cluster -> cluster.useBitnami().addPreStopHook()),
+                obstacle(
+                        "restore their last snapshot",
+                        "disasterRecovery.enabled=false",
+                        cluster -> cluster.useBitnami().setVariable("ETCD_DISASTER_RECOVERY", "yes")),
+                obstacle(
+                        "A rollout of the StatefulSet is pending",
+                        "statefulset etcd",
+                        cluster -> editSet(
+                                cluster, set -> set.withObject("/status").put("updateRevision", "etcd-new"))),
+                obstacle(
+                        "from another template",
+                        "delete pod etcd-1",
+                        cluster -> editSet(cluster, set -> {
+                            set.withObject("/status").put("updateRevision", "etcd-new");
+                            set.withObject("/spec").putObject("updateStrategy").put("type", "OnDelete");
+                        })),
+                obstacle(
+                        "An operator manages",
+                        "Leave the repair to its operator",
+                        cluster -> editSet(
+                                cluster,
+                                set -> set.withArray("/metadata/ownerReferences")
+                                        .addObject()
+                                        .put("kind", "EtcdCluster")
+                                        .put("name", "main")
+                                        .put("controller", true))),
+                obstacle("claim of etcd-1 was deleted", "Retain", RecordedCluster::deleteClaim));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("obstacles")
+    void refusesWhatWouldFightAReplacementOrARestart(String why, String cure, Consumer<RecordedCluster> edit) {
+        Map.of("wiped", REPLACE, "healthy", RESTART).forEach((fault, command) -> {
+            var cluster = repairable(fault);
+            edit.accept(cluster);
+            assertThat(refusalText(cluster, command)).contains(why, cure);
+        });
+    }
+
+    @Test
+    void refusesAJoinUnderOrderedReadyOrWithoutDnsNamesButAllowsARestart() {
+        Map<String, Consumer<RecordedCluster>> edits = Map.of(
+                "--cascade=orphan",
+                        cluster -> editSet(
+                                cluster, set -> set.withObject("/spec").put("podManagementPolicy", "OrderedReady")),
+                "\"publishNotReadyAddresses\":true",
+                        cluster -> cluster.api.edit(
+                                "service",
+                                service -> service.withObject("/spec").put("publishNotReadyAddresses", false)));
+        edits.forEach((cure, edit) -> {
+            var wiped = repairable("wiped");
+            var healthy = repairable("healthy");
+            edit.accept(wiped);
+            edit.accept(healthy);
+            assertThat(refusalText(wiped, REPLACE)).contains(cure);
+            assertThat(listActions(healthy, RESTART)).contains("RecreatePod");
+        });
+    }
+
+    @Test
+    void acceptsAHookThatOnlyWaits() {
+        var cluster = repairable("healthy");
+        setHook(cluster, "/bin/sh", "-c", "sleep 5");
+
+        assertThat(listActions(cluster, RESTART)).contains("HoldPod");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"image", "liveness", "unbound-claim", "unmountable-volume", "healthy"})
+    void replacesNoMemberWhoseDataIsNotTheFault(String fault) {
+        assertThat(repairable(fault).refuse(REPLACE).script()).doesNotContain("member remove");
+    }
+
+    @Test
+    void restartsNoPodWithoutItsData() {
+        assertThat(refusalText(repairable("wiped"), RESTART)).contains("volume is empty", REPLACE);
+        assertThat(refusalText(repairable("healthy").useEmptyDir(), RESTART)).contains("emptyDir");
+    }
+
+    @Test
+    void keepsThePrintedCommandsForBitnamiAndWithoutTheRole() {
+        assertThat(refusalText(repairable("wiped").useBitnami(), REPLACE))
+                .contains("Bitnami's scripts", "member add etcd-1");
+        assertThat(refusalText(new RecordedCluster("wiped"), REPLACE))
+                .contains("quorate-repair-role.yaml", "member add etcd-1");
+    }
+
+    @Test
+    void givesNoEmptyVolumeToAPodThatWouldFoundACluster() {
+        var cluster = repairable("lost-node").setCommand("etcd", "--data-dir=/var/lib/etcd/data");
+
+        assertThat(refusalText(cluster, REPLACE)).contains("start one of its own");
+    }
+
+    @Test
+    void leavesTheCertificatesToTheChart() {
+        assertThat(refusalText(repairable("healthy"), "renew certificates")).contains("belong to its chart");
+    }
+
+    private static RecordedCluster repairable(String fault) {
+        return new RecordedCluster(fault).allowRepairs();
+    }
+
+    private static Arguments obstacle(String why, String cure, Consumer<RecordedCluster> edit) {
+        return Arguments.of(why, cure, edit);
+    }
+
+    private static void editSet(RecordedCluster cluster, Consumer<ObjectNode> change) {
+        cluster.api.edit("statefulset", change);
+    }
+
+    private static void setHook(RecordedCluster cluster, String... words) {
+        cluster.editContainers(
+                container -> List.of(words).forEach(container.withArray("/lifecycle/preStop/exec/command")::add));
+    }
+
+    private static String refusalText(RecordedCluster cluster, String command) {
+        var answer = cluster.refuse(command);
+        return answer.text() + answer.script();
+    }
+
+    private static Plan plan(RecordedCluster cluster, String command) {
+        var planned = cluster.plan(command);
+        assertThat(planned).as(command).isInstanceOf(Plan.class);
+        return (Plan) planned;
+    }
+
+    private static PodAction.StartInPod findStart(RecordedCluster cluster) {
+        return plan(cluster, REPLACE)
+                .actions(PodAction.StartInPod.class)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Leaves out the moves of the leadership, and checks that no step needs a login on a host.
+    private static List<String> listActions(RecordedCluster cluster, String command) {
+        var plan = plan(cluster, command);
+        assertThat(plan.steps().stream()
+                        .flatMap(step -> Commands.of(plan, step, ScriptedEtcd.endpointOf("etcd-0")).stream()))
+                .noneMatch(line -> line.startsWith("ssh "));
+        return plan.steps().stream()
+                .filter(Step::changes)
+                .map(step -> step.action().getClass().getSimpleName())
+                .filter(name -> !name.equals("MoveLeader"))
+                .toList();
+    }
+}
