@@ -2,7 +2,7 @@
 # The stories in which the bot has the Role for repairs, and changes the pods itself.
 
 plan_stories=(plan-wiped plan-damaged plan-removed plan-restart plan-crash plan-abort plan-evicted plan-template
-  plan-second-death plan-refusals plan-lost-node)
+  plan-second-death plan-refusals plan-speed plan-lost-node)
 
 story_plan_wiped() {
   break_for_plan etcd-1 wipe data-wiped
@@ -15,7 +15,7 @@ story_plan_damaged() {
   break_for_plan etcd-2 damage-database database-damaged
   replace etcd-2
   expect "$answer" 'The old data of etcd-2.* is kept'
-  compgen -G "$state/node*/root/var/lib/containerd/volumes/*/data/member.quorate-*/wal/*.wal" >/dev/null \
+  compgen -G "$state/node*/disk/engine/disks/etcd/data/member.quorate-*/wal/*.wal" >/dev/null \
     || wrong 'the old data was not kept.'
 }
 

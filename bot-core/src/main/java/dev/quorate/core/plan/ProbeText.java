@@ -26,7 +26,7 @@ final class ProbeText {
             case Probe.Image _ -> "etcd's image";
             case Probe.Connection _, Probe.Listener _ -> "the peer port";
             case Probe.PodRights _ -> "my rights in Kubernetes";
-            case Probe.Admission _ -> "its admission policies";
+            case Probe.Admission _ -> "admission policies";
             case Probe.RetainedVolume _ -> "the reclaim policy of the old volume";
         };
     }

@@ -43,7 +43,11 @@ public final class Trial {
         var newcomers = needsOfType(Need.Newcomer.class).map(Need.Newcomer::peerUrl);
         var moving = new HashMap<MemberId, Url>();
         plan.actions(Action.UpdatePeerUrl.class).forEach(update -> moving.put(update.member(), update.peerUrl()));
-        paths = PeerPaths.of(starts, newcomers.collect(Collectors.toSet()), moving, seen);
+        // Nothing in a pod could try a connection.
+        var onHosts = starts.stream()
+                .filter(start -> plan.podOn(start.host()).isEmpty())
+                .toList();
+        paths = PeerPaths.of(onHosts, newcomers.collect(Collectors.toSet()), moving, seen);
     }
 
     private <T extends Need> Stream<T> needsOfType(Class<T> kind) {

@@ -18,6 +18,7 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StopAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.plan.Remark;
@@ -147,11 +148,18 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
         }
         return plan.actions(Action.RemoveMember.class)
                 .flatMap(removal -> health.member(removal.member()).stream())
-                .flatMap(member ->
-                        warnOfOwnKeys(seen, health, member)
-                                .or(() -> warnOfUnknownHistory(new Copies(seen, health), member))
-                                .stream())
+                .flatMap(member -> warnOfOwnKeys(seen, health, member)
+                        .or(() -> readsDataLater(plan, member)
+                                ? Optional.empty()
+                                : warnOfUnknownHistory(new Copies(seen, health), member))
+                        .stream())
                 .toList();
+    }
+
+    /// The volume of a pod is read only during the run.
+    private static boolean readsDataLater(Plan plan, Member member) {
+        return plan.podOn(member.address()).isPresent()
+                && plan.actions(PodAction.AbandonVolume.class).findAny().isEmpty();
     }
 
     private static Optional<Remark> warnOfOwnKeys(ClusterState seen, ClusterHealth.Clear health, Member member) {

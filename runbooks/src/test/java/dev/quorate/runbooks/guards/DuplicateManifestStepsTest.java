@@ -143,7 +143,7 @@ final class DuplicateManifestStepsTest {
         pod(host, "enabled", rivals);
     }
 
-    private static void pod(SceneHost host, String enablement, Container.Rival... rivals) {
+    static void pod(SceneHost host, String enablement, Container.Rival... rivals) {
         var command = List.of(
                 "etcd",
                 "--name=" + host.hostName,
