@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Compares the cluster's data with the data on hosts where etcd is not running. A majority is healthy no matter what
 /// it holds: members that return with empty or old disks outvote the one that has the data.
@@ -239,8 +240,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private boolean mayPredateCluster(DataDirectory data) {
         var stored = data.database().filter(end -> end.shared() == Shared.UNKNOWN && end.revision() > 1);
         return stored.flatMap(DatabaseEnd::newest).isPresent()
-                && creationTimes().stream()
-                        .flatMap(Optional::stream)
+                && Stream.concat(creationTimes().stream().flatMap(Optional::stream), podStartTimes())
                         .allMatch(created -> wasWrittenBefore(data, created));
     }
 
@@ -273,6 +273,14 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                         .flatMap(DataDirectory::times)
                         .flatMap(DataTimes::born))
                 .toList();
+    }
+
+    /// The volume of a healthy pod is not read. Its data is at least as old as the etcd that runs on it.
+    private Stream<Instant> podStartTimes() {
+        return cluster.healthyVoters().stream()
+                .flatMap(member -> seen.pod(member.address()).flatMap(PodFacts::status).stream())
+                .flatMap(status ->
+                        status.state() instanceof PodFacts.Running(var since) ? Stream.of(since) : Stream.empty());
     }
 
     private long committedIndex() {

@@ -43,6 +43,17 @@ public record StopAdvice(Address host, ClusterState seen) {
     /// etcd is locked first too.
     public List<Cure> beforeMovingData(String why, String move) {
         var work = "move that data aside. This deletes nothing.";
+        var inPod = seen.pod(host)
+                .flatMap(pod -> pod.repair().containers().reversed().stream()
+                        .filter(one -> one.isRunning() && one.name().startsWith(PodRepairFacts.HELPER_PREFIX))
+                        .findFirst()
+                        .map(helper ->
+                                pod.set().kubectl("exec " + pod.name() + " -c " + helper.name() + " -- " + move)));
+        if (inPod.isPresent()) {
+            return List.of(new Cure.ByHand(
+                    (why + " Keep the pod held, and move that data aside. This deletes nothing:").strip(),
+                    inPod.get()));
+        }
         var needsLock = seen.unit(host)
                 .filter(unit -> unit.stopped() && !unit.isStartLocked() && !unit.masked())
                 .isPresent();

@@ -7,11 +7,11 @@ import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.StatefulSetFacts;
 import dev.quorate.core.cluster.StatefulSetName;
-import dev.quorate.deploy.cli.io.Arguments;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.Arguments;
 
 /// The rows of [CheckTest] for the pod of member 2.
 final class PodCheckRows {
