@@ -39,10 +39,10 @@ story_plan_crash() {
   local title
   for title in 'hold the pod' 'Delete the pod'; do
     break_for_plan etcd-1 wipe data-wiped
-    approve_until 'replace member etcd-1' "$title" 'kill -KILL "$bot"'
+    approve_until 'replace member etcd-1' "$title" 'stop_bot KILL'
     start_bot
     await has_run_ended
-    [[ $ended == 'done' ]] || wrong "the run is $ended after the crash: $answer"
+    expect "$answer" '  done  '
     await is_healthy
   done
 }
@@ -150,7 +150,7 @@ approve_until() { # WORDS TITLE COMMAND
 }
 
 run_if_due() { # LINE
-  if [[ $1 == *'"kind":"step"'* && $1 =~ \"step\":([0-9]+) ]] && ((BASH_REMATCH[1] >= due_step)); then
+  if [[ -n $due_command && $1 == *'"kind":"step"'* && $1 =~ \"step\":([0-9]+) ]] && ((BASH_REMATCH[1] >= due_step)); then
     eval "$due_command"
     due_command=''
   fi
@@ -171,8 +171,8 @@ expect_halt() { # WORDS
 }
 
 has_run_ended() {
-  follow_run bob "status $plan"
-  [[ $ended != running ]]
+  say_as bob "status $plan"
+  [[ $answer != *'  running  '* ]]
 }
 
 is_refused() { # WORDS REASON

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class CopiesTest {
@@ -46,6 +47,20 @@ class CopiesTest {
                 .host(2, CopiesTest::bornLongAgo)
                 .host(3, CopiesTest::bornToday));
         assertThat(copies.standing(DOWN)).isInstanceOf(Copies.Covered.class);
+    }
+
+    @Test
+    void a_pod_that_has_run_since_before_the_last_write_is_of_the_same_cluster() {
+        Function<Instant, Copies.Standing> besidePodsSince = since -> {
+            var pod = ScenePod.of("uid", "etcd", new PodFacts.Running(since), PodRepairFacts.NONE);
+            return copies(cluster(700)
+                            .host(1, host -> host.holds(298, 40, Shared.UNKNOWN))
+                            .host(2, host -> host.owner = pod)
+                            .host(3, host -> host.owner = pod))
+                    .standing(DOWN);
+        };
+        assertThat(besidePodsSince.apply(Instant.EPOCH)).isInstanceOf(Copies.Covered.class);
+        assertThat(besidePodsSince.apply(Scene.AT)).isInstanceOf(Copies.Unsure.class);
     }
 
     @Test

@@ -1,15 +1,12 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.StatefulSetFacts;
-import dev.quorate.core.cluster.StatefulSetName;
+import dev.quorate.core.cluster.ScenePod;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
@@ -61,50 +58,13 @@ final class PodCheckRows {
         return toScene("old", PodTemplate.HELD_IMAGE, isSeen, state, containers);
     }
 
-    /// The pod and its claim have the same UID.
     private static Scene toScene(
             String uid,
             String image,
             boolean isHoldSeen,
             PodFacts.State state,
             PodRepairFacts.Ephemeral... containers) {
-        var set = new StatefulSetFacts(
-                new StatefulSetName("store", "etcd"),
-                Optional.empty(),
-                0,
-                3,
-                Optional.empty(),
-                false,
-                Optional.of(0),
-                "a",
-                "a",
-                "etcd",
-                Optional.of(true));
-        var template = new PodTemplate(
-                "etcd",
-                image,
-                List.of(),
-                new TreeMap<>(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty());
-        var status = new PodFacts.Status(
-                uid,
-                Optional.of("node2"),
-                "a",
-                Scene.AT,
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                false,
-                state,
-                Optional.empty(),
-                0);
-        var claim = new PodFacts.Claim("data-etcd-1", uid, "Bound", Optional.of("disk-2"), false);
         var repair = new PodRepairFacts(Optional.empty(), Optional.empty(), isHoldSeen, List.of(containers));
-        var pod = new PodFacts(
-                "etcd-1", 1, set, template, Optional.of(status), Optional.of(claim), List.of(), List.of(), repair);
-        return Scene.of(3).host(2, host -> host.owner = Optional.of(new HostView.Pod(pod)));
+        return Scene.of(3).host(2, host -> host.owner = ScenePod.of(uid, image, state, repair));
     }
 }

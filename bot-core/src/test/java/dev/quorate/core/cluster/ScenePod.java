@@ -1,0 +1,50 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The pod etcd-1 as the owner of a host in a [Scene]. The pod and its claim have the same UID.
+public final class ScenePod {
+    private ScenePod() {}
+
+    public static Optional<HostView.Owner> of(String uid, String image, PodFacts.State state, PodRepairFacts repair) {
+        var set = new StatefulSetFacts(
+                new StatefulSetName("store", "etcd"),
+                Optional.empty(),
+                0,
+                3,
+                Optional.empty(),
+                false,
+                Optional.of(0),
+                "a",
+                "a",
+                "etcd",
+                Optional.of(true));
+        var template = new PodTemplate(
+                "etcd",
+                image,
+                List.of(),
+                new TreeMap<>(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
+        var status = new PodFacts.Status(
+                uid,
+                Optional.of("node2"),
+                "a",
+                Scene.AT,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                state,
+                Optional.empty(),
+                0);
+        var claim = new PodFacts.Claim("data-etcd-1", uid, "Bound", Optional.of("disk-2"), false);
+        var pod = new PodFacts(
+                "etcd-1", 1, set, template, Optional.of(status), Optional.of(claim), List.of(), List.of(), repair);
+        return Optional.of(new HostView.Pod(pod));
+    }
+}
