@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
@@ -142,7 +143,9 @@ public final class CompletedRunText {
     private static String adviseEndpointUpdate(Plan plan) {
         var end = new TreeSet<>(hostsOf(plan.membersAfter(plan.steps().size())));
         plan.leftToJoin().forEach(host -> end.add(host.value()));
+        // The pods of a StatefulSet stay the same, also if one had no member.
         return end.equals(hostsOf(plan.start()))
+                        || plan.actions(PodAction.class).findAny().isPresent()
                 ? ""
                 : " The members have changed. Set `endpoints` in my configuration to these hosts: "
                         + String.join(", ", end) + ".";

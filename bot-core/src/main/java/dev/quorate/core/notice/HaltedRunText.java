@@ -7,6 +7,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -222,8 +223,9 @@ public final class HaltedRunText {
         return undo.actions().stream()
                 .findFirst()
                 .filter(_ -> undo.actions().size() == 1)
-                .flatMap(action -> action.as(Action.UnmaskAndStart.class))
-                .map(Action.UnmaskAndStart::host)
+                .map(Action::effects)
+                .filter(Effects::resumes)
+                .flatMap(Effects::host)
                 .filter(host -> undo.restarts().contains(host)
                         && progress.startedHosts().containsKey(host))
                 .map(host ->

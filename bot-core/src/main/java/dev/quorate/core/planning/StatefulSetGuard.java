@@ -25,8 +25,9 @@ import java.util.function.Function;
 /// Decides which requests for a StatefulSet go to their runbook. The others are refused, with the kubectl commands that
 /// do the same where there are any.
 final class StatefulSetGuard {
-    /// The runbooks whose steps fit a pod.
-    private static final Set<String> FOR_PODS = Set.of("replace-member", "restart-member", "restart-members");
+    /// The runbooks whose steps fit a pod, as long as no other host is named.
+    private static final Set<String> FOR_PODS =
+            Set.of("replace-member", "replace-members", "restart-member", "restart-members");
 
     private StatefulSetGuard() {}
 
@@ -52,10 +53,7 @@ final class StatefulSetGuard {
                 && ObservedPod.all(seen).noneMatch(ObservedPod::isHeld)) {
             return runbook.plan(ask, seen);
         }
-        var isPlannable = FOR_PODS.contains(runbook.name())
-                || (runbook.name().equals("replace-members")
-                        && ask.targets("X").size() == 1
-                        && ask.targets("Y").isEmpty());
+        var isPlannable = FOR_PODS.contains(runbook.name()) && ask.targets("Y").isEmpty();
         if (operator.isEmpty() && isPlannable && ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)) {
             return runbook.plan(ask, seen);
         }
@@ -89,7 +87,8 @@ final class StatefulSetGuard {
             case "recover-cluster" ->
                 hasQuorum
                         ? Remedy.byHand("The cluster has its quorum, so there is nothing to recover.")
-                        : forPod(ask.target("X"), seen, one -> rebuild(ask, seen).recover(one.pod()));
+                        : forPod(
+                                ask.target("X"), seen, one -> rebuild(ask, seen).recover(one.pod()));
             case "restore-cluster" -> rebuild(ask, seen).restore(ask.word("SNAPSHOT"));
             default ->
                 Remedy.byHand(

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Step;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,9 +30,22 @@ public final class TransientOutageFinder {
         var members = seen.health() instanceof ClusterHealth.Clear health
                 ? health.members().stream()
                         .filter(member -> !health.healthy(member) && wasHealthy(run, member))
+                        .filter(member -> !isBeingRecreated(run, member))
                         .map(Member::where)
                 : Stream.of(QUORUM_LABEL).filter(_ -> hadQuorum(run));
         return Stream.concat(hosts, members).distinct().toList();
+    }
+
+    /// A learner is away as planned while its pod is being deleted.
+    private static boolean isBeingRecreated(RunProgress run, Member member) {
+        return run.begun() == run.mark().step()
+                && run.begun() > 0
+                && run.plan()
+                        .step(run.begun())
+                        .action()
+                        .as(PodAction.RecreatePod.class)
+                        .filter(action -> member.hasPeerUrl(action.peerUrl()))
+                        .isPresent();
     }
 
     /// The baseline alone does not tell, because it takes in whatever happens to the members that the run has started.

@@ -159,7 +159,8 @@ public record DataLossGuards(RefusalFactory refusals, PlanContext now) {
     /// The volume of a pod is read only during the run.
     private static boolean readsDataLater(Plan plan, Member member) {
         return plan.podOn(member.address()).isPresent()
-                && plan.actions(PodAction.AbandonVolume.class).findAny().isEmpty();
+                && plan.actions(PodAction.AbandonVolume.class)
+                        .noneMatch(action -> action.host().equals(member.address()));
     }
 
     private static Optional<Remark> warnOfOwnKeys(ClusterState seen, ClusterHealth.Clear health, Member member) {

@@ -80,12 +80,10 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        return EtcdHost.planOnHost(url.address(), now.seen(), refusals, place -> {
-            var unfit = MemberGuards.of(now, refusals, place.launcher()).checkReplacement(member);
+        return MemberGuards.planWithLauncher(now, url.address(), refusals, place -> {
+            var unfit = MemberGuards.of(now, refusals, place).checkReplacement(member);
             var others = later.health().members();
-            return unfit.isPresent()
-                    ? unfit.get()
-                    : PlanPipeline.planJoin(later, refusals, place.launcher(), others, url, next);
+            return unfit.isPresent() ? unfit.get() : PlanPipeline.planJoin(later, refusals, place, others, url, next);
         });
     }
 
@@ -121,35 +119,51 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                 joinings,
                 joining -> deadMemberOn(joining.place().address()).isEmpty()
                         ? joining.joinAsNewHost()
-                        : joining.joinAsReplacement()));
+                        : replaceInPlace(joining)));
         var places = Stream.concat(
                 joinings.stream().map(JoinSteps::place),
                 dead.stream().flatMap(member -> findHostToRetire(member).map(EtcdHost::launcher).stream()));
-        return now.plan(title(), places.map(Launcher::focus).toList(), remarks(), steps);
+        return now.plan(title(), places.map(Launcher::focus).toList(), remarks(joinings), steps);
+    }
+
+    /// A volume that cannot be read is given up only after the removals, and one at a time.
+    private static List<Step> replaceInPlace(JoinSteps joining) {
+        var steps = new ArrayList<Step>();
+        if (joining.place().abandonsData()) {
+            joining.place()
+                    .stop(new ClusterCheck.NobodyAt(joining.peerUrl()))
+                    .forEach(step -> steps.add(step.forGood()));
+        }
+        steps.addAll(joining.joinAsReplacement());
+        return steps;
     }
 
     /// Every reused host is stopped and compared before the first removal, so that a surprise on the second one comes
     /// while nothing is lost.
     private List<Step> removalSteps(List<JoinSteps> joinings) {
         var steps = new ArrayList<Step>();
-        joinings.forEach(joining -> deadMemberOn(joining.place().address())
-                .ifPresent(member -> steps.addAll(joining.place().stop(new ClusterCheck.StillDown(member.id())))));
+        var readable = joinings.stream()
+                .map(JoinSteps::place)
+                .filter(place -> !place.abandonsData())
+                .toList();
+        readable.forEach(place -> deadMemberOn(place.address())
+                .ifPresent(member -> steps.addAll(place.stop(new ClusterCheck.StillDown(member.id())))));
         var order = inOrderOfRemoval(dead);
         order.stream()
                 .skip(1)
                 .forEach(member -> steps.add(VerifySteps.waitUntil(
                         now.ask(),
                         "Verify that " + member.where() + " can be removed too",
-                        removableCheck(member),
+                        removableCheck(member, readable),
                         30)));
-        order.forEach(member -> steps.addAll(
-                new RemovalSteps(now, member, findHostToRetire(member)).removeFollower(removableCheck(member))));
+        order.forEach(member -> steps.addAll(new RemovalSteps(now, member, findHostToRetire(member))
+                .removeFollower(removableCheck(member, readable))));
         return steps;
     }
 
     /// The log of etcd 2 cannot be read until its unit is stopped, and a retired one is stopped after the removal.
-    private Check removableCheck(Member member) {
-        var isReadable = hosts.contains(member.address())
+    private Check removableCheck(Member member, List<Launcher> stopped) {
+        var isReadable = stopped.stream().map(Launcher::address).anyMatch(member.address()::equals)
                 || (findHostToRetire(member).isPresent() && now.generation() == Generation.V3);
         return isReadable
                 ? new DataCheck.DownWithoutMore(member.id(), member.address())
@@ -165,7 +179,7 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                 + " in " + now.ask().cluster();
     }
 
-    private Remarks remarks() {
+    private Remarks remarks(List<JoinSteps> joinings) {
         var remarks = new Remarks.Builder();
         for (var member : dead) {
             if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
@@ -191,6 +205,10 @@ record MultiReplacePlanner(PlanContext now, RefusalFactory refusals, List<Member
                             .collect(Collectors.joining(" and "))
                     + ".");
         }
+        remarks.addAll(new Remarks(joinings.stream()
+                .flatMap(joining -> joining.place().remarks().all().stream())
+                .distinct()
+                .toList()));
         remarks.addAll(HostWarnings.of(now.seen()));
         return remarks.build();
     }

@@ -70,12 +70,9 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, Optiona
     /// settings would raise NOSPACE for all.
     @Override
     public List<Step> settleLearner(Step catchUp) {
-        var steps = new ArrayList<Step>();
+        var steps = new ArrayList<>(List.of(catchUp));
         if (liftsQuota()) {
-            steps.add(VerifySteps.replayed(name(), peerUrl));
             steps.add(VerifySteps.belowQuota(name(), peerUrl, quota.orElseThrow()));
-        } else {
-            steps.add(catchUp);
         }
         steps.add(launcher.recreate(peerUrl, answers()));
         steps.add(catchUp);

@@ -7,6 +7,7 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
@@ -73,7 +74,11 @@ record SystemdJoin(SystemdLauncher launcher, UnitOverrides overrides, Url peerUr
     private List<Step> defragmentSteps(QuotaOverride quotaOverride) {
         var at = launcher.address();
         var steps = new ArrayList<Step>();
-        steps.add(VerifySteps.replayed(at.value(), peerUrl));
+        steps.add(VerifySteps.waitUntil(
+                peerUrl.toString(),
+                "Wait until the learner on " + at + " has replayed the Raft log",
+                new SpaceCheck.Replayed(peerUrl),
+                3600));
         steps.add(HostSteps.stopAndMask(place(), Risk.CHANGING, answers()).forGood());
         HostSteps.installOverride(place(), overrides, new Check.Anything(), Risk.CHANGING)
                 .forEach(step -> steps.add(step.forGood()));

@@ -67,14 +67,6 @@ public final class VerifySteps {
                 : Optional.empty();
     }
 
-    static Step replayed(String learner, Url peerUrl) {
-        return waitUntil(
-                peerUrl.toString(),
-                "Wait until the learner on " + learner + " has replayed the Raft log",
-                new SpaceCheck.Replayed(peerUrl),
-                3600);
-    }
-
     static Step belowQuota(String learner, Url peerUrl, long quota) {
         return waitUntil(
                 peerUrl.toString(),

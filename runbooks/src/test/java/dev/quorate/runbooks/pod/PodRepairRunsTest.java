@@ -77,6 +77,22 @@ class PodRepairRunsTest {
     }
 
     @Test
+    void a_second_empty_volume_of_the_same_pod_is_not_called_a_removed_member() throws InterruptedException {
+        pods.wipe(1);
+        bot.waitAWhile();
+        run(REPLACE, RunState.DONE);
+        pods.wipe(1);
+        bot.waitAWhile();
+
+        run(REPLACE, RunState.DONE);
+
+        assertWhole();
+        assertThat(bot.told("console"))
+                .extracting(told -> told.notice().text())
+                .noneMatch(text -> text.contains("was removed from the cluster"));
+    }
+
+    @Test
     void a_pod_with_an_empty_volume_becomes_a_new_member() throws InterruptedException {
         pods.wipe(1);
         bot.waitAWhile();

@@ -203,8 +203,13 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
 
     /// Returns a pod in which etcd answers, with or without a quorum, and whose template is older than this pod's.
     Optional<ObservedPod> findWorkingOlderPod() {
+        var revision = facts.status().map(PodFacts.Status::revision).orElse(set().currentRevision());
+        // After two rollouts, a pod may have neither the current template nor the newest.
+        var isNewer = isUpdated() || !revision.equals(set().currentRevision());
         return all(seen())
-                .filter(other -> isUpdated() && other.facts.status().isPresent() && !other.isUpdated())
+                .filter(other -> isNewer
+                        && !other.isUpdated()
+                        && other.hasStatus(status -> !status.revision().equals(revision)))
                 .filter(other -> AbsentHostCures.isAnswering(other.host.address(), seen()))
                 .findFirst();
     }

@@ -74,6 +74,15 @@ final class PodDataCause implements PodCause {
         if (logged.isEmpty() && !(isUnlisted && pod.lastExit().isPresent())) {
             return Optional.empty();
         }
+        if (host.member().filter(member -> member.voter() && member.started()).isPresent()) {
+            // On an empty volume, etcd takes the id of a founder, which an earlier replacement has removed.
+            return Optional.of(new DataLossCures(host)
+                    .addCures(pod.toFinding(
+                                    WipedDataCause.DATA_WIPED,
+                                    "etcd is down in " + pod.name()
+                                            + " because its volume no longer has the member's data.")
+                            .shownBy(logged)));
+        }
         var finding = pod.toFinding(
                         ForeignDataCause.REMOVED_MEMBER_DATA,
                         logged.isEmpty()

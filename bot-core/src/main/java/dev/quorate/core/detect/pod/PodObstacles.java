@@ -116,7 +116,9 @@ public record PodObstacles(ObservedPod pod) {
         var set = pod.set();
         var name = set.name().name();
         if (pod.isRolloutPending()) {
-            var keep = (pod.isUpdated() ? pod.facts().ordinal() : set.endOrdinal()) - set.firstOrdinal();
+            var isProven = ObservedPod.all(pod.seen())
+                    .anyMatch(other -> other.isUpdated() && other.host().isUp());
+            var keep = (pod.isUpdated() && isProven ? pod.facts().ordinal() : set.endOrdinal()) - set.firstOrdinal();
             var cure = ObservedPod.all(pod.seen())
                             .allMatch(other -> other.host().isUp())
                     ? pod.kubectl("Let it finish:", "rollout status statefulset " + name)
@@ -136,14 +138,15 @@ public record PodObstacles(ObservedPod pod) {
         var next = isBelowPartition ? set.currentRevision() : set.updateRevision();
         var isSame = pod.hasStatus(status -> status.revision().equals(next))
                 && pod.facts().repair().usualImage().isPresent();
-        return isSame || pod.isStranded()
-                ? Optional.empty()
-                : Optional.of(new Obstacle(
-                        RefusalCode.HOST_NOT_READY,
-                        "The next pod " + pod.name() + " would come from another template, which I cannot check.",
-                        pod.host().isUp() || !PodRepairs.hasLostData(pod)
-                                ? new PodRepairs(pod).restart()
-                                : new PodRepairs(pod).replace()));
+        if (isSame || pod.isStranded()) {
+            return Optional.empty();
+        }
+        var why = "The next pod " + pod.name() + " would come from another template, which I cannot check.";
+        // It is down beside a quorum, so its deletion costs nothing.
+        return Optional.of(
+                pod.host().isUp()
+                        ? new Obstacle(RefusalCode.HOST_NOT_READY, why, new PodRepairs(pod).restart())
+                        : beforeAskingAgain(why, pod.release()));
     }
 
     private Optional<Obstacle> findEarlierUnready() {
