@@ -1,13 +1,14 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # deploy/testbed/statefulset and story.bash share these variables
 # Measures `replace member` beside a script of the same kubectl commands, which saves and compares nothing.
 
-speed_rounds=3
+speed_rounds=5
 
 story_plan_speed() {
   local round started
   for ((round = 0; round < speed_rounds; round++)); do
     break_for_plan etcd-1 wipe data-wiped
     replace etcd-1
+    [[ $(<"$work/answer.json") != *"failed to publish local member"* ]] || tell "of that, etcd took 7 s to repeat its first request"
     await is_healthy
     break_for_plan etcd-1 wipe data-wiped
     started=$(milliseconds)

@@ -67,7 +67,7 @@ public sealed interface PodCheck extends Check {
         }
     }
 
-    /// A pod without the plan's helper runs etcd in its own container, and the member at this peer URL answers.
+    /// A pod without the plan's helper has taken the place of the held one, and the member at this peer URL answers.
     record Recreated(PodTarget pod, Url peerUrl) implements PodCheck {
         @Override
         public String words() {
@@ -79,7 +79,7 @@ public sealed interface PodCheck extends Check {
             return check(
                     pod,
                     seen,
-                    facts -> !hasHelper(pod, facts) && facts.liveUid().isPresent() && facts.isRunning()
+                    facts -> !hasHelper(pod, facts) && facts.liveUid().isPresent()
                             ? new ClusterCheck.Answers(pod.host(), pod.name(), peerUrl).on(seen)
                             : notYet(facts));
         }
