@@ -11,7 +11,25 @@ import java.util.stream.Stream;
 
 /// The volumes that etcd's container mounts.
 record ContainerMounts(EtcdContainer container) {
+    /// An ephemeral container gets no mount with a subPath, so one that holds a file of etcd counts as the data's.
     Optional<PodTemplate.Volume> findDataVolume(PodTemplate template) {
+        var settings = Stream.concat(template.words().stream(), template.environment().values().stream())
+                .toList();
+        var needsSubPath = mounts().filter(mount -> toVolume(mount).hasSubPath())
+                .map(ContainerMounts::folderOf)
+                .anyMatch(folder -> settings.stream()
+                        .flatMap(setting -> Stream.of(setting.split("[=,]")))
+                        .anyMatch(path -> path.startsWith("/") && asFolder(path).startsWith(folder)));
+        return findMountedVolume(template)
+                .map(data -> new PodTemplate.Volume(
+                        data.name(),
+                        data.mountPath(),
+                        data.claim(),
+                        data.isEmptyDir(),
+                        data.hasSubPath() || needsSubPath));
+    }
+
+    private Optional<PodTemplate.Volume> findMountedVolume(PodTemplate template) {
         var directory = findDataDirectory(template);
         if (directory.isPresent()) {
             return findMount(directory.get()).map(this::toVolume);

@@ -39,7 +39,8 @@ public record PodTemplate(
     /// - `mountPath`: where etcd's container has it
     /// - `claim`: the PersistentVolumeClaim; empty for another kind of volume
     /// - `isEmptyDir`: whether its data ends with the pod
-    /// - `hasSubPath`: whether only a part is mounted, which an ephemeral container cannot do
+    /// - `hasSubPath`: whether it, or a file that etcd needs, is mounted in part, which an ephemeral container
+    ///   cannot do
     public record Volume(
             String name, String mountPath, Optional<String> claim, boolean isEmptyDir, boolean hasSubPath) {}
 

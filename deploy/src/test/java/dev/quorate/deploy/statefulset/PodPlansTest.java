@@ -196,6 +196,27 @@ final class PodPlansTest {
     }
 
     @Test
+    void removesNoMemberWhoseCertificateATemporaryContainerCouldNotMount() {
+        var cluster = repairable("wiped")
+                .editContainers(container -> container
+                        .withArray("/volumeMounts")
+                        .addObject()
+                        .put("name", "tls")
+                        .put("mountPath", "/tls/tls.key")
+                        .put("subPath", "tls.key"));
+        var unrelated = repairable("wiped")
+                .editContainers(container -> container
+                        .withArray("/volumeMounts")
+                        .addObject()
+                        .put("name", "tls")
+                        .put("mountPath", "/etc/motd")
+                        .put("subPath", "motd"));
+
+        assertThat(refusalText(cluster, REPLACE)).contains("subPath").doesNotContain("member remove");
+        assertThat(listActions(unrelated, REPLACE)).contains("StartInPod");
+    }
+
+    @Test
     void givesNoEmptyVolumeToAPodThatWouldFoundACluster() {
         var cluster = repairable("lost-node").setCommand("etcd", "--data-dir=/var/lib/etcd/data");
 

@@ -61,16 +61,16 @@ public final class MissingMembersDetector implements Detector {
                     .meaning("Losing " + hosts + " stops the cluster." + hint)
                     .curedBy(hasPods ? List.of() : adviseAdding(outside, clear, seen)));
         }
-        var leftOut =
-                outside.stream().filter(seen.lineage().heldDown()::contains).toList();
+        var leftOut = outside.stream()
+                .filter(host -> seen.lineage().heldDown().contains(host)
+                        && seen.pod(host).isEmpty())
+                .toList();
         var summary = Amounts.list(leftOut) + Amounts.plural(leftOut.size(), " is", " are")
                 + " missing from the cluster, because an earlier plan ended before it had added all" + " members back.";
-        var arePods = leftOut.stream().anyMatch(host -> seen.pod(host).isPresent());
+
         return leftOut.isEmpty()
                 ? List.of()
-                : List.of(FEW_MEMBERS
-                        .inCluster(summary)
-                        .curedBy(arePods ? List.of() : adviseAdding(leftOut, clear, seen)));
+                : List.of(FEW_MEMBERS.inCluster(summary).curedBy(adviseAdding(leftOut, clear, seen)));
     }
 
     /// No member is added before all others are healthy voters that it can reach, and their findings say how.

@@ -90,7 +90,9 @@ public record ObservedPod(ObservedHost host, PodFacts facts) {
             return Optional.of("its data is on an emptyDir, so each new pod is empty again");
         }
         if (volume.hasSubPath()) {
-            return Optional.of("its data is mounted with a subPath, which an ephemeral container cannot do");
+            return Optional.of(
+                    "its data, or a file that etcd needs, is mounted with a subPath, which an ephemeral container"
+                            + " cannot do");
         }
         return Stream.of("ETCD_WAL_DIR", "ETCD_CONFIG_FILE")
                         .anyMatch(variable -> template().setting(variable).isPresent())
