@@ -86,7 +86,7 @@ story_plan_second_death() {
   break_for_plan etcd-1 wipe data-wiped
   stop_at 'replace member etcd-1' 'Add a learner'
   lab break etcd-2 missing-volume >/dev/null
-  (sleep 20; lab heal >/dev/null) &
+  (sleep 20; lab heal etcd-2 >/dev/null) &
   follow_run bob "resume $plan"
   expect "$answer" 'waiting up to .* for the quorum'
   expect_done

@@ -14,7 +14,7 @@ public final class PodDrift {
 
     private PodDrift() {}
 
-    /// Returns the changes of pods that end the wait for a step, because that step may never be verified.
+    /// Returns the changes of pods that end any wait, because no wait would mend them.
     public static List<Fingerprint.Difference> findBlocking(RunProgress run, Fingerprint now) {
         if (run.mark().isUndo()) {
             return List.of();

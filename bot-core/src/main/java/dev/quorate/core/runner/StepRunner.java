@@ -19,6 +19,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.run.HaltCode;
 import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.PodDrift;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
@@ -275,14 +276,15 @@ public final class StepRunner implements AutoCloseable {
         return observer.observeDuringWait(since);
     }
 
-    /// Returns an observation without drift, one that shows a reboot, or the last observation if the drift did not
-    /// go away.
+    /// Returns an observation without drift, one that shows a reboot or a changed pod, or the last observation if the
+    /// drift did not go away.
     private ClusterState awaitNoDrift(RunProgress progress, Mark mark) throws InterruptedException {
         var wait = new PollTimer(clock, DRIFT_GRACE);
         var seen = observer.observeBefore(mark);
         while ((!StateDrift.findBlocking(progress, seen.fingerprint()).isEmpty() || isRestartHostAway(mark, seen))
                 && !RebootHandler.hasReboot(progress, seen)
                 && !run.isStopRequested()
+                && PodDrift.findBlocking(progress, seen.fingerprint()).isEmpty()
                 && (run.absenceWait().shouldWait(progress, seen) || wait.hasTimeLeft())) {
             wait.pause();
             seen = observer.observeWithLostHosts();

@@ -148,7 +148,7 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
             settings.put(SettingNames.toVariable(parts[0]), parts.length > 1 ? parts[1] : "true");
         }
         var conflict = start.variables().keySet().stream()
-                .filter(settings::containsKey)
+                .filter(key -> settings.containsKey(key))
                 .findFirst()
                 .map(name -> "conflicting environment variable " + name + " is shadowed by corresponding"
                         + " command-line flag");
