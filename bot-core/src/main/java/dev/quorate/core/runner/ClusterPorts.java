@@ -71,6 +71,9 @@ public final class ClusterPorts {
                         .findFirst()
                         .map(focus -> hosts.executeAndObserve(onHost, focus, deadline))
                         .orElseGet(() -> ActionResult.withoutView(hosts.execute(onHost, deadline)));
+            case Action.AddLearner add
+            when plan.podOn(add.peerUrl().address()).isPresent() ->
+                ActionResult.withoutView(addAtAnyVoter(add, seen, deadline, saving));
             case Action.OnCluster onCluster -> ActionResult.withoutView(callEtcd(onCluster, seen, deadline, saving));
         };
     }
@@ -86,6 +89,21 @@ public final class ClusterPorts {
         if (!isCovered || !permit.plan().ask().cluster().equals(cluster)) {
             throw new ActionNotPermittedException(what + " in " + cluster, permit);
         }
+    }
+
+    /// A member whose message to a pod's former address has failed late may go on taking that peer for disconnected,
+    /// and then refuses every add. Each member judges by its own connections, so the others are asked too.
+    private CallOutcome addAtAnyVoter(
+            Action.AddLearner add, ClusterState seen, Duration deadline, TransferListener saving) {
+        var outcome = callEtcd(add, seen, deadline, saving);
+        var others = ResolvedCall.listFollowers(seen).iterator();
+        while (outcome instanceof CallOutcome.NotNow && others.hasNext()) {
+            outcome = etcd.call(
+                    new EtcdCall.Add(add.peerUrl(), true),
+                    reader.names().urlToDial(others.next()),
+                    ElectionTimeout.longestOn(seen.hosts()).callDeadline());
+        }
+        return outcome;
     }
 
     private CallOutcome callEtcd(

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.port.EtcdCall;
+import java.util.List;
 import java.util.Optional;
 
 /// Turns an action of a plan into a call to etcd. It looks up ids by peer URL and chooses the endpoint. Pure.
@@ -63,6 +64,17 @@ record ResolvedCall(EtcdCall call, Url via) {
             case Effects.Via.Leader _ -> seen.answeringAs(health.leader()).map(view -> view.endpoint());
             case Effects.Via.Host _, Effects.Via.Nowhere _ -> Optional.empty();
         };
+    }
+
+    /// Returns the endpoints of the healthy voters that do not lead.
+    static List<Url> listFollowers(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? health.healthyVoters().stream()
+                        .filter(voter -> !voter.id().equals(health.leader()))
+                        .flatMap(voter -> seen.answeringAs(voter.id()).stream())
+                        .map(view -> view.endpoint())
+                        .toList()
+                : List.of();
     }
 
     private static Optional<MemberId> findMemberId(Url url, ClusterHealth.Clear health) {

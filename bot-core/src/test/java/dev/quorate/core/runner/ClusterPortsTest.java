@@ -16,6 +16,8 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plans;
+import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -47,6 +49,9 @@ final class ClusterPortsTest {
             new Action.StartDependents(HOST, List.of("patroni.service"), List.of("backup.service"));
     private static final Action DEFRAGMENT = new Action.Defragment(Scene.id(1), Scene.client(1), Scene.id(3), 100);
     private static final Action SET_ASIDE = new Action.SetAside(HOST, DATA, "quorate-1");
+    private static final Action ADD = new Action.AddLearner(PEER);
+    private static final Action HOLD =
+            new PodAction.HoldPod(new PodTarget(HOST, "store", "etcd-1", "etcd", "helper"), Optional.empty());
 
     private final SimulatedCluster cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
     private final Recording ports = new Recording();
@@ -125,6 +130,32 @@ final class ClusterPortsTest {
     }
 
     @Test
+    void a_learner_in_a_pod_is_added_at_another_voter_if_the_leader_defers() {
+        ports.deferring.add(Scene.client(1));
+
+        var outcome = execute(permitFor(HOLD, ADD), ADD);
+
+        assertThat(outcome).isInstanceOf(CallOutcome.Done.class);
+        assertThat(ports.asked).containsExactly(Scene.client(1), Scene.client(2));
+    }
+
+    @Test
+    void an_add_that_every_voter_defers_stays_deferred() {
+        ports.deferring.addAll(List.of(Scene.client(1), Scene.client(2), Scene.client(3)));
+
+        assertThat(execute(permitFor(HOLD, ADD), ADD)).isInstanceOf(CallOutcome.NotNow.class);
+        assertThat(ports.asked).hasSize(3);
+    }
+
+    @Test
+    void a_learner_on_a_host_is_added_at_the_leader_alone() {
+        ports.deferring.add(Scene.client(1));
+
+        assertThat(execute(permitFor(ADD), ADD)).isInstanceOf(CallOutcome.NotNow.class);
+        assertThat(ports.asked).containsExactly(Scene.client(1));
+    }
+
+    @Test
     void the_manual_names_every_safeguard() throws IOException {
         assertThat(Files.readString(Path.of("../docs/operating/security.md")))
                 .contains(Stream.of(Safeguard.values())
@@ -137,31 +168,39 @@ final class ClusterPortsTest {
         assertThat(ports.sent).isEmpty();
     }
 
-    private void execute(Permit permit, Action action) {
-        door.execute(permit, action, Scene.of(3).state(), Await.DEADLINE, _ -> true);
+    private CallOutcome execute(Permit permit, Action action) {
+        return door.execute(permit, action, Scene.of(3).state(), Await.DEADLINE, _ -> true)
+                .outcome();
     }
 
-    private static Permit permitFor(Action action) {
-        var step = new Step(
-                "The step",
-                Risk.CHANGING,
-                "",
-                new Check.Anything(),
-                action,
-                new Check.Anything(),
-                new Undo.NotNeeded(),
-                30);
+    private static Permit permitFor(Action... actions) {
+        var steps = Stream.of(actions)
+                .map(action -> new Step(
+                        "The step",
+                        Risk.CHANGING,
+                        "",
+                        new Check.Anything(),
+                        action,
+                        new Check.Anything(),
+                        new Undo.NotNeeded(),
+                        30))
+                .toList();
         return Permits.of(
-                Plans.of(Plans.ask("alice", Optional.of("a test")), Scene.of(3).state(), List.of(step)));
+                Plans.of(Plans.ask("alice", Optional.of("a test")), Scene.of(3).state(), steps));
     }
 
     private final class Recording implements ForwardingEtcd, ForwardingHosts {
         private final List<Object> sent = new ArrayList<>();
+        private final List<Url> asked = new ArrayList<>();
+        private final List<Url> deferring = new ArrayList<>();
 
         @Override
         public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
             sent.add(call);
-            return new CallOutcome.Done(List.of());
+            asked.add(via);
+            return deferring.contains(via)
+                    ? new CallOutcome.NotNow("etcdserver: unhealthy cluster")
+                    : new CallOutcome.Done(List.of());
         }
 
         @Override
