@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every observation and call has a connection of its
-/// own. Only polls reuse theirs.
+/// own. Only polls, and observations through a costly tunnel, reuse theirs.
 final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final DeadlineExecutor executor;
     private final GrpcDialer dialer;

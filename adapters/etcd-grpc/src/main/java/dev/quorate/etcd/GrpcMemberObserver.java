@@ -24,15 +24,18 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Channel;
+import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
-/// Observes one member, over a connection of its own: Status, a linearizable read, then the list and the alarms. Raw
+/// Observes one member: Status, a linearizable read, then the list and the alarms. Raw
 /// stubs: jetcd's client opens another channel for Status, cannot ask for a linearizable list and knows no CORRUPT.
 final class GrpcMemberObserver {
     private static final String NO_LEADER = "it has no leader";
@@ -48,10 +51,14 @@ final class GrpcMemberObserver {
     /// A connection that has timed out gets a third of the next poll to show that it lives.
     private static final int LIVENESS_DIVISOR = 3;
 
+    /// Through a costly tunnel, an observation leaves its connection open this long, for a run's next one.
+    private static final Duration REUSE_TIME = Duration.ofSeconds(3);
+
     private final GrpcDialer dialer;
     private final AuthTokens authTokens;
     private final AnonymousStatusReader statusReader;
     private final ChannelPool pool = new ChannelPool();
+    private final ChannelPool recentlyUsed = new ChannelPool();
     private volatile Runnable onDisconnect = () -> {};
 
     GrpcMemberObserver(GrpcDialer dialer, AuthTokens authTokens, AnonymousStatusReader statusReader) {
@@ -65,15 +72,34 @@ final class GrpcMemberObserver {
 
     Observation observe(Url endpoint, Duration within) throws NoStatusException {
         var deadline = GrpcDeadlines.after(within);
+        var recent = takeRecentlyUsed(endpoint);
         try {
-            return observeOnNewChannel(endpoint, deadline, within);
+            return observeOnChannel(
+                    recent.orElseGet(() -> dialToObserve(endpoint, within)), endpoint, deadline, within);
         } catch (StatusRuntimeException e) {
-            // A token can expire between two calls.
-            if (authTokens.hasLogin() && CallFailure.of(e).needsNewToken()) {
-                return observeOnNewChannel(endpoint, deadline, within);
+            // A token can expire between two calls. Only a new connection tells why an old one has broken.
+            if ((authTokens.hasLogin() && CallFailure.of(e).needsNewToken()) || (recent.isPresent() && !isTimeout(e))) {
+                return observeOnChannel(dialToObserve(endpoint, within), endpoint, deadline, within);
             }
             throw e;
         }
+    }
+
+    private Optional<PooledChannel> takeRecentlyUsed(Url endpoint) {
+        var old = recentlyUsed.take(endpoint);
+        var usable = old.filter(connection -> connection.channel().getState(false) == ConnectivityState.READY);
+        if (usable.isEmpty()) {
+            old.ifPresent(PooledChannel::close);
+        }
+        return usable;
+    }
+
+    private PooledChannel dialToObserve(Url endpoint, Duration within) {
+        var builder = dialer.channelBuilder(endpoint, within);
+        if (dialer.isCostlyToDial()) {
+            builder.idleTimeout(REUSE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        return new PooledChannel(builder.build());
     }
 
     /// Reuses the pooled connection. If that turns out to be broken, a new one gets the rest of the time.
@@ -152,18 +178,27 @@ final class GrpcMemberObserver {
 
     void close() {
         pool.close();
+        recentlyUsed.close();
     }
 
-    private Observation observeOnNewChannel(Url endpoint, Deadline deadline, Duration within) throws NoStatusException {
-        var channel = dialer.openChannel(endpoint, within);
+    private Observation observeOnChannel(PooledChannel connection, Url endpoint, Deadline deadline, Duration within)
+            throws NoStatusException {
+        var channel = connection.channel();
+        var isReusable = false;
         try {
             var authed = authTokens.authenticate(channel, endpoint, deadline, ANONYMOUS_TIME);
             var status = readStatus(authed, deadline);
-            return new Observation(status, readFromQuorum(authed, deadline, status, within, true));
+            var reading = readFromQuorum(authed, deadline, status, within, true);
+            isReusable = dialer.isCostlyToDial() && !deadline.isExpired();
+            return new Observation(status, reading);
         } catch (AuthTokens.NoTokenException noToken) {
             return observeWithoutLogin(channel, endpoint, deadline, within, noToken);
         } finally {
-            channel.shutdownNow();
+            if (isReusable) {
+                recentlyUsed.release(endpoint, connection);
+            } else {
+                connection.close();
+            }
         }
     }
 

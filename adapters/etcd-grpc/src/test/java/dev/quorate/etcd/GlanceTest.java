@@ -19,12 +19,14 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the connections that glances keep.
@@ -68,7 +70,7 @@ final class GlanceTest {
     void a_death_and_a_stop_are_reported_but_no_failed_connect_or_own_close(boolean tunneled)
             throws InterruptedException {
         etcd.close();
-        etcd = connect(Optional.empty(), tunneled ? Optional.of(new PlainTunnel()) : Optional.empty());
+        etcd = connect(Optional.empty(), tunneled ? Optional.of(new PlainTunnel(false)) : Optional.empty());
         awaitRead(member);
         cluster.killMember(0);
         awaitDisconnect();
@@ -133,6 +135,45 @@ final class GlanceTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 3", "true, 1"})
+    void observations_share_a_connection_only_through_a_costly_tunnel(boolean isCostly, int connections) {
+        var tunnel = connectThrough(isCostly);
+
+        for (var round = 0; round < 3; round++) {
+            assertThat(etcd.observe(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        }
+
+        assertThat(tunnel.sockets).hasSize(connections);
+        Await.value(
+                "all are closed",
+                () -> Optional.of(tunnel.sockets).filter(all -> all.stream().allMatch(Socket::isClosed)));
+    }
+
+    @Test
+    void a_shared_connection_hides_neither_a_death_nor_a_restart() {
+        connectThrough(true);
+        assertThat(etcd.observe(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+
+        cluster.killMember(0);
+        assertThat(etcd.observe(member, Await.DEADLINE))
+                .isInstanceOfSatisfying(
+                        EndpointView.Silent.class,
+                        silent -> assertThat(silent.kind()).isEqualTo(Silence.REFUSED));
+
+        cluster.startMember(0);
+        Listening.await(member);
+        assertThat(etcd.observe(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+    }
+
+    private PlainTunnel connectThrough(boolean isCostly) {
+        awaitRead(member);
+        etcd.close();
+        var tunnel = new PlainTunnel(isCostly);
+        etcd = connect(Optional.empty(), Optional.of(tunnel));
+        return tunnel;
+    }
+
     private void awaitDisconnect() throws InterruptedException {
         assertThat(disconnects.tryAcquire(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
@@ -154,6 +195,18 @@ final class GlanceTest {
     }
 
     private static final class PlainTunnel implements SshTunnelPort {
+        private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+        private final boolean isCostly;
+
+        PlainTunnel(boolean isCostly) {
+            this.isCostly = isCostly;
+        }
+
+        @Override
+        public boolean isCostlyToOpen() {
+            return isCostly;
+        }
+
         @Override
         public Url remoteUrl(Url endpoint) {
             return endpoint;
@@ -164,7 +217,9 @@ final class GlanceTest {
 
         @Override
         public Socket open(Url endpoint, Duration deadline) throws IOException {
-            return new Socket(InetAddress.getLoopbackAddress(), endpoint.port());
+            var socket = new Socket(InetAddress.getLoopbackAddress(), endpoint.port());
+            sockets.add(socket);
+            return socket;
         }
 
         @Override

@@ -19,6 +19,11 @@ public interface SshTunnelPort extends AutoCloseable {
     /// Connects to the endpoint. If the member or its host is at fault, throws what a direct connection would throw.
     Socket open(Url endpoint, Duration deadline) throws IOException;
 
+    /// Whether a connection costs so much that observations which follow each other closely should share one.
+    default boolean isCostlyToOpen() {
+        return false;
+    }
+
     /// Says in one clause why the tunnel is at fault, if it is. Asked after an endpoint was silent, because a jump
     /// host that hangs looks like a member that hangs. It may take some seconds.
     Optional<String> findFailure(Url endpoint);

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /// Opens a new connection to exactly one endpoint for each observation or call. A reused connection could be stale
-/// after an outage, with its own back-off. A new one costs about a millisecond and is never stale.
+/// after an outage, with its own back-off. A direct one costs about a millisecond and is never stale.
 public final class GrpcDialer implements AutoCloseable {
     private static final long SHUTDOWN_QUIET_MILLIS = 250;
     private static final long SHUTDOWN_MAX_MILLIS = 2000;
@@ -46,6 +46,10 @@ public final class GrpcDialer implements AutoCloseable {
     /// Returns a bare channel, for the calls that jetcd's client gets wrong. It connects on the first call.
     public ManagedChannel openChannel(Url endpoint, Duration connectWithin) {
         return channelBuilder(endpoint, connectWithin).build();
+    }
+
+    public boolean isCostlyToDial() {
+        return tunnel.filter(SshTunnelPort::isCostlyToOpen).isPresent();
     }
 
     /// Connects, and waits until the member itself has spoken. The kernel accepts connections for a frozen one too.

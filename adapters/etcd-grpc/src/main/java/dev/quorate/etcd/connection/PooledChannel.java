@@ -21,8 +21,12 @@ public final class PooledChannel {
     private int usesWithoutRead;
     private boolean hasTimedOut;
 
-    public PooledChannel(ManagedChannel channel, Runnable onDisconnect) {
+    public PooledChannel(ManagedChannel channel) {
         this.channel = channel;
+    }
+
+    public PooledChannel(ManagedChannel channel, Runnable onDisconnect) {
+        this(channel);
         listenForDisconnect(ConnectivityState.IDLE, onDisconnect);
     }
 

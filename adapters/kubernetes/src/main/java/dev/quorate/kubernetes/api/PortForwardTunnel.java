@@ -99,6 +99,12 @@ public final class PortForwardTunnel implements SshTunnelPort {
         }
     }
 
+    /// Each port-forward takes a TLS handshake and a request to the API server, and work of kubelet.
+    @Override
+    public boolean isCostlyToOpen() {
+        return true;
+    }
+
     private static boolean isPodAbsent(KubernetesException failure) {
         return failure.kind() == Kind.NOT_FOUND
                 || (failure.kind() == Kind.BAD_REQUEST && failure.why().contains("does not have a host assigned"));
