@@ -88,7 +88,7 @@ story_plan_second_death() {
   lab break etcd-2 missing-volume >/dev/null
   (sleep 20; lab heal etcd-2 >/dev/null) &
   follow_run bob "resume $plan"
-  expect "$answer" 'waiting up to .* for the quorum'
+  expect "$(<"$work/answer.json")" 'waiting up to .* for the quorum'
   expect_done
 }
 

@@ -116,7 +116,7 @@ final class PodLogFollower implements JournalTail {
     /// A line without its end is still being written. One without a time is kubelet's excuse for a missing log.
     private void accept(String log) {
         var answer = new HashSet<String>();
-        for (var text : log.substring(0, log.lastIndexOf('\n') + 1).split("\r?\n")) {
+        for (var text : log.substring(0, log.lastIndexOf('\n') + 1).lines().toList()) {
             RunLogParser.parseLine(text).ifPresent(line -> {
                 answer.add(text);
                 since = Optional.of(since.filter(line.at()::isBefore).orElse(line.at()));

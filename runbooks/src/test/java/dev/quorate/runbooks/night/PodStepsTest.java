@@ -30,7 +30,7 @@ class PodStepsTest {
     private static final List<String> ENDS =
             List.of("outcome: done", "outcome: failed", "outcome: void", "outcome: needs-person");
 
-    private enum Mishap {
+    enum Mishap {
         BOT_IS_KILLED(Kind.BOT_RESTART.on(0)),
         POD_IS_EVICTED(Kind.EVICT.on(REPAIRED)),
         TEMPLATE_CHANGES(Kind.NEW_TEMPLATE.on(0)),
