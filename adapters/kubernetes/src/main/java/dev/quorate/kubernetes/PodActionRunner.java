@@ -52,9 +52,10 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
             }
             return settled.orElseGet(DONE::orElseThrow);
         }
-        return action instanceof Action.SetAside aside && focus.isPresent()
-                ? setAside(aside, focus.get().unit())
-                : new CallOutcome.Refused("this step is for a host, and " + pod.name() + " is a pod" + START_OVER);
+        return action.as(Action.SetAside.class)
+                .flatMap(aside -> focus.map(helper -> setAside(aside, helper.unit())))
+                .orElseGet(() -> new CallOutcome.Refused(
+                        "this step is for a host, and " + pod.name() + " is a pod" + START_OVER));
     }
 
     /// The script cannot see the processes of another container, so only the pod's status shows that etcd is down.
@@ -78,7 +79,7 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
         var isHeld = pod.supervisor().fenced();
         var isGone = requireHelper(target.helper()).isPresent();
         return switch (action) {
-            case PodAction.AddHelper add -> judgeHelper(add);
+            case PodAction.AddShellContainer add -> judgeHelper(add);
             case PodAction.HoldPod _ -> requireHelper(target.helper()).or(() -> isHeld ? DONE : SEND);
             case PodAction.StartInPod start -> requireHelper(target.helper()).or(() -> judgeStart(start));
             case PodAction.RecreatePod _ -> isGone ? DONE : requireHeld();
@@ -87,7 +88,7 @@ record PodActionRunner(RepairAccess access, PodObject pod, Requests requests) {
         };
     }
 
-    private Optional<CallOutcome> judgeHelper(PodAction.AddHelper action) {
+    private Optional<CallOutcome> judgeHelper(PodAction.AddShellContainer action) {
         var live = pod.facts().liveUid();
         if (action.podUid().isPresent() && !action.podUid().equals(live)) {
             return refuseOtherPod();

@@ -35,7 +35,7 @@ final class PodChanger {
     private void send(PodAction action) throws KubernetesException {
         var patches = new PodPatches(pod);
         switch (action) {
-            case PodAction.AddHelper add -> patch(patches.addHelper(add, requireVolume()));
+            case PodAction.AddShellContainer add -> patch(patches.addHelper(add, requireVolume()));
             case PodAction.HoldPod _ -> hold(patches);
             case PodAction.StartInPod start -> {
                 // Without its volume, etcd would join with data that ends with the container.

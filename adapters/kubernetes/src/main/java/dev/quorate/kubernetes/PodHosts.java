@@ -179,10 +179,11 @@ public final class PodHosts implements HostPort {
                 helper -> helper.scripts().readSetAsideDatabase(helper.shell(), directory, helper.timeLeft()));
     }
 
-    private record Helper(StatefulSetPod pod, VolumeScripts scripts, ContainerShell shell, Duration timeLeft) {}
+    private record VolumeAccess(StatefulSetPod pod, VolumeScripts scripts, ContainerShell shell, Duration timeLeft) {}
 
     /// `failed` gets a clause that says why no helper is at hand.
-    private <T> T inHelper(Address host, Duration deadline, Function<String, T> failed, Function<Helper, T> read) {
+    private <T> T inHelper(
+            Address host, Duration deadline, Function<String, T> failed, Function<VolumeAccess, T> read) {
         var name = nameOf(host);
         var noHelper = "I cannot read the files of " + name + ", because no helper container runs in it";
         if (repairs.isEmpty()) {
@@ -194,8 +195,8 @@ public final class PodHosts implements HostPort {
             var pod = pods.read(name, requests);
             return pod.findHelper(Optional.empty())
                     .map(helper -> access.writer().shell(set.namespace(), name, helper))
-                    .map(shell ->
-                            read.apply(new Helper(pod.supervisor(), access.scripts(), shell, requests.timeLeft())))
+                    .map(shell -> read.apply(
+                            new VolumeAccess(pod.supervisor(), access.scripts(), shell, requests.timeLeft())))
                     .orElseGet(() -> failed.apply(noHelper));
         } catch (KubernetesException e) {
             return failed.apply(e.why());

@@ -50,7 +50,7 @@ record PodPatches(PodObject pod) {
                 .map(TextEscaper::escapeLine);
     }
 
-    Patch addHelper(PodAction.AddHelper action, PodTemplate.Volume data) {
+    Patch addHelper(PodAction.AddShellContainer action, PodTemplate.Volume data) {
         var helper = copyOfEtcd(List.of("securityContext"), action.pod().helper(), action.image());
         helper.putArray("command").add("sh").add("-c").add(IDLE);
         helper.putArray("volumeMounts").addObject().put("name", data.name()).put("mountPath", data.mountPath());

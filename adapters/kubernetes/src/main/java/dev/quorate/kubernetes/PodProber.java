@@ -117,7 +117,7 @@ final class PodProber {
 
     private List<Right> listRights(PodAction action) {
         return switch (action) {
-            case PodAction.AddHelper _ ->
+            case PodAction.AddShellContainer _ ->
                 List.of(onPod("patch", "ephemeralcontainers"), onPod("get", "exec"), onPod("create", "exec"));
             case PodAction.HoldPod _ -> List.of(onPod("patch", ""));
             case PodAction.StartInPod _ -> List.of(onPod("patch", "ephemeralcontainers"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.port.HostReader.JournalTail;
+import dev.quorate.core.testing.Await;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,7 @@ final class PodLogFollowerTest {
         putLog("join-1-2", SINCE, FIRST + "2026-03-01T11:00:01.2Z sec");
         try (var tail = follow("join-1")) {
             putPod(PodTemplate.HELD_IMAGE, "{name:'join-1'}, {name:'join-1-2'}, {name:'debugger'}");
-            assertThat(lines.poll(30, TimeUnit.SECONDS)).isEqualTo("first");
+            assertThat(lines.poll(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("first");
             putLog("join-1-2", SINCE, FIRST + SECOND + "2026-03-01T11:00:01.3Z --password=hunter2hunter2\n");
             assertThat(tail.catchUp()).isTrue();
             assertThat(lines).hasSize(2).startsWith("second").noneMatch(line -> line.contains("hunter2"));

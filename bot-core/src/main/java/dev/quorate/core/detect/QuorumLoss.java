@@ -280,7 +280,10 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
                 ? founders
                 : List.<Address>of();
         Predicate<Address> isUnfit = host -> hasDamagedData(host) || second.contains(host);
-        var survivor = source.rankSurvivors().stream().filter(isUnfit.negate()).findFirst().or(this::findUnreadPod);
+        var survivor = source.rankSurvivors().stream()
+                .filter(isUnfit.negate())
+                .findFirst()
+                .or(this::findUnreadPod);
         var snapshot = source.findBetterSnapshot(survivor);
         if (survivor.isPresent() && snapshot.isEmpty() && isOn(Copy.Timeline.LOST, survivor.get())) {
             return adviseAcrossBreak(survivor.get(), mayAsk);
@@ -328,7 +331,8 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     /// The volume of a pod is not read, so one whose etcd is silent may have the data.
     private Optional<Address> findUnreadPod() {
         return seen.voterHosts().stream()
-                .filter(host -> seen.pod(host).isPresent() && Copy.on(host, seen).isEmpty() && !lacksData(host))
+                .filter(host ->
+                        seen.pod(host).isPresent() && Copy.on(host, seen).isEmpty() && !lacksData(host))
                 .findFirst();
     }
 

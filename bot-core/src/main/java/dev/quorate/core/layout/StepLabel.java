@@ -73,7 +73,7 @@ record StepLabel(String words, StepRole part, Optional<String> host) {
                 withoutHost("Defragment " + hostOfMember(plan, one.member()), StepRole.DEFRAGMENT);
             case Action.Fence on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
             case Action.StopMember on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
-            case PodAction.AddHelper on -> onHost(on, "Add a helper container", StepRole.STOP);
+            case PodAction.AddShellContainer on -> onHost(on, "Add a helper container", StepRole.STOP);
             case PodAction.HoldPod on -> onHost(on, "Hold the pod", StepRole.STOP);
             case PodAction.AbandonVolume on -> onHost(on, "Delete its claim and its pod", StepRole.STOP);
             case PodAction.StartInPod on -> onHost(on, "Start", StepRole.START);

@@ -44,7 +44,7 @@ final class StepResultText {
 
     private static String describeWork(Action.OnHost work) {
         return switch (work) {
-            case PodAction.AddHelper _ -> "Added a helper container";
+            case PodAction.AddShellContainer _ -> "Added a helper container";
             case PodAction.HoldPod _ -> "Stopped etcd and held the pod";
             case PodAction.StartInPod _ -> "Started etcd in a temporary container";
             case PodAction.RecreatePod _, PodAction.ReleasePod _ -> "Deleted the held pod to start etcd as usual";

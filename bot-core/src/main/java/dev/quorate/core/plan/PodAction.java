@@ -32,7 +32,7 @@ public sealed interface PodAction extends Action.OnHost {
 
     /// Add the helper: an idle container with etcd's user and its data volume, in which the bot's scripts run.
     /// `podUid` is empty for the pod that follows one which the plan has deleted.
-    record AddHelper(PodTarget pod, Optional<String> podUid, String image) implements PodAction {
+    record AddShellContainer(PodTarget pod, Optional<String> podUid, String image) implements PodAction {
         @Override
         public Effects effects() {
             return effectsOf(this, new Change.None(), Pace.PROMPT, new Lifecycle.Untouched());

@@ -11,7 +11,7 @@ public sealed interface PodCheck extends Check {
     PodTarget pod();
 
     /// The plan's helper runs, and the data directory was read through it.
-    record HelperRuns(PodTarget pod) implements PodCheck {
+    record ShellContainerRuns(PodTarget pod) implements PodCheck {
         @Override
         public String words() {
             return "a helper container runs in " + pod.name() + ", and can read its volume";

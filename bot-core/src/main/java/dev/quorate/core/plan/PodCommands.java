@@ -13,7 +13,7 @@ final class PodCommands {
     static List<String> of(PodAction action) {
         var pod = action.pod();
         return switch (action) {
-            case PodAction.AddHelper add ->
+            case PodAction.AddShellContainer add ->
                 List.of("# add the ephemeral container " + pod.helper() + " to " + pod.name() + ": the image "
                         + add.image() + ", with etcd's user and its data volume");
             case PodAction.HoldPod _ ->

@@ -176,7 +176,10 @@ final class StepDecider {
         var pause = notNowPauses.nextPause(earlier);
         return pause.isPresent()
                 ? new Defer(why, pause.get())
-                : new Fail(StepFailure.of(HaltCode.ACTION_REFUSED), why + ", " + (earlier + 1) + " times", false);
+                : new Fail(
+                        StepFailure.of(HaltCode.ACTION_REFUSED),
+                        why.replaceFirst("\\.$", "") + ", " + (earlier + 1) + " times",
+                        false);
     }
 
     private StepDecision afterRefusal(StepAttempt attempt, String why, ClusterState seen) throws InterruptedException {

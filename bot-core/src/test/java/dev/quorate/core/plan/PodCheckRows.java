@@ -20,7 +20,7 @@ final class PodCheckRows {
     private PodCheckRows() {}
 
     static Stream<Arguments> all() {
-        var helperRuns = new PodCheck.HelperRuns(POD);
+        var helperRuns = new PodCheck.ShellContainerRuns(POD);
         var held = new PodCheck.Held(POD);
         var recreated = new PodCheck.Recreated(POD, Scene.peer(2));
         var abandoned = new PodCheck.Abandoned(POD, "old", "old");

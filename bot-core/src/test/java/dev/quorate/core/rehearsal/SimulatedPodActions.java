@@ -56,7 +56,7 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
         var marked = replica.pod.filter(pod -> pod.find(action.pod().helper()).isPresent());
         var live = marked.filter(pod -> pod.deleted.isEmpty());
         return switch (action) {
-            case PodAction.AddHelper add -> addHelper(add);
+            case PodAction.AddShellContainer add -> addHelper(add);
             case PodAction.HoldPod _ -> live.map(this::hold).orElseGet(this::refuseOtherPod);
             case PodAction.StartInPod start ->
                 live.map(pod -> start(pod, start)).orElseGet(this::refuseOtherPod);
@@ -72,7 +72,7 @@ record SimulatedPodActions(SimulatedPodController set, SimulatedReplica replica,
         };
     }
 
-    private CallOutcome addHelper(PodAction.AddHelper add) {
+    private CallOutcome addHelper(PodAction.AddShellContainer add) {
         var pod = replica.pod
                 .filter(one -> one.deleted.isEmpty() && add.podUid().stream().allMatch(one.uid::equals))
                 .orElse(null);

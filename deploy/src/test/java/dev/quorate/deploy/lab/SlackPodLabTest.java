@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A wiped volume of a StatefulSet is repaired from Slack, on a real Kubernetes with TLS, a password and a writer.
 @Tag("lab")
-@Tag("chats")
+@Tag("statefulset")
 final class SlackPodLabTest {
     private static final Duration BOOT = Duration.ofMinutes(10);
 

@@ -65,7 +65,7 @@ final class PodActionsTest {
 
     @Test
     void a_helper_without_a_planned_uid_waits_for_a_pod_and_names_the_uid_of_that() {
-        var add = new PodAction.AddHelper(TARGET, Optional.empty(), "busybox:1.37");
+        var add = new PodAction.AddShellContainer(TARGET, Optional.empty(), "busybox:1.37");
         assertSentOnce(add, "patch pods/etcd-1/ephemeralcontainers " + uid);
         api.recorded.fail("pod-", Kind.NOT_FOUND);
         assertThat(api.act(add)).isEqualTo(new CallOutcome.NotNow("etcd-1 does not exist"));

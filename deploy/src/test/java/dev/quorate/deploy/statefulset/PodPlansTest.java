@@ -32,7 +32,7 @@ final class PodPlansTest {
         assertThat(listActions(cluster, REPLACE))
                 .containsExactly(
                         "SaveSnapshot",
-                        "AddHelper",
+                        "AddShellContainer",
                         "HoldPod",
                         "RemoveMember",
                         "SetAside",
@@ -47,7 +47,8 @@ final class PodPlansTest {
     @ValueSource(strings = {"lost-node", "lost-node-evicted"})
     void removesTheMemberOfALostNodeBeforeItsPodGetsAnEmptyVolume(String fault) {
         assertThat(listActions(repairable(fault), REPLACE))
-                .containsSubsequence("RemoveMember", "AbandonVolume", "AddHelper", "HoldPod", "SetAside", "AddLearner");
+                .containsSubsequence(
+                        "RemoveMember", "AbandonVolume", "AddShellContainer", "HoldPod", "SetAside", "AddLearner");
     }
 
     @Test
@@ -66,13 +67,13 @@ final class PodPlansTest {
 
         assertThat(plan.actions(PodAction.class).map(action -> action.getClass().getSimpleName()))
                 .containsExactly(
-                        "AddHelper",
+                        "AddShellContainer",
                         "HoldPod",
                         "RecreatePod",
-                        "AddHelper",
+                        "AddShellContainer",
                         "HoldPod",
                         "RecreatePod",
-                        "AddHelper",
+                        "AddShellContainer",
                         "HoldPod",
                         "RecreatePod");
         assertThat(plan.forecast().worst().during().healthy()).isEqualTo(2);

@@ -86,8 +86,8 @@ public final class WritableKubernetes implements KubernetesWriter {
         return hosts.executeAndObserve(action, FOCUS, DEADLINE).outcome();
     }
 
-    PodAction.AddHelper addHelper() {
-        return new PodAction.AddHelper(TARGET, Optional.of(uid()), "busybox:1.37");
+    PodAction.AddShellContainer addHelper() {
+        return new PodAction.AddShellContainer(TARGET, Optional.of(uid()), "busybox:1.37");
     }
 
     static PodAction.HoldPod hold() {

@@ -108,8 +108,8 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         return newStep(
                 "Add a helper container (" + image + ") to " + pod.name(),
                 before,
-                new PodAction.AddHelper(target(), uid, image),
-                new PodCheck.HelperRuns(target()),
+                new PodAction.AddShellContainer(target(), uid, image),
+                new PodCheck.ShellContainerRuns(target()),
                 CONTAINER_SECONDS);
     }
 

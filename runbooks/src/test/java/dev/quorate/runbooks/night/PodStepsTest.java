@@ -85,7 +85,7 @@ class PodStepsTest {
         var verdict = play(replacement(Kind.WIPE), Mishap.RUN_IS_ABORTED, 50);
 
         assertThat(verdict.violations()).as(verdict::toString).isEmpty();
-        assertThat(verdict.toString()).contains("is missing from the cluster").doesNotContain("Prepare other hosts");
+        assertThat(verdict.toString()).contains("Make it a member again").doesNotContain("Prepare other hosts");
     }
 
     private static Verdict play(Task task, Mishap mishap, int percent) {

@@ -85,6 +85,7 @@ class PodRepairRunsTest {
         bot.waitAWhile();
 
         run(REPLACE, RunState.DONE);
+        bot.waitAWhile();
 
         assertWhole();
         assertThat(bot.told("console"))
@@ -141,12 +142,12 @@ class PodRepairRunsTest {
 
         run(REPLACE, RunState.NEEDS_PERSON);
 
-        assertThat(bot.kinds()).contains("AddHelper").doesNotContain("RemoveMember", "SetAside");
+        assertThat(bot.kinds()).contains("AddShellContainer").doesNotContain("RemoveMember", "SetAside");
         assertThat(bot.cluster.memberOn(2)).isEqualTo(old);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"AddHelper", "HoldPod", "SetAside", "StartInPod"})
+    @ValueSource(strings = {"AddShellContainer", "HoldPod", "SetAside", "StartInPod"})
     void a_pod_that_is_replaced_right_before_an_action_is_left_alone(String action) throws InterruptedException {
         pods.damageDatabase(1);
         bot.waitAWhile();
