@@ -84,13 +84,11 @@ class PodRepairRunsTest {
         pods.wipe(1);
         bot.waitAWhile();
 
+        assertThat(bot.reply("alice", "diagnose").text())
+                .contains("its volume is empty")
+                .doesNotContain("was removed");
         run(REPLACE, RunState.DONE);
-        bot.waitAWhile();
-
         assertWhole();
-        assertThat(bot.told("console"))
-                .extracting(told -> told.notice().text())
-                .noneMatch(text -> text.contains("was removed from the cluster"));
     }
 
     @Test
@@ -191,8 +189,9 @@ class PodRepairRunsTest {
     }
 
     private void run(String ask, RunState end) throws InterruptedException {
+        var told = bot.told("console").size();
         bot.runs(ask);
-        var outcome = bot.outcome();
+        var outcome = bot.outcomeAfter(told);
         assertThat(((Notice.RunChanged) outcome).state()).as(outcome.text()).isEqualTo(end);
     }
 
