@@ -6,6 +6,7 @@ import dev.quorate.core.detect.data.DataLossDetector;
 import dev.quorate.core.detect.data.SplitClusterDetector;
 import dev.quorate.core.detect.host.StoppedUnitCause;
 import dev.quorate.core.detect.host.UnreachableHostDetector;
+import dev.quorate.core.detect.pod.DownPodDetector;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -109,10 +110,12 @@ public final class AdviceOrder {
                 .toList();
     }
 
-    /// A member that was stopped on purpose is the last of its kind to be started.
+    /// A stuck rollout is in the way of every repair of a pod. A member that was stopped on purpose is the last of its
+    /// kind to be started.
     static Comparator<Finding> comparator() {
         return Comparator.comparing(AdviceOrder::priorityOf)
                 .thenComparing(Finding::severity)
+                .thenComparing(finding -> !DownPodDetector.isRolloutStuck(finding))
                 .thenComparing(finding -> finding.code().equals(StoppedUnitCause.START_LOCKED));
     }
 

@@ -66,7 +66,7 @@ public final class Findings {
         var weighed = seen.exam()
                 .underWay()
                 .map(run -> adjustForOpenRun(run, found, seen))
-                .orElseGet(() -> mergeReplacements(found));
+                .orElseGet(() -> mergeReplacements(found, seen));
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
         var hasNoQuorum = seen.health() instanceof ClusterHealth.NoQuorum;
         var access = new ClientAccess(seen);
@@ -205,9 +205,14 @@ public final class Findings {
     }
 
     /// etcd adds no member while a voter is down, so members that have lost their data are replaced in one plan.
-    private static List<Finding> mergeReplacements(List<Finding> found) {
+    /// A pod without a member joins afterwards.
+    private static List<Finding> mergeReplacements(List<Finding> found, ClusterState seen) {
         var hosts = found.stream()
                 .flatMap(finding -> findHostToReplace(finding).stream())
+                .filter(host -> seen.pod(host).isEmpty()
+                        || ObservedHost.at(host, seen)
+                                .filter(ObservedHost::isMember)
+                                .isPresent())
                 .distinct()
                 .sorted()
                 .toList();
@@ -219,7 +224,10 @@ public final class Findings {
                         + " in one plan. The new members get their data from the healthy ones.",
                 BotCommand.replace(hosts, List.of()));
         return found.stream()
-                .map(finding -> findHostToReplace(finding).isPresent() ? finding.withCures(List.of(cure)) : finding)
+                .map(finding ->
+                        findHostToReplace(finding).filter(hosts::contains).isPresent()
+                                ? finding.withCures(List.of(cure))
+                                : finding)
                 .toList();
     }
 

@@ -101,14 +101,28 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
             return Optional.empty();
         }
         var yes = appendContinue(AbsentHostCures.adviseBringBack(away, seen));
-        var no = List.of(abortCommand(run.rollsBack() ? ABORT_AGAIN : "Abort the plan."));
-        return Optional.of(List.of(new Cure.Choice(AbsentHostCures.askIfReturning(away), yes, no)));
+
+        return Optional.of(List.of(new Cure.Choice(AbsentHostCures.askIfReturning(away), yes, abortPlan())));
     }
 
     private Optional<List<Cure>> adviseManualFix(Finding cause) {
         return Optional.of(Findings.keepManualCures(cause.cures()))
                 .filter(cures -> !cures.isEmpty() && (cause.layer() == Layer.HOST || cause.layer() == Layer.BOT))
-                .map(this::appendContinue);
+                .map(this::appendContinue)
+                .map(cures -> abortIfNodeStaysAway(cause, cures));
+    }
+
+    /// The node of a pod may be gone for good, and no `retry` would ever work then.
+    private List<Cure> abortIfNodeStaysAway(Finding cause, List<Cure> otherwise) {
+        var isPod = cause.subject() instanceof Subject.Host(var host)
+                && seen.pod(host).isPresent();
+        return isPod && cause.cures().getFirst() instanceof Cure.Choice choice
+                ? List.of(new Cure.Choice(choice.words(), otherwise, abortPlan()))
+                : otherwise;
+    }
+
+    private List<Cure> abortPlan() {
+        return List.of(abortCommand(run.rollsBack() ? ABORT_AGAIN : "Abort the plan."));
     }
 
     /// The gate would refuse the start of a member that the run has stopped.

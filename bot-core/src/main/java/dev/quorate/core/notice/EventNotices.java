@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.Notice.StepState;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.AuditCheckpoint;
@@ -314,8 +315,13 @@ public final class EventNotices {
         return choices.isEmpty() ? "" : " Say `" + String.join("` or `", choices) + "`.";
     }
 
+    /// In a pod, the focus names the helper, but the lines are those of etcd.
     private static String unitName(Plan plan) {
-        return plan.focus().stream().findFirst().map(focus -> focus.unit()).orElse("etcd");
+        return plan.focus().stream()
+                .findFirst()
+                .map(focus ->
+                        plan.podOn(focus.address()).map(PodTarget::container).orElse(focus.unit()))
+                .orElse("etcd");
     }
 
     private static String shortDigest(RunProgress now) {

@@ -54,11 +54,12 @@ final class SlackPodLabTest {
             room.clicks(SlackRoom.ALICE, card, "approve");
             room.isTold(SlackRoom.ALICE, "approve their own plan");
             room.clicks(SlackRoom.BOB, card, "approve");
-            room.reads(card, "Done:");
+            room.reads(card, ".log]");
+            room.reads(card, "Result:");
             room.cardEnds(card, "Done");
 
             assertThat(room.thread(card))
-                    .contains("Running: approved by bob", ".log]")
+                    .contains("Running: approved by bob", "Journal of etcd on etcd-1")
                     .doesNotContain("systemctl");
             assertThat(room.slack().violations()).isEmpty();
         }

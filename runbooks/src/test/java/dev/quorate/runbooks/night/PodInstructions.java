@@ -12,7 +12,7 @@ final class PodInstructions {
 
     /// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
     private static final Pattern ANY = Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|promote|restart|start)"
-            + " member |restart members|free space|(?:abort|retry|resume) )[^`A-Z\\n]*)(?:`|$)"
+            + " members? |restart members|free space|(?:abort|retry|resume) )[^`A-Z\\n]*)(?:`|$)"
             + "|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))"
             + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout) [^`\\n]*)"
             + "|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");

@@ -40,6 +40,10 @@ public final class DownPodDetector implements Detector {
         return finding.code().equals(RolloutCause.STARTING);
     }
 
+    public static boolean isRolloutStuck(Finding finding) {
+        return finding.code().equals(RolloutCause.STUCK);
+    }
+
     static Optional<Finding> findCause(ObservedPod pod) {
         return CAUSES.stream().flatMap(cause -> cause.detect(pod).stream()).findFirst();
     }

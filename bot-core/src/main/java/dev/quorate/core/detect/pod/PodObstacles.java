@@ -128,17 +128,16 @@ public record PodObstacles(ObservedPod pod) {
                             "patch statefulset " + name
                                     + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + keep
                                     + "}}}}'");
-            return Optional.of(beforeAskingAgain(
-                    "A rollout of the StatefulSet is pending. It could delete a healthy pod while " + pod.name()
-                            + " is stopped.",
-                    cure));
+            var why = "A rollout of the StatefulSet is pending. It could delete a healthy pod while " + pod.name()
+                    + " is stopped.";
+            var isKept = pod.host().isUp() || comesBackTheSame(pod.facts().ordinal() < keep + set.firstOrdinal());
+            var cures = isKept ? List.of(cure) : List.of(cure, pod.release());
+            return Optional.of(new Obstacle(
+                    RefusalCode.HOST_NOT_READY, why, Remedy.of(cures).thenAskAgain()));
         }
         var isBelowPartition =
                 set.partition().filter(lowest -> pod.facts().ordinal() < lowest).isPresent();
-        var next = isBelowPartition ? set.currentRevision() : set.updateRevision();
-        var isSame = pod.hasStatus(status -> status.revision().equals(next))
-                && pod.facts().repair().usualImage().isPresent();
-        if (isSame || pod.isStranded()) {
+        if (comesBackTheSame(isBelowPartition)) {
             return Optional.empty();
         }
         var why = "The next pod " + pod.name() + " would come from another template, which I cannot check.";
@@ -147,6 +146,14 @@ public record PodObstacles(ObservedPod pod) {
                 pod.host().isUp()
                         ? new Obstacle(RefusalCode.HOST_NOT_READY, why, new PodRepairs(pod).restart())
                         : beforeAskingAgain(why, pod.release()));
+    }
+
+    /// A pod that is given up with its volume may come back from any template.
+    private boolean comesBackTheSame(boolean isBelowPartition) {
+        var next = isBelowPartition ? pod.set().currentRevision() : pod.set().updateRevision();
+        return pod.isStranded()
+                || (pod.hasStatus(status -> status.revision().equals(next))
+                        && pod.facts().repair().usualImage().isPresent());
     }
 
     private Optional<Obstacle> findEarlierUnready() {

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// A new template does not work, or Kubernetes is only just replacing the pod.
 final class RolloutCause implements PodCause {
-    private static final Code STUCK = new Code(
+    static final Code STUCK = new Code(
             "pod-rollout-stuck",
             Layer.HOST,
             Severity.WARNING,
