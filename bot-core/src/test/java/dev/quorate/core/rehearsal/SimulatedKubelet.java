@@ -48,6 +48,8 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
 
     /// The node has booted, so all its containers have ended.
     void noticeBoot() {
+        pod.events.add(
+                new PodFacts.Event(now, "SandboxChanged", "Pod sandbox changed, it will be killed and re-created.", 1));
         pod.ephemerals.forEach(one -> one.run.ifPresent(run -> run.end(KILLED, now)));
         pod.etcd.ifPresent(run -> run.end(KILLED, now));
         pod.etcd = Optional.empty();

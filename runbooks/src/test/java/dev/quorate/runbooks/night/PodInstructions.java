@@ -20,8 +20,11 @@ final class PodInstructions {
     private PodInstructions() {}
 
     /// Returns the work by hand up to the first command, and that command. To a question about anything but a node,
-    /// the operator says yes.
+    /// the operator says yes. They wait for an API server that is away.
     static List<Instruction> in(String answer, boolean areNodesComingBack) {
+        if (answer.contains("Check that kubectl shows the pod.")) {
+            return List.of();
+        }
         var choice = CHOICE.matcher(answer);
         var text = choice.find()
                 ? answer.substring(0, choice.start())

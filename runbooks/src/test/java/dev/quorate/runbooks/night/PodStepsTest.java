@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Something goes wrong at each step of a repair of `etcd-1`. The run must halt or end, no write and no old data may be
@@ -86,6 +87,23 @@ class PodStepsTest {
 
         assertThat(verdict.violations()).as(verdict::toString).isEmpty();
         assertThat(verdict.toString()).contains("Make it a member again").doesNotContain("Prepare other hosts");
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "22, a paused rollout leaves the pod with another template",
+        "113, two volumes are empty",
+        "115, a pod without a member waits for a voter that is down",
+        "321, the node of a halted run stays away",
+        "548, a stuck rollout and a lost node end the quorum"
+    })
+    void the_advice_makes_the_cluster_whole(long number, String name) {
+        var night = PodNights.draw(PodNights.FIRST_SEED + number);
+        try (var stage = new PodStage(night)) {
+            var verdict = Operator.play(night, stage);
+
+            assertThat(verdict.violations()).as("%s: %s", name, verdict).isEmpty();
+        }
     }
 
     private static Verdict play(Task task, Mishap mishap, int percent) {
