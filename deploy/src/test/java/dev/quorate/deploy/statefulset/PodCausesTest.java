@@ -67,6 +67,38 @@ final class PodCausesTest {
     }
 
     @Test
+    void takesBackATemplateThatEtcdRefusesAlthoughNoOlderPodAnswers() {
+        var answer = silenceOlderPods().diagnose();
+
+        assertThat(answer.causesIn("etcd-2")).containsExactly("pod-rollout-stuck");
+        assertThat(answer.script())
+                .containsSubsequence("rollout undo", "delete pod etcd-2")
+                .doesNotContain("wait --for");
+    }
+
+    @Test
+    void goesBackToNoOldTemplateThatCouldHarmTheData() {
+        var updatedByHand = silenceOlderPods();
+        updatedByHand.api.edit(
+                "statefulset",
+                set -> set.withObject("/spec").putObject("updateStrategy").put("type", "OnDelete"));
+        var otherExit = silenceOlderPods();
+        List.of("log-etcd-2", "previous-etcd-2")
+                .forEach(log -> otherExit.api.replace(
+                        log, otherExit.api.read(log).replace("flag provided but not defined", "panic: unknown")));
+
+        assertThat(List.of(updatedByHand, otherExit, silenceOlderPods().useEmptyDir()))
+                .allSatisfy(cluster -> assertThat(cluster.diagnose().text()).doesNotContain("rollout undo"));
+    }
+
+    private static RecordedCluster silenceOlderPods() {
+        var cluster = new RecordedCluster("stuck-rollout");
+        cluster.etcd.silence(Silence.TIMEOUT, "etcd-0");
+        cluster.etcd.silence(Silence.TIMEOUT, MIDDLE);
+        return cluster;
+    }
+
+    @Test
     void doublesTheLimitOfAnOomKilledPodBeforeAnyOtherPodRestarts() {
         var answer = crash(killForMemory(1)).diagnose();
 

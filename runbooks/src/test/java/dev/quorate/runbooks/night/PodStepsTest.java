@@ -95,7 +95,12 @@ class PodStepsTest {
         "113, two volumes are empty",
         "115, a pod without a member waits for a voter that is down",
         "321, the node of a halted run stays away",
-        "548, a stuck rollout and a lost node end the quorum"
+        "548, a stuck rollout and a lost node end the quorum",
+        "10127, a paused rollout leaves the second of two damaged pods with another template",
+        "10481, the nodes of a voter and of a removed member stay away",
+        "10700, all pods have a template that etcd refuses",
+        "10701, a removed member waits for a damaged voter and a rollout",
+        "10984, the only pod with the old template has no data"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

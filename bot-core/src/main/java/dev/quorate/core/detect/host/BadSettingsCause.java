@@ -3,6 +3,7 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// etcd refuses its flags, variables or configuration file.
 public final class BadSettingsCause implements HostCause {
@@ -65,6 +67,11 @@ public final class BadSettingsCause implements HostCause {
             "A new member exits with \"error validating peerURLs\" or \"member count is unequal\".",
             "Its initial-cluster does not match its own name and URL, or the member list.",
             "List exactly the cluster's members in initial-cluster.");
+
+    /// Whether etcd ended with this line before it opened its data.
+    public static boolean isRefusalOfSettings(LogLine line) {
+        return Stream.of(CONFLICT_LINE, UNKNOWN_FLAG_LINE, BAD_VALUE_LINE).anyMatch(pattern -> pattern.matches(line));
+    }
 
     private static Code newCode(String id, String symptom, String cause, String cure) {
         return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);

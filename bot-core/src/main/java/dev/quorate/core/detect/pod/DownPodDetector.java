@@ -5,6 +5,7 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +24,8 @@ public final class DownPodDetector implements Detector {
     public List<Finding> in(ClusterState seen) {
         return ObservedPod.all(seen)
                 .filter(pod -> !pod.host().isUp() && isMeantToRun(pod))
+                // etcd adds a member only when the others are up, so a pod without one is repaired last.
+                .sorted(Comparator.comparing(pod -> !pod.host().isMember()))
                 .flatMap(pod -> findCause(pod).map(new PodRepairs(pod)::heedDeletedClaim).stream()
                         .map(finding -> addCautions(finding, pod)))
                 .toList();

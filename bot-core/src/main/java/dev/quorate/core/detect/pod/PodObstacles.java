@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /// What would fight a plan that holds this pod and then deletes it. Rights and admission policies are not here,
 /// because the preflight check asks Kubernetes about them.
-
 public record PodObstacles(ObservedPod pod) {
     /// A hook that only waits, or that asks etcdctl for anything but a change of the members.
     private static final Pattern HARMLESS_HOOK =
@@ -130,14 +130,16 @@ public record PodObstacles(ObservedPod pod) {
                                     + "}}}}'");
             var why = "A rollout of the StatefulSet is pending. It could delete a healthy pod while " + pod.name()
                     + " is stopped.";
-            var isKept = pod.host().isUp() || comesBackTheSame(pod.facts().ordinal() < keep + set.firstOrdinal());
-            var cures = isKept ? List.of(cure) : List.of(cure, pod.release());
+            var releases = findPodsToRepair()
+                    .filter(down -> !comesBackTheSame(down, down.facts().ordinal() < keep + set.firstOrdinal()))
+                    .map(ObservedPod::release);
+            var cures = Stream.concat(Stream.of(cure), releases).toList();
             return Optional.of(new Obstacle(
                     RefusalCode.HOST_NOT_READY, why, Remedy.of(cures).thenAskAgain()));
         }
         var isBelowPartition =
                 set.partition().filter(lowest -> pod.facts().ordinal() < lowest).isPresent();
-        if (comesBackTheSame(isBelowPartition)) {
+        if (comesBackTheSame(pod, isBelowPartition)) {
             return Optional.empty();
         }
         var why = "The next pod " + pod.name() + " would come from another template, which I cannot check.";
@@ -148,8 +150,15 @@ public record PodObstacles(ObservedPod pod) {
                         : beforeAskingAgain(why, pod.release()));
     }
 
+    /// This pod if it is down, and the others that restart in vain, since one plan replaces them all.
+    private Stream<ObservedPod> findPodsToRepair() {
+        return ObservedPod.all(pod.seen())
+                .filter(other -> !other.host().isUp())
+                .filter(other -> other.name().equals(pod.name()) || (!other.isHeld() && PodRepairs.hasLostData(other)));
+    }
+
     /// A pod that is given up with its volume may come back from any template.
-    private boolean comesBackTheSame(boolean isBelowPartition) {
+    private static boolean comesBackTheSame(ObservedPod pod, boolean isBelowPartition) {
         var next = isBelowPartition ? pod.set().currentRevision() : pod.set().updateRevision();
         return pod.isStranded()
                 || (pod.hasStatus(status -> status.revision().equals(next))

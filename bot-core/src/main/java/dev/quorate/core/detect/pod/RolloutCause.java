@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.host.BadSettingsCause;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -55,15 +56,23 @@ final class RolloutCause implements PodCause {
                     .curedBy(new Cure.ByHand("Wait a minute, and ask again. Restart no other pod meanwhile.")));
         }
         return adviseUndo(pod)
-                .map(undo -> pod.toFinding(
-                                STUCK,
-                                "The rollout is stuck, because etcd does not come up in " + pod.name()
-                                        + " with the new template.")
-                        .shownBy(FatalLine.in(pod.host().logLines()).map(Clue::logged).stream()
-                                .toList())
+                .map(undo -> stuckFinding(pod)
                         .meaning("The pods with the old template work. Do not delete them, because they would get"
                                 + " the new one.")
-                        .curedBy(undo));
+                        .curedBy(undo))
+                .or(() -> adviseUndoWithoutQuorum(pod)
+                        .map(undo -> stuckFinding(pod)
+                                .meaning("etcd refuses its settings, so it has not touched its data.")
+                                .curedBy(undo)));
+    }
+
+    private static Finding stuckFinding(ObservedPod pod) {
+        return pod.toFinding(
+                        STUCK,
+                        "The rollout is stuck, because etcd does not come up in " + pod.name()
+                                + " with the new template.")
+                .shownBy(FatalLine.in(pod.host().logLines()).map(Clue::logged).stream()
+                        .toList());
     }
 
     /// With `OrderedReady`, the later pods wait for this one in turn. [PendingPodCause] has the cure.
@@ -101,10 +110,42 @@ final class RolloutCause implements PodCause {
                 .map(PodFacts.Status::revision)
                 .filter(StatefulSetName::isValid)
                 .map(revision -> KubectlScript.changeTemplate(
-                        pod,
-                        "Go back to the template that works.",
-                        "q_kubectl rollout undo statefulset " + pod.set().name().name()
-                                + " --to-revision=\"$(q_kubectl get controllerrevision " + revision
-                                + " -o 'jsonpath={.revision}')\""));
+                        pod, "Go back to the template that works.", toUndoCommand(pod, revision)));
+    }
+
+    /// No pod shows a template that works, so this goes back to the last one with which all pods were ready. Only a
+    /// rolling update keeps that revision current. The commands wait for nothing, because one pod makes no quorum.
+    private static Optional<Cure> adviseUndoWithoutQuorum(ObservedPod pod) {
+        var set = pod.set();
+        var last = set.currentRevision();
+        var revision = pod.facts().status().map(PodFacts.Status::revision).orElse(last);
+        var worksElsewhere = ObservedPod.all(pod.seen())
+                .filter(other -> other.hasStatus(status -> status.revision().equals(revision)))
+                .anyMatch(other -> AbsentHostCures.isAnswering(other.host().address(), pod.seen()));
+        if (revision.equals(last)
+                || worksElsewhere
+                || pod.host().quorum().isPresent()
+                || set.partition().isEmpty()
+                || pod.isOnEmptyDir()
+                || !StatefulSetName.isValid(last)
+                || FatalLine.in(pod.host().logLines())
+                        .filter(BadSettingsCause::isRefusalOfSettings)
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                set.updateRevision().equals(last)
+                        ? pod.release()
+                        : new KubectlScript(pod)
+                                .add(
+                                        toUndoCommand(pod, last),
+                                        "q_kubectl delete pod " + pod.name() + " --ignore-not-found")
+                                .toCure("Go back to the last template with which all pods were ready. Make the same"
+                                        + " change in your chart or manifest, or the next deployment undoes it."));
+    }
+
+    private static String toUndoCommand(ObservedPod pod, String revision) {
+        return "q_kubectl rollout undo statefulset " + pod.set().name().name()
+                + " --to-revision=\"$(q_kubectl get controllerrevision " + revision + " -o 'jsonpath={.revision}')\"";
     }
 }
