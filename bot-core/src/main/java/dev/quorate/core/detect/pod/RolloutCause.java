@@ -14,6 +14,7 @@ import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// A new template does not work, or Kubernetes is only just replacing the pod.
 final class RolloutCause implements PodCause {
@@ -45,7 +46,7 @@ final class RolloutCause implements PodCause {
 
     @Override
     public Optional<Finding> detect(ObservedPod pod) {
-        if (awaitsLaterPods(pod)) {
+        if (awaitsOtherPods(pod)) {
             return Optional.of(pod.toFinding(STARTING, "etcd runs in " + pod.name() + ", and waits for a quorum."));
         }
         if (isBeingReplaced(pod)) {
@@ -75,18 +76,26 @@ final class RolloutCause implements PodCause {
                         .toList());
     }
 
-    /// With `OrderedReady`, the later pods wait for this one in turn. [PendingPodCause] has the cure.
-    private static boolean awaitsLaterPods(ObservedPod pod) {
+    /// Waiting does not help then, so the findings of the other pods have the cure. With `OrderedReady`, the later pods
+    /// wait for this one in turn, which [PendingPodCause] explains.
+    private static boolean awaitsOtherPods(ObservedPod pod) {
         var since = pod.seen().at().minus(FIRST_PROBES);
-        var existing = ObservedPod.all(pod.seen())
-                .filter(other -> other.facts().status().isPresent())
-                .count();
-        return pod.set().isOrdered()
+        var lacksPods = pod.set().isOrdered()
+                && !isMajority(pod, other -> other.facts().status().isPresent());
+        var lacksProcesses = isBeingReplaced(pod)
+                && !isMajority(
+                        pod,
+                        other -> !other.isNodeLost()
+                                && other.hasStatus(status -> status.state() instanceof PodFacts.Running));
+        return (lacksPods || lacksProcesses)
                 && pod.host().quorum().isEmpty()
-                && 2 * existing <= pod.set().replicas()
                 && pod.hasStatus(status -> !status.isReady()
                         && status.state() instanceof PodFacts.Running(var started)
                         && started.isBefore(since));
+    }
+
+    private static boolean isMajority(ObservedPod pod, Predicate<ObservedPod> test) {
+        return 2 * ObservedPod.all(pod.seen()).filter(test).count() > pod.set().replicas();
     }
 
     /// An etcd that answers has started, and whatever keeps it from serving is another fault.
