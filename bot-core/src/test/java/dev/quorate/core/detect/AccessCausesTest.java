@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Layer;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -280,5 +283,25 @@ final class AccessCausesTest {
                 .goes(1, contact, 1, 1);
         stopping.scene.host(2, host -> host.activeState = "deactivating");
         assertThat(stopping.findings()).noneMatch(found -> found.layer() == Layer.BOT);
+    }
+
+    @Test
+    void a_refusal_from_before_the_start_of_etcd_shows_no_firewall() {
+        var contact = Metric.ACTIVE_PEERS.word() + "{Local=\"" + Scene.id(1) + "\",Remote=\"" + Scene.id(2) + "\"}";
+        var ward = new Ward()
+                .silent(2, Silence.REFUSED)
+                .port(2, new Contact.Refused())
+                .goes(1, contact, 1, 1);
+
+        ward.examined(2, exam -> exam.with(processSince(Scene.AT.minusSeconds(60))))
+                .only("bot-blocked-from-client-port 10.0.1.2");
+        assertThat(ward.examined(2, exam -> exam.with(processSince(Scene.AT.plusSeconds(2))))
+                        .findings())
+                .noneMatch(found -> found.layer() == Layer.BOT);
+    }
+
+    private static HostExam.EtcdProcess processSince(Instant started) {
+        return new HostExam.EtcdProcess(
+                1, HostExam.EtcdProcess.State.RUNNING, started, 1L << 20, 10, 1024, Optional.empty(), 0);
     }
 }

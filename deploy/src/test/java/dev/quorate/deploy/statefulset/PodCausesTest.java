@@ -67,6 +67,21 @@ final class PodCausesTest {
     }
 
     @Test
+    void advisesOnlyToWaitForAPodThatHasBecomeReadySinceItRefusedTheBot() {
+        var cluster = new RecordedCluster("healthy");
+        var now = cluster.api.recordedAt().toString();
+        cluster.etcd.silence(Silence.REFUSED, MIDDLE);
+        cluster.editPod(MIDDLE, pod -> {
+            pod.withObject("/metadata").put("creationTimestamp", now);
+            var container = pod.withObject("/status/containerStatuses/0");
+            container.remove("lastState");
+            container.withObject("/state/running").put("startedAt", now);
+        });
+
+        assertThat(cluster.diagnose().causesIn(MIDDLE)).containsExactly("pod-starting");
+    }
+
+    @Test
     void takesBackATemplateThatEtcdRefusesAlthoughNoOlderPodAnswers() {
         var answer = silenceOlderPods().diagnose();
 

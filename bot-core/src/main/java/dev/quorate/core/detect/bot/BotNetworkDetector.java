@@ -195,7 +195,8 @@ public final class BotNetworkDetector implements Detector {
     private static Optional<Clue> findSignOfLife(ObservedMember member) {
         var port = member.vitals().clientPort();
         var seen = member.seen();
-        if (!(port instanceof Contact.Unreachable || port instanceof Contact.Refused)) {
+        if (!(port instanceof Contact.Unreachable || port instanceof Contact.Refused)
+                || member.hasStartedSinceSilence()) {
             return Optional.empty();
         }
         if (Copies.growing(seen).contains(member.host())) {

@@ -17,6 +17,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.settings.SettingNames;
@@ -30,6 +31,9 @@ import java.util.function.Predicate;
 public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointView view) {
     /// A line of the log that is older tells nothing about now.
     public static final Duration RECENT_LOG_WINDOW = Duration.ofMinutes(5);
+
+    /// Start times are in whole seconds, and etcd opens its ports a moment later.
+    private static final Duration TIME_TO_LISTEN = Duration.ofSeconds(3);
 
     public static List<ObservedMember> all(ClusterState seen) {
         var health = seen.health();
@@ -244,6 +248,21 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
 
     public Optional<Instant> startedAt() {
         return vitals().latest().flatMap(Metrics::started);
+    }
+
+    /// Whether etcd has started only while the bot was looking, so that its silence says nothing about it now.
+    public boolean hasStartedSinceSilence() {
+        var skew = Duration.between(seen.at(), hostTime());
+        var inPod = seen.pod(host())
+                .flatMap(PodFacts::status)
+                .flatMap(status -> status.state() instanceof PodFacts.Running(var started)
+                        ? Optional.of(started)
+                        : Optional.empty());
+        var started = inPod.or(() -> process().map(HostExam.EtcdProcess::started));
+        return silence()
+                .map(silent -> silent.evidence().at().plus(skew).minus(TIME_TO_LISTEN))
+                .flatMap(since -> started.filter(since::isBefore))
+                .isPresent();
     }
 
     /// Whether its first sample was taken after this time of its host's clock.

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.facts.ObservedMember;
 import dev.quorate.core.detect.host.BadSettingsCause;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -101,12 +102,15 @@ final class RolloutCause implements PodCause {
     /// An etcd that answers has started, and whatever keeps it from serving is another fault.
     private static boolean isBeingReplaced(ObservedPod pod) {
         var since = pod.seen().at().minus(USUAL_START);
+        var hasJustStarted = ObservedMember.at(pod.host().address(), pod.seen())
+                .filter(ObservedMember::hasStartedSinceSilence)
+                .isPresent();
         return pod.facts()
                 .status()
                 .map(status -> status.deleted()
                         .map(since::isBefore)
                         .orElseGet(() -> status.created().isAfter(since)
-                                && !status.isReady()
+                                && (!status.isReady() || hasJustStarted)
                                 && pod.lastExit().isEmpty()
                                 && !AbsentHostCures.isAnswering(pod.host().address(), pod.seen())))
                 .orElse(true);
