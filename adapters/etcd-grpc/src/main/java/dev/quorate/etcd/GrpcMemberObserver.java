@@ -35,8 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// Observes one member: Status, a linearizable read, then the list and the alarms. Raw
-/// stubs: jetcd's client opens another channel for Status, cannot ask for a linearizable list and knows no CORRUPT.
+/// Observes one member: Status, a linearizable read, then the list and the alarms. It uses raw stubs, because jetcd's
+/// client opens another channel for Status, cannot ask for a linearizable list and knows no CORRUPT.
 final class GrpcMemberObserver {
     private static final String NO_LEADER = "it has no leader";
 

@@ -101,7 +101,6 @@ record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
             return Optional.empty();
         }
         var yes = appendContinue(AbsentHostCures.adviseBringBack(away, seen));
-
         return Optional.of(List.of(new Cure.Choice(AbsentHostCures.askIfReturning(away), yes, abortPlan())));
     }
 

@@ -66,8 +66,7 @@ public final class MissingMembersDetector implements Detector {
                         && seen.pod(host).isEmpty())
                 .toList();
         var summary = Amounts.list(leftOut) + Amounts.plural(leftOut.size(), " is", " are")
-                + " missing from the cluster, because an earlier plan ended before it had added all" + " members back.";
-
+                + " missing from the cluster, because an earlier plan ended before it had added all members back.";
         return leftOut.isEmpty()
                 ? List.of()
                 : List.of(FEW_MEMBERS.inCluster(summary).curedBy(adviseAdding(leftOut, clear, seen)));
