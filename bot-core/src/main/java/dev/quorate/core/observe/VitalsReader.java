@@ -66,13 +66,22 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
         }
         var all = new HashMap<>(seen.exam().endpoints());
         all.putAll(readEach(views, view -> {
-            var before = Objects.requireNonNull(first.get(view.endpoint()));
+            var before = retryRefusedPort(view, Objects.requireNonNull(first.get(view.endpoint())));
             return before.latest()
                     .map(one -> Stream.concat(Stream.of(one), readMetrics(view.endpoint(), seen).stream()))
                     .map(both -> before.sampledAgain(both.toList(), before.peerPort()))
                     .orElse(before);
         }));
         return all;
+    }
+
+    /// etcd may have started again since it refused, and the other members' new samples would then show it alive.
+    private Vitals retryRefusedPort(EndpointView view, Vitals known) {
+        if (!(known.clientPort() instanceof Contact.Refused)) {
+            return known;
+        }
+        var now = cluster.etcd().readVitals(view.endpoint(), Set.of(Part.CONNECTION), RETRY_DEADLINE);
+        return now.clientPort() instanceof Contact.Open ? known.completedBy(now) : known;
     }
 
     /// Adds the handshakes that an observation with diagnostics still lacks.

@@ -286,6 +286,22 @@ final class AccessCausesTest {
     }
 
     @Test
+    void a_member_that_restarts_during_the_diagnosis_is_behind_no_firewall() {
+        var ward = new Ward().withoutSsh().silent(2, Silence.REFUSED).port(2, new Contact.Refused());
+        var contact = Metric.ACTIVE_PEERS.word() + "{Local=\"" + Scene.id(1) + "\",Remote=\"" + Scene.id(2) + "\"}";
+
+        assertThat(ward.goes(1, contact, 0, 1).found())
+                .as("it is back for the second sample")
+                .isEmpty();
+        assertThat(ward.goes(1, contact, 1, 1).port(2, new Contact.Open()).found())
+                .as("it was stopping, and is back")
+                .isEmpty();
+        assertThat(ward.port(2, new Contact.Refused()).atFirstSight().found())
+                .as("it may be stopping")
+                .isEmpty();
+    }
+
+    @Test
     void a_refusal_from_before_the_start_of_etcd_shows_no_firewall() {
         var contact = Metric.ACTIVE_PEERS.word() + "{Local=\"" + Scene.id(1) + "\",Remote=\"" + Scene.id(2) + "\"}";
         var ward = new Ward()

@@ -100,6 +100,18 @@ final class VitalsReaderTest {
                 .anyMatch(vitals -> vitals.denial().isPresent());
     }
 
+    @Test
+    void a_port_that_refused_is_tried_again_with_the_second_sample() throws InterruptedException {
+        var refused = new Vitals(Credentials.NONE, new Contact.Refused(), Optional.empty(), List.of());
+        var seen = scene.silent(2, Silence.REFUSED, "")
+                .state()
+                .with(new Examination(Map.of(), Map.of(Scene.client(2), refused)));
+        assertThat(exams.sampleAgain(seen).get(Scene.client(2)).clientPort()).isEqualTo(new Contact.Open());
+
+        cluster.kill(2);
+        assertThat(exams.sampleAgain(seen).get(Scene.client(2)).clientPort()).isEqualTo(new Contact.Refused());
+    }
+
     private ClusterState first() throws InterruptedException {
         var seen = scene.state();
         var endpoints = seen.endpoints().stream().map(EndpointView::endpoint).toList();

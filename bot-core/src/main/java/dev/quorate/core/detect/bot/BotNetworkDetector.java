@@ -214,16 +214,22 @@ public final class BotNetworkDetector implements Detector {
             return Optional.of(Clue.read(seen.at(), "SSH to " + member.host() + " works, and shows etcd running."))
                     .filter(_ -> runs);
         }
+        // Without a unit, only a second sample shows that etcd was not just stopping.
         return member.others().stream()
+                .filter(other -> runs || other.vitals().samples().size() > 1)
                 .filter(other -> hasActivePeer(other, member))
                 .findFirst()
                 .map(other -> other.sampleEvidence(other.host() + " is in contact with " + member.host() + "."));
     }
 
     private static boolean hasActivePeer(ObservedMember member, ObservedMember peer) {
-        var sample = member.vitals().latest();
-        var active = peer.id().flatMap(id -> sample.flatMap(one -> one.of(Metric.ACTIVE_PEERS, id)));
-        return active.orElse(0L) > 0;
+        var samples = member.vitals().samples();
+        return !samples.isEmpty()
+                && samples.stream()
+                        .allMatch(sample -> peer.id()
+                                        .flatMap(id -> sample.of(Metric.ACTIVE_PEERS, id))
+                                        .orElse(0L)
+                                > 0);
     }
 
     /// The finding belongs to a member if only that one is hidden.
