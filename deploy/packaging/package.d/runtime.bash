@@ -26,12 +26,14 @@ make_runtime() { # FOLDER
   [[ $arch != "$native" ]] || "$1/bin/java" -Xshare:dump -XX:+UseG1GC -Xmx128m -Xms128m >/dev/null
 }
 
-# Saves the classes of classes.txt parsed and verified, so that already the first command starts quickly. The list is
-# fixed, because a run loads slightly different classes each time, and the bytes must not vary. Java notes the sizes and
-# times of the jars, and finds them under any other prefix too.
+# Saves classes parsed and verified, so that already the first command starts quickly: those of classes.txt, and all
+# that the help loads. The bytes must not vary. That rules out Java's AOT cache, and a list from a run with threads.
+# Java notes the sizes and times of the jars, and finds them under any other prefix too.
 archive_classes() { # FOLDER with the runtime and the settled jars
+  "$1/runtime/bin/java" -XX:+UseSerialGC -XX:DumpLoadedClassList="$work/help.list" -jar "$1"/jars/deploy-*.jar --help >/dev/null
+  sed -e '/^#/d; /^@cp/d; / source: /d' -e 's/ id: .*//' "$work/help.list" "$root/deploy/packaging/classes.txt" | LC_ALL=C sort -ru >"$work/classes.list"
   (cd "$1" && runtime/bin/java -Xshare:dump -XX:+UseG1GC -Xmx128m -Xms128m -XX:SharedArchiveFile=classes.jsa \
-    -XX:SharedClassListFile="$root/deploy/packaging/classes.txt" -cp ./jars/deploy-*.jar) >"$work/said" 2>&1 \
+    -XX:SharedClassListFile="$work/classes.list" -cp ./jars/deploy-*.jar) >"$work/said" 2>&1 \
     || stop 1 "the classes were not archived: $(tail "$work/said")"
 }
 

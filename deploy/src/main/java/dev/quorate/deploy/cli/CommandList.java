@@ -9,6 +9,7 @@ import dev.quorate.deploy.cli.io.Usage;
 import dev.quorate.deploy.config.ConfigurationFinder;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -68,7 +69,11 @@ public final class CommandList {
         }
         return given.helpTopic()
                 .<Command>map(topic -> new HelpCommand(topic, commandOutput))
-                .orElseGet(() -> given.usage().factory().of(given, clock, commandOutput));
+                .orElseGet(() -> {
+                    // Before any thread starts: SLF4J prints a warning if one logs while another sets up the log.
+                    LoggerFactory.getILoggerFactory();
+                    return given.usage().factory().of(given, clock, commandOutput);
+                });
     }
 
     static Arguments parseArguments(CommandOutput commandOutput, String... words) {

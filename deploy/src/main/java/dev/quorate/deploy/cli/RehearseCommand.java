@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// `quorate rehearse`: the same engine, cards and rules on a cluster that exists only in memory. The user may speak as
@@ -42,8 +41,6 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
                     "rehearse", "Shows a repair on a simulated cluster. Changes nothing real.", RehearseCommand::of)
             .withOptions(SOCKET)
             .withExamples("rehearse");
-
-    private static final Logger LOG = LoggerFactory.getLogger(RehearseCommand.class);
 
     /// How long the web page stays up after the repair.
     private static final Duration PAGE_LIFETIME = Duration.ofMinutes(15);
@@ -62,7 +59,8 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     public int run() throws InterruptedException {
         return withRunningBot(new MemoryAuditRecord().toStore(), _ -> {
             var version = BuildInfo.current().version();
-            LOG.info("quorate {} ready, 1 rehearsal cluster, console at {}", version, socket);
+            LoggerFactory.getLogger(RehearseCommand.class)
+                    .info("quorate {} ready, 1 rehearsal cluster, console at {}", version, socket);
             new CountDownLatch(1).await();
             return ExitCode.GOOD;
         });

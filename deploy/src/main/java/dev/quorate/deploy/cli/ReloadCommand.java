@@ -36,7 +36,6 @@ record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements
     /// A bot that has just been started needs a moment to open its socket.
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration ANSWER_TIMEOUT = ReloadSocket.RELOAD_TIMEOUT.plusSeconds(5);
     private static final int MAX_ANSWER_BYTES = 64 * 1024;
 
     @Override
@@ -62,8 +61,9 @@ record ReloadCommand(Path config, Clock clock, CommandOutput streams) implements
         channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
         var answer = new FutureTask<>(() -> Channels.newInputStream(channel).readNBytes(MAX_ANSWER_BYTES));
         Thread.ofVirtual().start(answer);
+        var timeout = ReloadSocket.RELOAD_TIMEOUT.plusSeconds(5);
         try {
-            return new String(answer.get(ANSWER_TIMEOUT.toSeconds(), TimeUnit.SECONDS), StandardCharsets.UTF_8);
+            return new String(answer.get(timeout.toSeconds(), TimeUnit.SECONDS), StandardCharsets.UTF_8);
         } catch (ExecutionException | TimeoutException _) {
             return "";
         }

@@ -14,12 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The resolver of the operating system.
 public final class SystemResolver implements DnsResolver {
-    private static final Logger LOG = LoggerFactory.getLogger(SystemResolver.class);
     private static final Duration STALE_ADDRESS_TTL = Duration.ofDays(90);
 
     /// Lets every connection of this process use a name's last addresses while DNS fails, as it may when the etcd
@@ -33,6 +31,8 @@ public final class SystemResolver implements DnsResolver {
     @Override
     public Map<Address, Set<Address>> resolve(Collection<Address> names, Duration deadline)
             throws InterruptedException {
+        // Not a constant: every command loads this class, and `--help` should not wait for Logback.
+        var log = LoggerFactory.getLogger(SystemResolver.class);
         var found = new ConcurrentHashMap<Address, Set<Address>>();
         var done = new CountDownLatch(names.size());
         for (var name : names) {
@@ -40,14 +40,14 @@ public final class SystemResolver implements DnsResolver {
                 try {
                     found.put(name, lookUpAddresses(name));
                 } catch (UnknownHostException e) {
-                    LOG.debug("{} does not resolve", name, e);
+                    log.debug("{} does not resolve", name, e);
                 } finally {
                     done.countDown();
                 }
             });
         }
         if (!done.await(deadline.toNanos(), TimeUnit.NANOSECONDS)) {
-            LOG.warn("DNS did not answer for all of {} within {} ms", names, deadline.toMillis());
+            log.warn("DNS did not answer for all of {} within {} ms", names, deadline.toMillis());
         }
         return Map.copyOf(found);
     }
