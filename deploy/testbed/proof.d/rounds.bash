@@ -27,7 +27,9 @@ fetch_for_rounds() {
 
 # Whoever makes a round's directory plays that round.
 play_rounds() {
+  local since=$SECONDS
   for number in $(round_numbers); do
+    [[ -z $minutes ]] || ((SECONDS - since < 60 * minutes)) || break
     work=$seen/round-$number
     mkdir "$work" 2>/dev/null || continue
     settle_round
@@ -90,7 +92,9 @@ repeating_command() {
 
 right_rounds() { grep -cE ' (kept|refused)$' "$seen/results" || true; }
 
-all_are_right() { (($(right_rounds) == $(round_numbers | wc -l))); }
+expected_rounds() { if [[ -z $minutes ]]; then round_numbers; else find "$seen" -maxdepth 1 -name 'round-*'; fi | wc -l; }
+
+all_are_right() { (($(right_rounds) > 0 && $(right_rounds) == $(expected_rounds))); }
 
 print_totals() {
   awk -v operations="${operations[*]} all" -v results="kept refused ${wrong_results[*]}" '
@@ -111,7 +115,7 @@ print_totals() {
     'untrue: a refusal or an advice names no cause that the round has' \
     'person: an approved plan did not end as done, or the cluster is not whole' \
     'broken: the proof or the lab failed'
-  say "$(right_rounds) of $(round_numbers | wc -l) rounds are right, in $SECONDS s"
+  say "$(right_rounds) of $(expected_rounds) rounds are right, in $SECONDS s"
 }
 
 finish() {
