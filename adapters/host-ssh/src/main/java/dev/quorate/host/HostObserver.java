@@ -249,7 +249,12 @@ final class HostObserver {
                     "systemd does not answer there" + redaction.quoteInParens(report.text("unanswered")),
                     "Check that systemd and D-Bus run on " + host + ": `systemctl status dbus`.");
         }
-        if (HostFactsParser.isGarbled(report) || (!report.has("end") && exited.status() == 0)) {
+        var remembered = cachedVersions
+                .filter(cached -> cached.path().equals(report.text("program")))
+                .filter(cached -> cached.stamp().equals(report.text("stamp")))
+                .map(CachedVersions::versions);
+        var parser = new HostFactsParser(report, directory, remembered);
+        if (parser.isGarbled() || (!report.has("end") && exited.status() == 0)) {
             return UNREADABLE;
         }
         if (!report.has("end")) {
@@ -258,11 +263,6 @@ final class HostObserver {
                     "inspecting it timed out" + redaction.quoteInParens(exited.err()),
                     "Check the load on the host.");
         }
-        var remembered = cachedVersions
-                .filter(cached -> cached.path().equals(report.text("program")))
-                .filter(cached -> cached.stamp().equals(report.text("stamp")))
-                .map(CachedVersions::versions);
-        var parser = new HostFactsParser(report, directory, remembered);
         cacheVersions(host, report, parser);
         return new Parsed(exited, parser);
     }

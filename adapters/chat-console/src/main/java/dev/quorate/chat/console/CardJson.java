@@ -9,6 +9,7 @@ import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Commands;
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.run.RunState;
@@ -16,23 +17,27 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// A card as JSON. A room first gets the whole card as `plan`, and after that only the changes as `card`.
-record CardJson(Card card, NoticeJson line) {
+record CardJson(Card card, Digest digest, NoticeJson line) {
+    /// Hashes the plan once, since every event of a run updates its card.
+    CardJson(Card card, NoticeJson line) {
+        this(card, card.plan().digest(), line);
+    }
+
     ObjectNode toPlanJson() {
         return addRequestFields(addPlanFields(commonFields("plan", cardText()))).node();
     }
 
     /// Returns only the plan. A preview has no run and needs no approval, so the request's fields are null.
     ObjectNode toPreviewJson(String text) {
-        var digest = card.request().plan().digest().hex();
         var preview = CardView.unabridged(card).asPreview().toPlainText() + "\n\n" + text;
-        var fields = addPlanFields(line.commonFields("plan", digest, "", 0, "", preview));
+        var fields = addPlanFields(line.commonFields("plan", digest.hex(), "", 0, "", preview));
         return fields.with("expires", "").with("needs", "").node();
     }
 
     /// The card ends with what to type, because a terminal has no buttons.
     private String cardText() {
         var plan = card.request().plan();
-        var brief = plan.digest().brief();
+        var brief = digest.brief();
         var choices = card.state() == RunState.WAITING
                 ? "Say: " + ApprovalDecision.approveCommand(card.request(), card.votes()) + " | deny " + brief
                         + " because ... | withdraw " + brief
@@ -46,7 +51,7 @@ record CardJson(Card card, NoticeJson line) {
     private JsonBuilder addPlanFields(JsonBuilder jsonBuilder) {
         var plan = card.request().plan();
         return jsonBuilder
-                .with("digest", plan.digest().hex())
+                .with("digest", digest.hex())
                 .with("cluster", plan.ask().cluster().value())
                 .with("title", plan.title())
                 .with("risk", plan.risk().word())
@@ -86,16 +91,11 @@ record CardJson(Card card, NoticeJson line) {
         var step = Math.clamp(card.mark().step(), 0, plan.steps().size());
         var begun = card.state().isUnderWay() ? step : 0;
         return line.commonFields(
-                kind,
-                plan.digest().hex(),
-                card.run().value(),
-                begun,
-                card.state().label(),
-                text);
+                kind, digest.hex(), card.run().value(), begun, card.state().label(), text);
     }
 
     private String describeState() {
-        return "plan " + card.request().plan().digest().brief() + " is " + card.stateLabel()
+        return "plan " + digest.brief() + " is " + card.stateLabel()
                 + (card.last().isEmpty() ? "" : ": " + card.last());
     }
 

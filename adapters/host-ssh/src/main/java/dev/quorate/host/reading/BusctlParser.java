@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Reads what `busctl call` prints: a D-Bus signature and then the values, as busctl(1) describes them for parameters.
 /// Every systemd prints this form; `--json` came with 240, and RHEL 8 has 239.
@@ -19,6 +20,8 @@ final class BusctlParser {
 
     private static final String ESCAPE_LETTERS = "abfnrtv\\\"'";
     private static final String ESCAPE_VALUES = "\007\b\f\n\r\t\013\\\"'";
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}");
 
     private final String text;
     private int position;
@@ -60,7 +63,7 @@ final class BusctlParser {
     }
 
     private static JsonNode parseNumber(String word) {
-        if (!word.matches("-?\\d{1,20}")) {
+        if (!NUMBER.matcher(word).matches()) {
             throw new IllegalArgumentException("no number of 64 bits");
         }
         return NODES.numberNode(new BigInteger(word));

@@ -34,14 +34,31 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Converts the report from a host into the core's types.
-///
-/// - `knownDirectory`: the data directory, if the caller knows it; otherwise it comes from the unit's settings
-/// - `remembered`: the cached versions of programs that have not changed since we asked them
-public record HostFactsParser(ScriptOutput report, Optional<String> knownDirectory, Optional<Versions> remembered) {
+public final class HostFactsParser {
     /// The output of `date +%s.%N`. Any other format could be a number that takes forever to compute with.
     private static final Pattern TIME = Pattern.compile("\\d{1,11}\\.\\d{1,9}");
 
     private static final long BLOCK_BYTES = 512;
+
+    private final ScriptOutput report;
+    private final Optional<String> knownDirectory;
+    private final Optional<Versions> remembered;
+
+    /// systemd's hundreds of properties, parsed once. Most facts depend on them.
+    private final Optional<UnitParser> properties;
+
+    /// - `knownDirectory`: the data directory, if the caller knows it; otherwise it comes from the unit's settings
+    /// - `remembered`: the cached versions of programs that have not changed since we asked them
+    public HostFactsParser(ScriptOutput report, Optional<String> knownDirectory, Optional<Versions> remembered) {
+        this.report = report;
+        this.knownDirectory = knownDirectory;
+        this.remembered = remembered;
+        this.properties = UnitParser.of(report.text("properties"));
+    }
+
+    public ScriptOutput report() {
+        return report;
+    }
 
     /// The versions that the programs report: of etcd, and of each snapshot restore tool by its path.
     public record Versions(Optional<Version> etcd, Map<String, Version> tools) {}
@@ -77,7 +94,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
     /// Completes a brief observation with the facts of the last full observation in the same boot.
     public Optional<Facts> updateFacts(Facts fullFacts) {
         var bootId = report.text("boot").replace("-", "");
-        if (!report.has("end") || report.has("unanswered") || isGarbled(report) || !bootId.equals(fullFacts.bootId())) {
+        if (!report.has("end") || report.has("unanswered") || isGarbled() || !bootId.equals(fullFacts.bootId())) {
             return Optional.empty();
         }
         return Optional.of(new Facts(
@@ -97,10 +114,8 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
     }
 
     /// Whether busctl printed something that is no reply of systemd. That says nothing about the unit.
-    public static boolean isGarbled(ScriptOutput report) {
-        return report.value("properties")
-                .filter(reply -> UnitParser.of(reply).isEmpty())
-                .isPresent();
+    public boolean isGarbled() {
+        return report.has("properties") && properties.isEmpty();
     }
 
     /// Returns the data directory without a trailing slash, if it is known and is a path that we may read.
@@ -226,7 +241,7 @@ public record HostFactsParser(ScriptOutput report, Optional<String> knownDirecto
     }
 
     private Optional<UnitParser> findInstalledUnit() {
-        return UnitParser.of(report.text("properties")).filter(UnitParser::isInstalled);
+        return properties.filter(UnitParser::isInstalled);
     }
 
     private Optional<UnitFacts> parseUnit() {
