@@ -43,7 +43,8 @@ card_announces_loss() { [[ $(remarks | sed -E 's/nothing (is|will be) lost|loses
 give_up_what_the_snapshot_lacks() {
   local revision
   card_announces_loss || return 0
-  revision=$(remarks | sed -n '/snapshot/ s/[^0-9]*[0-9]* min old, and has revision \([0-9]*\).*/\1/p' | head -n 1)
+  revision=$(remarks | sed -n 's/.* old, and has revision \([0-9]*\).*/\1/p' | head -n 1)
+  [[ -n $revision ]] || flaw broken "the card names no revision of the snapshot: $(remarks)"
   awk -v from="$before_snapshot" -v same="$end_of_snapshot_history" -v to="$outage" -v revision="${revision:-0}" \
     'NR > from && NR <= to && (NR > same || $2 > revision) { print $1 }' "$state/acknowledged" >"$work/after-snapshot"
   if [[ $(remarks) =~ revision\ goes\ back ]]; then give_up; else give_up_keys; fi <"$work/after-snapshot"
