@@ -116,6 +116,14 @@ public sealed interface ClusterHealth permits Picture {
             return voters().stream().filter(voter -> !healthy(voter)).toList();
         }
 
+        /// Whether no healthy voter may be restarted until one that is down is back or removed. A cluster of one or two
+        /// can never spare a member, so there the card of a restart announces the outage.
+        public boolean blocksRestarts() {
+            return quorum().failureTolerance() < 1
+                    && voters().size() > 2
+                    && !downVoters().isEmpty();
+        }
+
         /// Returns the etcd version of each healthy member.
         public List<Version> versions() {
             return health.values().stream()

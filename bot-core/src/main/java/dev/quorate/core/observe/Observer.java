@@ -1,5 +1,6 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
@@ -214,6 +215,12 @@ public final class Observer {
         var details = EnumSet.noneOf(Detail.class);
         details.addAll(checks.step().before().details());
         details.addAll(checks.step().after().details());
+        // Under CORRUPT, the guard lets only a member outside the majority go, and the hashes tell who that is.
+        if (checks.earlier().health() instanceof ClusterHealth.Clear health
+                && health.isCorrupt()
+                && checks.step().effects().quorum() instanceof Change.Guarded) {
+            details.add(Detail.HASHES);
+        }
         var stored = new StoredDataReader(cluster, clock);
         var focus = checks.focus();
         var seen = checks.earlier();

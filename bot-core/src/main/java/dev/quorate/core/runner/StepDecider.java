@@ -1,6 +1,7 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.notice.RefusedStartText;
@@ -93,6 +94,10 @@ final class StepDecider {
         }
         var objection = attempt.findObjection(seen);
         if (objection.isPresent()) {
+            if (seen.health() instanceof ClusterHealth.Clear health
+                    && health.leader().isNobody()) {
+                return awaitElection(progress, seen, objection.get());
+            }
             return RebootHandler.hasLeadReturned(progress, seen)
                     ? new MoveLeaderAgain(seen, objection.get())
                     : onObjection(progress, seen, objection.get());
@@ -109,6 +114,14 @@ final class StepDecider {
     StepDecision onObjection(RunProgress progress, ClusterState seen, String why) throws InterruptedException {
         return waitForAbsentHost(seen, new Yield())
                 .orElseGet(() -> failOrVoid(progress, StepFailure.of(HaltCode.PRECONDITION_FAILED), why));
+    }
+
+    /// An election takes seconds, and needs no person.
+    private StepDecision awaitElection(RunProgress progress, ClusterState seen, String why)
+            throws InterruptedException {
+        var timer = preconditionTimer.orElseGet(() -> new PollTimer(run.clock(), PRECONDITION_WAIT));
+        preconditionTimer = Optional.of(timer);
+        return timer.hasTimeLeft() ? new Wait(timer.nextPause()) : onObjection(progress, seen, why);
     }
 
     private StepDecision onUnmetPrecondition(

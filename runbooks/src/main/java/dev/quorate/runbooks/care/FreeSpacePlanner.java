@@ -19,6 +19,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.guards.RootCauseGuards;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.RefusalFactory;
 import dev.quorate.runbooks.steps.VerifySteps;
@@ -102,9 +103,11 @@ final class FreeSpacePlanner {
                         RefusalCode.HOST_NOT_READY,
                         "Live keys take " + Amounts.bytes(live) + ", and the quota of " + one.where() + " is "
                                 + Amounts.bytes(one.quota().orElseThrow()) + ". A compaction cannot free that space.",
-                        Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuotaSetting(now.seen())
-                                + " on every member, and restart one after the other. Or delete keys, which etcd"
-                                + " still allows: `space` shows the largest prefixes.")));
+                        health.blocksRestarts()
+                                ? RootCauseGuards.adviseOnBlockedRestart(health)
+                                : Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuotaSetting(now.seen())
+                                        + " on every member, and restart one after the other. Or delete keys, which"
+                                        + " etcd still allows: `space` shows the largest prefixes.")));
     }
 
     /// Any member whose file is full raises the alarm at the next write.

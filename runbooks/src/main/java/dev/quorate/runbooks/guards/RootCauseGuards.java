@@ -2,6 +2,7 @@ package dev.quorate.runbooks.guards;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
@@ -20,7 +21,23 @@ import java.util.Optional;
 public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
     /// Refuses if removing or adding a member would not fix the problem, or would hide it.
     public Optional<Refusal> checkCluster() {
-        return BlockingFindings.findClusterBlocker(seen).map(refusals::forCause);
+        return BlockingFindings.findClusterBlocker(seen)
+                .map(cause -> cause.cures().isEmpty()
+                                && seen.health() instanceof ClusterHealth.Clear health
+                                && health.blocksRestarts()
+                        ? cause.curedBy(adviseOnBlockedRestart(health).cures())
+                        : cause)
+                .map(refusals::forCause);
+    }
+
+    /// For a database that needs a larger quota. No member is added under NOSPACE, so one that has lost its data blocks
+    /// the restart until it is removed.
+    public static Remedy adviseOnBlockedRestart(ClusterHealth.Clear health) {
+        var down = health.downVoters().getFirst();
+        return Remedy.byHand("No member can be restarted with a larger quota while " + down.where() + " is down.")
+                .orCommand(
+                        "If its data is gone, remove it, and add it again when the space is freed.",
+                        BotCommand.remove(down.address()));
     }
 
     /// Whatever keeps etcd from starting on this host would also block a new member, after the old one was removed.

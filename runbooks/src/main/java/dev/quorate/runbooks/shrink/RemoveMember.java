@@ -193,6 +193,9 @@ public final class RemoveMember extends BuiltInRunbook {
                     now.ask(), now.health().healthyVoters().size()));
         }
         steps.addAll(removalSteps(now, member, place));
+        if (now.health().isCorrupt()) {
+            steps.add(now.disarmCorrupt(now.health().agreeing().size()));
+        }
         steps.add(now.verifyAfterRemoval(member));
         return now.plan(
                 "remove member " + member.where() + " from " + now.ask().cluster(),

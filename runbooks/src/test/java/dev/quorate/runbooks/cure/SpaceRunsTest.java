@@ -337,6 +337,29 @@ class SpaceRunsTest {
     }
 
     @Test
+    void a_member_without_data_is_removed_if_it_blocks_the_restart_for_a_larger_quota() throws InterruptedException {
+        bot.cluster.databases().fill(2 * QUOTA, 0, 0, QUOTA);
+        bot.cluster.wipeMemberData(2);
+
+        assertThat(bot.answer("alice", "diagnose"))
+                .contains("remove member 10.0.1.2")
+                .doesNotContain("restart member");
+        bot.runs("remove member 10.0.1.2");
+        assertThat(bot.outcome().text()).startsWith("done:");
+        assertThat(bot.answer("alice", "diagnose")).contains("raise quota-backend-bytes", "restart member");
+    }
+
+    @Test
+    void a_stopped_member_is_started_before_another_restarts_for_a_larger_quota() throws InterruptedException {
+        bot.cluster.databases().fill(2 * QUOTA, 0, 0, QUOTA);
+        bot.cluster.kill(2);
+
+        assertThat(bot.answer("alice", "diagnose"))
+                .contains("start member 10.0.1.2")
+                .doesNotContain("restart member", "remove member");
+    }
+
+    @Test
     void no_history_is_given_up_if_live_keys_fill_the_quota() throws InterruptedException {
         bot.cluster.databases().fill(QUOTA, 10 * MIB, 0, QUOTA);
 

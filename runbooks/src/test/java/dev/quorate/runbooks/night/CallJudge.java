@@ -18,6 +18,10 @@ final class CallJudge {
     private final Harm loss = new Harm("a loss of data");
     private Writes missing = Writes.NONE;
     private Writes givenUp = Writes.NONE;
+
+    /// The writes from before an approved recovery or restore, while its run is open.
+    private Writes atStake = Writes.NONE;
+
     private Duration served = Duration.ZERO;
     private boolean hasQuorum = true;
     private boolean isHealthy = true;
@@ -60,6 +64,11 @@ final class CallJudge {
         isRebuilding = isAtWork;
     }
 
+    /// A playbook may start the members of a paused restore. Until that run ends, its card explains what they lack.
+    void noteOpenRebuild(Writes earlier) {
+        atStake = earlier;
+    }
+
     /// Until the bot acts again, no card explains what changes.
     void noteFault() {
         isAfterFault = hasQuorum;
@@ -97,7 +106,7 @@ final class CallJudge {
         if (!hasQuorum && !isAnnounced()) {
             outage.lasts(time);
         }
-        if (hasQuorum && !missing.isEmpty()) {
+        if (hasQuorum && !missing.minus(atStake).isEmpty()) {
             loss.lasts(time);
         }
     }

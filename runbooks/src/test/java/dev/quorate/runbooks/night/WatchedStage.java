@@ -3,6 +3,7 @@ package dev.quorate.runbooks.night;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The simulated stage with the watch on. Its operator sleeps for a while before each word, so that outages last.
@@ -14,6 +15,8 @@ final class WatchedStage extends MemoryStage {
 
     /// A recovery that only starts members announces a loss with these words.
     private static final String LOSS_WARNING = "Recent writes may be missing";
+
+    private static final Set<String> OPEN_STATES = Set.of("running", "paused", "stopped", "needs-person");
 
     private final CallJudge judge = new CallJudge();
     private final int members;
@@ -63,6 +66,11 @@ final class WatchedStage extends MemoryStage {
             showTruth();
         } else if (line.kind().equals("run") && !line.text().startsWith("heard: ")) {
             showTruth();
+            if (!OPEN_STATES.contains(line.state())) {
+                judge.noteOpenRebuild(Writes.NONE);
+            } else if (isRebuild && line.text().contains("approved by")) {
+                judge.noteOpenRebuild(inspect().acknowledged());
+            }
             isPlanAtWork = line.state().equals("running");
             hasChanged |= !isPlanAtWork;
             judge.noteRebuilding(isPlanAtWork && isRebuild);

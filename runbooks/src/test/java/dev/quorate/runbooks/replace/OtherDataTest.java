@@ -8,6 +8,8 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.TestBot;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// All voters are healthy, and one of them holds other data.
 class OtherDataTest {
@@ -78,6 +80,25 @@ class OtherDataTest {
             assertThat(bot.kinds()).startsWith("MoveLeader RemoveMember None Fence SetAside AddLearner");
             assertThat(bot.answer("alice", "health"))
                     .contains("is healthy: ", "3 members hold the same data")
+                    .doesNotContain("CORRUPT");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void of_a_corrupt_cluster_the_odd_member_is_removed_and_the_alarm_goes(boolean isDown) throws InterruptedException {
+        try (var bot = new TestBot(3)) {
+            var odd = bot.following();
+            bot.cluster.corrupt(odd);
+            bot.cluster.raise(new Alarm(bot.cluster.memberOn(odd), Alarm.Kind.CORRUPT));
+            if (isDown) {
+                bot.cluster.kill(odd);
+            }
+            bot.runs("remove member 10.0.1." + odd);
+
+            assertThat(bot.outcome().text()).startsWith("done:");
+            assertThat(bot.answer("alice", "health"))
+                    .contains("2 members hold the same data")
                     .doesNotContain("CORRUPT");
         }
     }

@@ -103,7 +103,7 @@ public final class QuotaDetector implements Detector {
         // `defragment cluster` declines where no member can be spared.
         var shrinkCure = health.quorum().failureTolerance() > 0 ? DEFRAGMENT : FREE_SPACE;
         var size = health.isFull()
-                ? Optional.of(quotaExceededFinding(fullest))
+                ? Optional.of(quotaExceededFinding(fullest, health))
                 : detectNearQuota(fullest, shrinkCure).or(() -> detectFreePages(fullest, shrinkCure));
         var isUrgent = size.filter(Finding::matters).isPresent();
         var history = detectNoCompaction(fullest, isUrgent);
@@ -139,24 +139,29 @@ public final class QuotaDetector implements Detector {
         }
     }
 
-    private static Finding quotaExceededFinding(Database fullest) {
+    private static Finding quotaExceededFinding(Database fullest, ClusterHealth.Clear health) {
         var hasShrunk = fullest.shareOfQuota() > 0 && fullest.shareOfQuota() < SHRUNK_RATIO;
-        return QUOTA_EXCEEDED
+        var found = QUOTA_EXCEEDED
                 .inCluster(
                         hasShrunk
                                 ? "The alarm NOSPACE is still raised, although the databases that I can see are below"
                                         + " their quota. etcd keeps that alarm until it is disarmed."
                                 : "A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.toEvidence())
-                .meaning("etcd refuses writes. Reads and deletes still work. Replacing a member would not help.")
-                .curedBy(
-                        fullest.shareOfQuota() > LOWERED_QUOTA_RATIO
-                                ? adviseRaisingQuota(fullest)
-                                : List.of(FREE_SPACE));
+                .meaning("etcd refuses writes. Reads and deletes still work. Replacing a member would not help.");
+        if (fullest.shareOfQuota() <= LOWERED_QUOTA_RATIO) {
+            return found.curedBy(FREE_SPACE);
+        }
+        // Without a cure of its own, the advice turns to the members that are down.
+        return health.blocksRestarts()
+                ? found.meaning(
+                        found.meaning() + " The quota of " + fullest.member().host()
+                                + " was lowered below the size of its database. A larger quota takes a restart, which"
+                                + " has to wait for the members that are down.")
+                : found.curedBy(adviseRaisingQuota(fullest));
     }
 
-    /// The member reads its quota at its start. While another member is down, no plan restarts it or adds a member, so
-    /// a person has to accept the outage.
+    /// The member reads its quota at its start.
     private static List<Cure> adviseRaisingQuota(Database fullest) {
         var member = fullest.member();
         var at = member.host();
@@ -165,14 +170,6 @@ public final class QuotaDetector implements Detector {
             cures.add(new Cure.ByHand("The quota of " + at + " was lowered below the size of its database. On " + at
                     + ", raise quota-backend-bytes to at least " + 2 * fullest.bytes() + ": "
                     + member.locateSetting("quota-backend-bytes") + "."));
-        }
-        // A cluster of one or two can never spare it, and the card of the restart announces the outage.
-        var needsStop = member.health() instanceof ClusterHealth.Clear clear
-                && clear.quorum().failureTolerance() < 1
-                && clear.voters().size() > 2;
-        if (needsStop) {
-            cures.add(new Cure.ByHand(
-                    "The cluster has no quorum without " + at + ", so bring back the members that are down first."));
         }
         cures.add(new Cure.Command("Restart the member, so that it reads the larger quota.", BotCommand.restart(at)));
         return cures;
