@@ -17,6 +17,7 @@ import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.run.RunEntry;
+import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Instant;
@@ -87,6 +88,7 @@ record PastRun(
         var plan = run.plan();
         var kind = classify(plan);
         var suffixes = plan.actions(Action.SetAside.class).map(Action.SetAside::suffix);
+        var isLeftServing = leavesMajorityStarted(run) || wasStartedByOthers(run, entries);
         return new PastRun(
                 findSnapshotUses(run, kind),
                 kind,
@@ -96,9 +98,9 @@ record PastRun(
                 run.state(),
                 run.hasChangedAnything(),
                 run.passedPointsOfNoReturn().stream().anyMatch(step -> step <= run.verified())
-                        || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
+                        || (kind == Kind.RESTORE && isLeftServing),
                 kind == Kind.RESTORE && !run.hasChangedAnything() ? 0 : highestRevision(plan),
-                undidLiveRestore(run) ? List.of() : affectedHosts(run),
+                undidLiveRestore(run) && !isLeftServing ? List.of() : affectedHosts(run),
                 plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
                 entries.getLast().at(),
@@ -145,8 +147,7 @@ record PastRun(
                 && plan.step(1).effects().pace() == Effects.Pace.DOWNLOADS_DATA
                 && run.state() == RunState.FAILED
                 && run.mark().isUndo()
-                && run.left().isEmpty()
-                && !leavesMajorityStarted(run);
+                && run.left().isEmpty();
     }
 
     /// A restore that was given up is not undone once its members may have elected a leader.
@@ -160,6 +161,23 @@ record PastRun(
                 .filter(number -> number <= run.mark().step() || run.left().contains(number))
                 .count();
         return run.state() == RunState.FAILED && run.mark().isUndo() && 2 * standing > starts.size();
+    }
+
+    /// A playbook or a reboot may start the members of a paused restore. Its rollback then halts for good, and the next
+    /// `abort` leaves the restored data on the hosts.
+    private static boolean wasStartedByOthers(RunProgress run, List<RunEntry> entries) {
+        var plan = run.plan();
+        var standing = plan.steps().stream()
+                .limit(Math.max(0, run.mark().step()))
+                .filter(step -> step.action() instanceof Action.RestoreData)
+                .count();
+        var lastHalt = entries.reversed().stream()
+                .flatMap(entry -> entry.event() instanceof RunEvent.NeedsPerson halt ? Stream.of(halt) : Stream.empty())
+                .findFirst();
+        return run.state() == RunState.FAILED
+                && run.phase() == RunProgress.StepPhase.GIVEN_UP
+                && lastHalt.filter(halt -> !halt.choices().contains("retry")).isPresent()
+                && 2 * standing > plan.actions(Action.RestoreData.class).count();
     }
 
     /// `quiet` is on record without an observation, and `stop member` says nothing about which data is the cluster's.
