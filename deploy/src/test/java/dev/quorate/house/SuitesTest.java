@@ -29,7 +29,9 @@ final class SuitesTest {
 
     private static final Set<String> KINDS = Set.of("lab", "long", "slow", "programs");
     /// The first is a server for tests, and the second a command line for ProceduresLabTest.
-    private static final Set<String> NO_STORIES = Set.of("deploy/testbed/s3-server", "deploy/testbed/procedures");
+    /// `upgrade` needs the package of an earlier release.
+    private static final Set<String> NO_STORIES =
+            Set.of("deploy/testbed/upgrade", "deploy/testbed/s3-server", "deploy/testbed/procedures");
 
     private static final Pattern TAG = Pattern.compile("(?m)^ *@Tag\\(\"?([^\")]*)");
     private static final Pattern OWN_START = Pattern.compile("(?m)^ *(\\S*lab\"?|act) up |(quorate|program)\" serve ");

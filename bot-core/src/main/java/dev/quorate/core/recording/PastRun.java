@@ -169,7 +169,7 @@ record PastRun(
         var plan = run.plan();
         var standing = plan.steps().stream()
                 .limit(Math.max(0, run.mark().step()))
-                .filter(step -> step.action() instanceof Action.RestoreData)
+                .filter(step -> step.action().as(Action.RestoreData.class).isPresent())
                 .count();
         var lastHalt = entries.reversed().stream()
                 .flatMap(entry -> entry.event() instanceof RunEvent.NeedsPerson halt ? Stream.of(halt) : Stream.empty())
