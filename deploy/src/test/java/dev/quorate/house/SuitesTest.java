@@ -28,8 +28,8 @@ final class SuitesTest {
     private static final Set<String> NOT_IN_PIECES = Set.of("smoke", "benchmarks");
 
     private static final Set<String> KINDS = Set.of("lab", "long", "slow", "programs");
-    /// The first is a server for tests, and the second a command line for ProceduresLabTest.
-    /// `upgrade` needs the package of an earlier release.
+    /// `upgrade` needs an earlier release's package, `s3-server` is a server for tests, and `procedures` a command
+    /// line for ProceduresLabTest.
     private static final Set<String> NO_STORIES =
             Set.of("deploy/testbed/upgrade", "deploy/testbed/s3-server", "deploy/testbed/procedures");
 
