@@ -96,7 +96,8 @@ final class StepDecider {
         if (objection.isPresent()) {
             if (seen.health() instanceof ClusterHealth.Clear health
                     && health.leader().isNobody()) {
-                return awaitElection(progress, seen, objection.get());
+                // An election takes seconds, and needs no person.
+                return onUnmetPrecondition(progress, attempt, seen, new Verdict.Not(objection.get(), false));
             }
             return RebootHandler.hasLeadReturned(progress, seen)
                     ? new MoveLeaderAgain(seen, objection.get())
@@ -114,14 +115,6 @@ final class StepDecider {
     StepDecision onObjection(RunProgress progress, ClusterState seen, String why) throws InterruptedException {
         return waitForAbsentHost(seen, new Yield())
                 .orElseGet(() -> failOrVoid(progress, StepFailure.of(HaltCode.PRECONDITION_FAILED), why));
-    }
-
-    /// An election takes seconds, and needs no person.
-    private StepDecision awaitElection(RunProgress progress, ClusterState seen, String why)
-            throws InterruptedException {
-        var timer = preconditionTimer.orElseGet(() -> new PollTimer(run.clock(), PRECONDITION_WAIT));
-        preconditionTimer = Optional.of(timer);
-        return timer.hasTimeLeft() ? new Wait(timer.nextPause()) : onObjection(progress, seen, why);
     }
 
     private StepDecision onUnmetPrecondition(
