@@ -103,6 +103,20 @@ class OtherDataTest {
         }
     }
 
+    @Test
+    void removing_another_member_leaves_the_alarm_while_the_odd_one_serves() throws InterruptedException {
+        try (var bot = new TestBot(5)) {
+            bot.leads(1);
+            bot.cluster.corrupt(2);
+            bot.cluster.raise(new Alarm(bot.cluster.memberOn(2), Alarm.Kind.CORRUPT));
+            bot.cluster.kill(3);
+            bot.runs("remove member 10.0.1.3");
+
+            assertThat(bot.outcome().text()).contains("10.0.1.2 holds different data");
+            assertThat(bot.answer("alice", "health")).contains("CORRUPT");
+        }
+    }
+
     /// etcd 3.6 raises alarms for one member after another, also for healthy ones while the corrupt one leads.
     @Test
     void more_alarms_of_the_kind_do_not_stop_the_run_that_ends_them() throws InterruptedException {
