@@ -105,6 +105,8 @@ final class FreeSpacePlanner {
                                 + Amounts.bytes(one.quota().orElseThrow()) + ". A compaction cannot free that space.",
                         health.blocksRestarts()
                                 ? RootCauseGuards.adviseOnBlockedRestart(health)
+                                        .withCaution("etcd still lets you delete keys, and `space` shows the largest"
+                                                + " prefixes.")
                                 : Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuotaSetting(now.seen())
                                         + " on every member, and restart one after the other. Or delete keys, which"
                                         + " etcd still allows: `space` shows the largest prefixes.")));

@@ -34,10 +34,10 @@ public record RootCauseGuards(RefusalFactory refusals, ClusterState seen) {
     /// the restart until it is removed.
     public static Remedy adviseOnBlockedRestart(ClusterHealth.Clear health) {
         var down = health.downVoters().getFirst();
-        return Remedy.byHand("No member can be restarted with a larger quota while " + down.where() + " is down.")
-                .orCommand(
-                        "If its data is gone, remove it, and add it again when the space is freed.",
-                        BotCommand.remove(down.address()));
+        return Remedy.ofCommand(
+                "No member can be restarted with a larger quota while " + down.where()
+                        + " is down. If its data is gone, remove it, and add it again when the space is freed.",
+                BotCommand.remove(down.address()));
     }
 
     /// Whatever keeps etcd from starting on this host would also block a new member, after the old one was removed.

@@ -360,6 +360,14 @@ class SpaceRunsTest {
     }
 
     @Test
+    void keys_can_be_deleted_while_no_member_can_be_restarted() throws InterruptedException {
+        bot.cluster.databases().fill(QUOTA, 10 * MIB, 0, QUOTA);
+        bot.cluster.wipeMemberData(2);
+
+        assertThat(bot.refusal("alice", "free space")).contains("delete keys", "remove member 10.0.1.2");
+    }
+
+    @Test
     void no_history_is_given_up_if_live_keys_fill_the_quota() throws InterruptedException {
         bot.cluster.databases().fill(QUOTA, 10 * MIB, 0, QUOTA);
 
