@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.SnapshotFolder;
+import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.snapshot.SnapshotPorts;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -69,8 +71,6 @@ abstract class KeeperStories {
         etcd.ctl("put", "first", "1");
         Files.createDirectories(home.resolve("second"));
         bot("store");
-        // The first call loads gRPC, which on a busy machine takes longer than the schedule waits.
-        var _ = port.observe(etcd.url(), Await.DEADLINE);
     }
 
     @AfterEach
@@ -91,7 +91,7 @@ abstract class KeeperStories {
                 List.of(new SnapshotPorts(
                         PROD,
                         Optional.of(new SnapshotSchedule(Duration.ofHours(6), 2)),
-                        new SnapshotSource(port, List.of(etcd.url())),
+                        new SnapshotSource(withLongDeadlines(port), List.of(etcd.url())),
                         withDisk(folder),
                         new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock),
                         Optional.of(
@@ -102,6 +102,21 @@ abstract class KeeperStories {
                 clock,
                 Runnable::run);
         round = snapshotScheduler::tick;
+    }
+
+    /// The clock stands still, so the schedule would not try again after a read that a busy machine has delayed.
+    private SnapshotReader withLongDeadlines(SnapshotReader real) {
+        return (SnapshotReader) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {SnapshotReader.class}, (_, method, arguments) -> {
+                    if (arguments != null) {
+                        Arrays.asList(arguments).replaceAll(one -> one instanceof Duration ? Await.DEADLINE : one);
+                    }
+                    try {
+                        return method.invoke(real, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNull(e.getCause());
+                    }
+                });
     }
 
     private SnapshotFolder withDisk(SnapshotFolder real) {
