@@ -101,7 +101,8 @@ class PodStepsTest {
         "10700, all pods have a template that etcd refuses",
         "10701, a removed member waits for a damaged voter and a rollout",
         "10984, the only pod with the old template has no data",
-        "20505, a new pod waits for the quorum that a lost node has taken"
+        "20505, a new pod waits for the quorum that a lost node has taken",
+        "30705, a removed member is held, and so is one of the two voters"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

@@ -116,8 +116,11 @@ final class PodDataCause implements PodCause {
                         REPAIR_UNFINISHED, "etcd is held down in " + pod.name() + " for a repair that has not ended.")
                 .meaning("If somebody is running its commands right now, wait for them.");
         var host = pod.host();
-        var held = ObservedPod.all(pod.seen()).filter(ObservedPod::isHeld).count();
-        // Only a recovery or a restore holds a majority, whose pods may be empty by now.
+        var held = ObservedPod.all(pod.seen())
+                .filter(other -> other.isHeld() && detectRemoved(other).isEmpty())
+                .count();
+        // Only a recovery or a restore holds a majority, whose pods may be empty by now. A removed member is held on
+        // the advice of the diagnosis.
         if (host.quorum().isEmpty() && 2 * held > pod.set().replicas()) {
             return finding.curedBy(new Cure.ByHand("Delete no held pod, because pods without data could start an empty"
                     + " cluster. Ask again for the recovery or the restore that you had begun."));
