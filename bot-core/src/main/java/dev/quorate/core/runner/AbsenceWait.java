@@ -25,7 +25,7 @@ final class AbsenceWait {
     private final Consumer<String> reportProgress;
     private Optional<PollTimer> returnTimer = Optional.empty();
     private Optional<PollTimer> quorumTimer = Optional.empty();
-    /// Whom this wait was said to be for. Once the quorum is back, a member may turn out to be missing.
+    /// What this wait was said to be for. Once the quorum is back, a member may turn out to be missing.
     private final Set<String> announcedAbsent = new HashSet<>();
 
     AbsenceWait(Clock clock, Consumer<String> reportProgress) {
@@ -61,9 +61,12 @@ final class AbsenceWait {
         return quorumTimer.filter(time -> !time.hasTimeLeft()).isPresent();
     }
 
-    /// Checks whether to wait for a host that has booted and is not ready yet.
-    boolean shouldWaitForBoot() {
+    /// Checks whether to wait for a host that has booted and is not ready yet. `obstacle` is a clause that says why.
+    boolean shouldWaitForBoot(String obstacle) {
         returnTimer = returnTimer.or(() -> Optional.of(new PollTimer(clock, RETURN_TIMEOUT)));
+        if (announcedAbsent.add(obstacle) && returnTimer.get().hasTimeLeft()) {
+            reportProgress.accept("waiting up to " + Amounts.inWords(RETURN_TIMEOUT) + ", because " + obstacle);
+        }
         return returnTimer.get().hasTimeLeft();
     }
 

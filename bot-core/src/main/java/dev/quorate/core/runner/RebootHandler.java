@@ -80,9 +80,8 @@ final class RebootHandler {
             var obstacle = reboot.findObstacle();
             if (obstacle.isPresent()) {
                 clock.pause(AbsenceWait.POLL_PAUSE);
-                return absenceWait.shouldWaitForBoot()
-                        ? new Continue()
-                        : new Stuck(reboot.host() + " rebooted, and " + obstacle.get() + ".");
+                var why = reboot.host() + " rebooted, and " + obstacle.get();
+                return absenceWait.shouldWaitForBoot(why) ? new Continue() : new Stuck(why + ".");
             }
         }
         if (++tries > MAX_TRIES_PER_STEP) {

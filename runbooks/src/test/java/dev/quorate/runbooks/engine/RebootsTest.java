@@ -273,6 +273,10 @@ class RebootsTest {
             assertThat(recover.run(bot))
                     .contains("10.0.1.1 rebooted, and its data directory no longer contains the same write-ahead log");
             assertThat(bot.kinds()).doesNotContain("StartAlone");
+            assertThat(bot.record())
+                    .filteredOn(event -> event instanceof RunEvent.Advanced(_, var how)
+                            && how.startsWith("waiting up to 5 minutes, because 10.0.1.1 rebooted"))
+                    .hasSize(1);
         }
     }
 }
