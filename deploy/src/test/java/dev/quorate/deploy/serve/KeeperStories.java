@@ -26,6 +26,7 @@ import dev.quorate.snapshot.EtcdPrograms;
 import dev.quorate.snapshot.FolderFileStorage;
 import dev.quorate.snapshot.LocalRestoreTester;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -111,25 +112,25 @@ abstract class KeeperStories {
                     if (arguments != null) {
                         Arrays.asList(arguments).replaceAll(one -> one instanceof Duration ? Await.DEADLINE : one);
                     }
-                    try {
-                        return method.invoke(real, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw Objects.requireNonNull(e.getCause());
-                    }
+                    return invoke(method, real, arguments);
                 });
     }
 
     private SnapshotFolder withDisk(SnapshotFolder real) {
         return (SnapshotFolder) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {SnapshotFolder.class}, (_, method, arguments) -> {
-                    try {
-                        return method.getName().equals("space") && disk.isPresent()
-                                ? disk.get()
-                                : method.invoke(real, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw Objects.requireNonNull(e.getCause());
-                    }
-                });
+                getClass().getClassLoader(),
+                new Class<?>[] {SnapshotFolder.class},
+                (_, method, arguments) -> method.getName().equals("space") && disk.isPresent()
+                        ? disk.get()
+                        : invoke(method, real, arguments));
+    }
+
+    private static Object invoke(Method method, Object real, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(real, arguments);
+        } catch (InvocationTargetException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
     }
 
     void after(Duration time) {
