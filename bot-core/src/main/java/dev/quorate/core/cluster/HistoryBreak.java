@@ -15,6 +15,7 @@ import java.util.Set;
 /// - `holders`: the members that serve beside the others and have the lost writes
 /// - `servedBy`: the members that were seen to serve since the break
 /// - `lostWrites`, `currentWrites`: the keys, in hex, of the last revisions that were seen on each side
+/// - `lostCreations`: the oldest keys of the lost history, in hex, each with the revision that created it
 public record HistoryBreak(
         Sighting lost,
         Sighting found,
@@ -24,7 +25,8 @@ public record HistoryBreak(
         Set<MemberId> holders,
         Set<MemberId> servedBy,
         Map<Long, Set<String>> lostWrites,
-        Map<Long, Set<String>> currentWrites) {
+        Map<Long, Set<String>> currentWrites,
+        Map<String, Long> lostCreations) {
 
     /// What showed the break.
     public enum Sign {
@@ -51,6 +53,27 @@ public record HistoryBreak(
         servedBy = Set.copyOf(servedBy);
         lostWrites = Map.copyOf(lostWrites);
         currentWrites = Map.copyOf(currentWrites);
+        lostCreations = Map.copyOf(lostCreations);
+    }
+
+    public HistoryBreak(
+            Sighting lost,
+            Sighting found,
+            Instant latest,
+            Sign sign,
+            Fork fork,
+            Set<MemberId> holders,
+            Set<MemberId> servedBy,
+            Map<Long, Set<String>> lostWrites,
+            Map<Long, Set<String>> currentWrites) {
+        this(lost, found, latest, sign, fork, holders, servedBy, lostWrites, currentWrites, Map.of());
+    }
+
+    /// Whether a key with these revisions comes from the lost history, after the point where the histories part.
+    public boolean isLostWrite(String key, long created, long modified) {
+        return (created >= fork.firstLost() && lostCreations.getOrDefault(key, 0L) == created)
+                || (modified >= fork.firstLost()
+                        && lostWrites.getOrDefault(modified, Set.of()).contains(key));
     }
 
     /// Whether the cluster has lost data again since the break was first noticed.

@@ -8,9 +8,14 @@ import java.util.List;
 /// - `newer`: how many further keys it has written more often than another group
 /// - `examples`: a few of their names, made printable
 /// - `isComplete`: false if there were too many keys, and only the first were compared
-public record OwnKeys(long missing, long newer, List<String> examples, boolean isComplete) {
+/// - `hasLostWrite`: whether the group has a write that the cluster lost in its open break, and another group lacks it
+public record OwnKeys(long missing, long newer, List<String> examples, boolean isComplete, boolean hasLostWrite) {
     public OwnKeys {
         examples = List.copyOf(examples);
+    }
+
+    public OwnKeys(long missing, long newer, List<String> examples, boolean isComplete) {
+        this(missing, newer, examples, isComplete, false);
     }
 
     /// Whether the others are proven to have every key of this group.

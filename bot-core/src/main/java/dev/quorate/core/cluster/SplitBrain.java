@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// Equal ids prove nothing here. etcd computes them from the first peer URLs and the token, so all members that were
 /// founded with its defaults have the same.
 ///
-/// - `sides`: first the one that has the data from before a break, else the most keys of its own, else the furthest
+/// - `sides`: first the one that has writes from before a break, else the most keys of its own, else the furthest
 public record SplitBrain(List<Side> sides) {
 
     /// Hosts with one version of the data.
@@ -88,6 +88,8 @@ public record SplitBrain(List<Side> sides) {
                 .sorted(Comparator.comparing((Side side) -> side.copy()
                                 .filter(copy -> copy.timeline() == Copy.Timeline.LOST)
                                 .isEmpty())
+                        .thenComparing(side ->
+                                side.ownKeys(seen).filter(OwnKeys::hasLostWrite).isEmpty())
                         .thenComparing(countOwnKeys, Comparator.reverseOrder()))
                 .toList();
     }

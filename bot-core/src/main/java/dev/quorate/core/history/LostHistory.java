@@ -41,6 +41,7 @@ public record LostHistory(
                 holders,
                 present.map(HistoryMark::servedBy).orElse(Set.of()),
                 mark.evidence().recent(),
-                present.map(HistoryMark::evidence).orElse(KeyEvidence.NONE).recent());
+                present.map(HistoryMark::evidence).orElse(KeyEvidence.NONE).recent(),
+                mark.evidence().oldest().created());
     }
 }

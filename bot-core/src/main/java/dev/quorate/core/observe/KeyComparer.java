@@ -3,6 +3,7 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.HistoryBreak;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.OwnKeys;
@@ -21,6 +22,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,7 +65,8 @@ record KeyComparer(EtcdReader etcd) {
         var found = new HashMap<MemberId, OwnKeys>();
         if (sides.size() == different.groups().size()) {
             for (var at = 0; at < sides.size(); at++) {
-                var own = findOwnKeys(sides.get(at), sides);
+                var own = findOwnKeys(
+                        sides.get(at), sides, seen.lineage().continuity().openBreak());
                 different.groups().get(at).members().forEach(member -> found.put(member.id(), own));
             }
         }
@@ -87,7 +90,7 @@ record KeyComparer(EtcdReader etcd) {
         return Optional.of(new Listing(source, keys, false));
     }
 
-    private OwnKeys findOwnKeys(Listing side, List<Listing> all) {
+    private OwnKeys findOwnKeys(Listing side, List<Listing> all, Optional<HistoryBreak> openBreak) {
         var missing = new HashSet<String>();
         var newer = new HashSet<String>();
         for (var other :
@@ -105,7 +108,23 @@ record KeyComparer(EtcdReader etcd) {
         newer.removeAll(missing);
         var names = Stream.concat(missing.stream().sorted(), newer.stream().sorted());
         return new OwnKeys(
-                missing.size(), newer.size(), pickExamples(names), all.stream().allMatch(Listing::isComplete));
+                missing.size(),
+                newer.size(),
+                pickExamples(names),
+                all.stream().allMatch(Listing::isComplete),
+                openBreak.filter(open -> hasLostWrite(side, all, open)).isPresent());
+    }
+
+    /// An old disk may end before the last writes that the bot saw, and still have most of what was lost.
+    private static boolean hasLostWrite(Listing side, List<Listing> all, HistoryBreak open) {
+        Predicate<KeyVersion> isLost = key -> open.isLostWrite(key.key(), key.created(), key.modified());
+        return side.keys().values().stream()
+                .filter(isLost)
+                .anyMatch(key -> all.stream()
+                        .anyMatch(other -> other.covers(key.key())
+                                && Optional.ofNullable(other.keys().get(key.key()))
+                                        .filter(isLost)
+                                        .isEmpty()));
     }
 
     private static boolean isAhead(KeyVersion key, Map<String, KeyVersion> others) {

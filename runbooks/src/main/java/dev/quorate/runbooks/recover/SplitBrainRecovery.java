@@ -147,16 +147,26 @@ record SplitBrainRecovery(ClusterWithoutQuorum cluster, SplitBrain split, SplitB
                                 "This plan gives up the data on " + other.joinHosts() + ", which has " + own.words()
                                         + ".")));
         otherSides()
-                .filter(other -> other.ownKeys(seen()).isEmpty())
-                .filter(other -> other.copy()
-                                .flatMap(theirs -> side.copy().filter(theirs::isAheadOf))
-                                .isPresent()
-                        && !other.isEmpty())
-                .forEach(other -> remarks.add(
-                        Remark.Kind.DATA_RISK,
-                        "The data on " + other.joinHosts() + " may be newer than the data that this plan keeps."));
+                .filter(other -> other.ownKeys(seen()).isEmpty() && !other.isEmpty())
+                .flatMap(other -> warnOfUncompared(other).stream())
+                .forEach(warning -> remarks.add(Remark.Kind.DATA_RISK, warning));
         remarks.add("I keep a backup of each side's data in that side's data directory. Nothing is deleted.");
         return remarks.build();
+    }
+
+    /// After a loss of data, a lower revision does not show that the kept side has the writes of another.
+    private Optional<String> warnOfUncompared(SplitBrain.Side other) {
+        if (other.copy()
+                .flatMap(theirs -> side.copy().filter(theirs::isAheadOf))
+                .isPresent()) {
+            return Optional.of(
+                    "The data on " + other.joinHosts() + " may be newer than the data that this plan keeps.");
+        }
+        return seen().lineage()
+                .continuity()
+                .openBreak()
+                .map(_ -> "This plan gives up the data on " + other.joinHosts()
+                        + ". I could not compare its keys, so it may have writes that the kept data lacks.");
     }
 
     private String describeSides() {

@@ -192,6 +192,33 @@ final class LostHistoryTest {
         assertThat(ask("health")).startsWith(HEALTHY);
     }
 
+    @ParameterizedTest(name = "the disk lacks the last {0} writes")
+    @ValueSource(ints = {1, 40})
+    void an_old_disk_that_returns_after_all_were_lost_is_suggested_before_the_new_data(int lacking)
+            throws InterruptedException {
+        machines.copyDisks();
+        write(lacking);
+        bot.runs("save snapshot");
+        bot.seconds(10);
+        comeBackEmpty(1, 2, 3);
+        write(60);
+        bot.seconds(20);
+        // A leader that knows how far the member was would make it panic.
+        IntStream.of(1, 2).forEach(bot.cluster()::kill);
+        rollBack(3);
+        bot.cluster().revive(1);
+        write(3);
+        bot.seconds(20);
+
+        assertThat(ask("diagnose")).contains("Do you want to keep the data of 10.0.1.3?");
+        assertThat(preview("recover cluster from 10.0.1.3").remarks())
+                .anyMatch(remark -> remark.contains("may lose fewer writes"))
+                .anyMatch(remark -> remark.contains("gives up the data on 10.0.1.1"))
+                .anyMatch(remark -> remark.contains("gives up the data on 10.0.1.2"));
+        bot.runs("recover cluster from 10.0.1.3");
+        assertOldWritesAreServed();
+    }
+
     @Test
     void accepting_a_loss_ends_its_incident_and_not_the_next_one() throws InterruptedException {
         assertThat(ask("accept data loss")).contains("I have recorded no loss that is still open.");
