@@ -132,6 +132,10 @@ public final class Operator {
             if (instructions.isEmpty() && stage.changesByItself()) {
                 continue;
             }
+            if (instructions.isEmpty() && night.cluster().isStatefulSet()) {
+                // No pod has changed during that wait, but the bot takes a pod for new only for a while.
+                instructions = diagnose();
+            }
             if (instructions.isEmpty()) {
                 return Optional.of("dead end: the diagnosis says nothing to do");
             }
