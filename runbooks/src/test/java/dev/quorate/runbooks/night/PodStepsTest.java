@@ -102,7 +102,9 @@ class PodStepsTest {
         "10701, a removed member waits for a damaged voter and a rollout",
         "10984, the only pod with the old template has no data",
         "20505, a new pod waits for the quorum that a lost node has taken",
-        "30705, a removed member is held, and so is one of the two voters"
+        "30705, a removed member is held, and so is one of the two voters",
+        "40186, a new pod has no quorum, because one node is lost and one database is damaged",
+        "50434, a pod with a damaged database is held beside one that a plan has left held"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

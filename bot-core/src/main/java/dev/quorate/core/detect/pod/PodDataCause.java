@@ -35,17 +35,20 @@ final class PodDataCause implements PodCause {
 
     @Override
     public Optional<Finding> detect(ObservedPod pod) {
-        var host = pod.host();
         if (pod.isHalfReplaced()) {
             return Optional.of(detectUnfinished(pod));
         }
+        return detectDataFault(pod)
+                .or(() -> Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnfinished));
+    }
+
+    private static Optional<Finding> detectDataFault(ObservedPod pod) {
         return detectFullVolume(pod)
                 .or(() -> detectRemoved(pod))
                 .or(() -> detectEmpty(pod))
                 .or(() -> Stream.of(new WipedDataCause(), new ForeignDataCause(), new DamagedDataCause())
-                        .flatMap(cause -> cause.detect(host).stream())
-                        .findFirst())
-                .or(() -> Optional.of(pod).filter(ObservedPod::isHeld).map(PodDataCause::detectUnfinished));
+                        .flatMap(cause -> cause.detect(pod.host()).stream())
+                        .findFirst());
     }
 
     /// etcd says so only if it has found no write-ahead log.
@@ -116,12 +119,7 @@ final class PodDataCause implements PodCause {
                         REPAIR_UNFINISHED, "etcd is held down in " + pod.name() + " for a repair that has not ended.")
                 .meaning("If somebody is running its commands right now, wait for them.");
         var host = pod.host();
-        var held = ObservedPod.all(pod.seen())
-                .filter(other -> other.isHeld() && detectRemoved(other).isEmpty())
-                .count();
-        // Only a recovery or a restore holds a majority, whose pods may be empty by now. A removed member is held on
-        // the advice of the diagnosis.
-        if (host.quorum().isEmpty() && 2 * held > pod.set().replicas()) {
+        if (host.quorum().isEmpty() && isBeingRebuilt(pod)) {
             return finding.curedBy(new Cure.ByHand("Delete no held pod, because pods without data could start an empty"
                     + " cluster. Ask again for the recovery or the restore that you had begun."));
         }
@@ -135,6 +133,16 @@ final class PodDataCause implements PodCause {
                 host.member().filter(Member::voter).isPresent()
                         ? new Cure.Command("Start it again, with its data.", BotCommand.restart(host.address()))
                         : new Cure.Command("Make it a member again.", BotCommand.replace(host.address())));
+    }
+
+    /// A recovery or a restore holds every pod, and some may be empty by now. Short of that, a held pod with bad data
+    /// is no sign of one, because the diagnosis advises holding it.
+    private static boolean isBeingRebuilt(ObservedPod pod) {
+        var held = ObservedPod.all(pod.seen()).filter(ObservedPod::isHeld).toList();
+        var unexplained =
+                held.stream().filter(one -> detectDataFault(one).isEmpty()).count();
+        return held.size() >= pod.set().replicas()
+                || 2 * unexplained > pod.set().replicas();
     }
 
     /// For a held pod whose etcd is up, in the ephemeral container of a repair.
