@@ -115,6 +115,21 @@ class PodStepsTest {
         }
     }
 
+    @ParameterizedTest(name = "after {0}")
+    @CsvSource({"retry, Abort the plan.", "abort, Hold etcd-1 down first."})
+    void a_rollout_is_not_taken_back_beside_a_silent_pod_without_a_question(String order, String otherwise) {
+        var drawn = PodNights.draw(PodNights.FIRST_SEED + 60_556);
+        var night = new Night(
+                drawn.seed(), drawn.cluster(), drawn.past(), drawn.task(), drawn.faults(), drawn.stop(), order, true);
+        try (var stage = new PodStage(night)) {
+            assertThat(Operator.play(night, stage).toString())
+                    .containsSubsequence(
+                            "I cannot read the volume of etcd-1. Does it still have its data?",
+                            "If so: Go back to the last template",
+                            "If not: " + otherwise);
+        }
+    }
+
     private static Verdict play(Task task, Mishap mishap, int percent) {
         var faults = mishap.faults.stream()
                 .map(fault -> new TimedFault(Moment.DURING, percent, fault))

@@ -65,7 +65,26 @@ final class RolloutCause implements PodCause {
                 .or(() -> adviseUndoWithoutQuorum(pod)
                         .map(undo -> stuckFinding(pod)
                                 .meaning("etcd refuses its settings, so it has not touched its data.")
-                                .curedBy(undo)));
+                                .curedBy(askAboutSilentPod(pod, undo))));
+    }
+
+    /// An etcd that started without a quorum answers nobody, so nothing shows whether it began with an empty volume.
+    private static Cure askAboutSilentPod(ObservedPod stuck, Cure start) {
+        var revision = stuck.facts().status().map(PodFacts.Status::revision).orElse("");
+        return ObservedPod.all(stuck.seen())
+                .filter(other ->
+                        !other.isHeld() && !other.isNodeLost() && other.facts().isRunning())
+                .filter(other -> other.hasStatus(status -> !status.revision().equals(revision)))
+                .filter(other -> !AbsentHostCures.isAnswering(other.host().address(), stuck.seen()))
+                .findFirst()
+                .<Cure>map(other -> new Cure.Choice(
+                        "I cannot read the volume of " + other.name() + ". Does it still have its data?",
+                        List.of(start),
+                        List.of(new PodRepairs(other)
+                                .hold("Hold " + other.name()
+                                        + " down first. Without its data, it could help elect"
+                                        + " a leader that lacks writes:"))))
+                .orElse(start);
     }
 
     private static Finding stuckFinding(ObservedPod pod) {
