@@ -2,6 +2,7 @@ package dev.quorate.contract;
 
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -175,6 +176,23 @@ public final class RealCluster implements AutoCloseable {
 
     public void freezeMember(int index) {
         signal("-STOP", index);
+        // One thread gets the signal, and the others can go on answering until that one has had a core.
+        var pid = processes.get(name(index)).pid();
+        Await.until("that every thread has stopped", () -> isFrozen(pid));
+    }
+
+    private static boolean isFrozen(long pid) {
+        try (var threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            for (var thread : threads.toList()) {
+                if (!Files.readString(thread.resolve("status")).contains("State:\tT")) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException _) {
+            // A thread has ended meanwhile.
+            return false;
+        }
     }
 
     public void thawMember(int index) {
