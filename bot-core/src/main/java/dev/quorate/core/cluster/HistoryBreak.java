@@ -56,19 +56,6 @@ public record HistoryBreak(
         lostCreations = Map.copyOf(lostCreations);
     }
 
-    public HistoryBreak(
-            Sighting lost,
-            Sighting found,
-            Instant latest,
-            Sign sign,
-            Fork fork,
-            Set<MemberId> holders,
-            Set<MemberId> servedBy,
-            Map<Long, Set<String>> lostWrites,
-            Map<Long, Set<String>> currentWrites) {
-        this(lost, found, latest, sign, fork, holders, servedBy, lostWrites, currentWrites, Map.of());
-    }
-
     /// Whether a key with these revisions comes from the lost history, after the point where the histories part.
     public boolean isLostWrite(String key, long created, long modified) {
         return (created >= fork.firstLost() && lostCreations.getOrDefault(key, 0L) == created)

@@ -14,10 +14,6 @@ public record OwnKeys(long missing, long newer, List<String> examples, boolean i
         examples = List.copyOf(examples);
     }
 
-    public OwnKeys(long missing, long newer, List<String> examples, boolean isComplete) {
-        this(missing, newer, examples, isComplete, false);
-    }
-
     /// Whether the others are proven to have every key of this group.
     public boolean isNone() {
         return isComplete && missing == 0 && newer == 0;

@@ -96,6 +96,7 @@ public record HistoryMark(
                         Set.of(),
                         founders,
                         evidence.recent(),
+                        Map.of(),
                         Map.of()));
     }
 

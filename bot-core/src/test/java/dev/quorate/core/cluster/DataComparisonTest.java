@@ -44,7 +44,7 @@ class DataComparisonTest {
 
     private static DataComparison.Different withKeys(
             DataComparison.Different different, long missing, boolean isComplete, boolean isAfterBreak) {
-        var own = Map.of(Scene.id(2), new OwnKeys(missing, 0, List.of(), isComplete));
+        var own = Map.of(Scene.id(2), new OwnKeys(missing, 0, List.of(), isComplete, false));
         return new DataComparison.Different(different.groups(), different.voters(), own, isAfterBreak);
     }
 

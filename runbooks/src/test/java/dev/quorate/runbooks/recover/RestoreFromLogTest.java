@@ -202,6 +202,7 @@ class RestoreFromLogTest {
                 Set.of(),
                 Set.of(),
                 Map.of(),
+                Map.of(),
                 Map.of());
         var broken = new Interruption(Cause.BREAK, new Position(1000, lost.at()), found.at(), false);
         var seen = serving()
