@@ -22,6 +22,7 @@ import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.members.PeerSchemeDetector;
 import dev.quorate.core.detect.members.PeerUrlDetector;
 import dev.quorate.core.detect.pod.DownPodDetector;
+import dev.quorate.core.detect.pod.EmptyStartCause;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -232,7 +233,7 @@ record QuorumLoss(ClusterState seen, List<Finding> found) {
     private String describeData(Address host) {
         var codes =
                 found.stream().filter(one -> one.isOn(host)).map(Finding::code).toList();
-        if (codes.contains(WipedDataCause.DATA_WIPED)) {
+        if (codes.contains(WipedDataCause.DATA_WIPED) || codes.contains(EmptyStartCause.VOTES_EMPTY)) {
             return "is gone";
         }
         if (codes.contains(WipedDataCause.DATA_ROLLED_BACK)) {

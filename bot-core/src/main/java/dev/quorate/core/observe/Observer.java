@@ -144,12 +144,20 @@ public final class Observer {
             case Purpose.StepChecks checks -> addForStep(cluster, checks);
             case Purpose.StartCheck(var seen) ->
                 new DatabaseReader(cluster)
-                        .withQuotaMetrics(new StoredDataReader(cluster, clock).addDataForElection(seen));
+                        .withQuotaMetrics(
+                                addLogsOfPods(cluster, new StoredDataReader(cluster, clock).addDataForElection(seen)));
             case Purpose.HostData(var seen, var host) ->
                 new StoredDataReader(cluster, clock).addStoredDataOf(host, seen);
             case Purpose.SetAsideData(var seen, var host, var path) ->
                 new SetAsideDataReader(cluster.hosts()).addSetAsideCopy(host, path, seen);
         };
+    }
+
+    /// Without a quorum, only its log tells with which data a pod would vote.
+    private ClusterState addLogsOfPods(ClusterReader cluster, ClusterState seen) throws InterruptedException {
+        var areNeeded = seen.health() instanceof ClusterHealth.NoQuorum
+                && seen.hosts().stream().anyMatch(host -> host.pod().isPresent());
+        return areNeeded ? addDetails(cluster, Set.of(Detail.CAUSES), seen) : seen;
     }
 
     private StateReader reader(ClusterReader cluster) {

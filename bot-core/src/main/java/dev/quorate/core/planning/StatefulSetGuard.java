@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.bot.KubernetesAccessDetector;
@@ -53,7 +54,8 @@ final class StatefulSetGuard {
                 && ObservedPod.all(seen).noneMatch(ObservedPod::isHeld)) {
             return runbook.plan(ask, seen);
         }
-        var isPlannable = FOR_PODS.contains(runbook.name()) && ask.targets("Y").isEmpty();
+        var isPlannable = (FOR_PODS.contains(runbook.name()) && ask.targets("Y").isEmpty())
+                || (runbook.name().equals("remove-member") && isIdleLearner(ask.target("X"), seen));
         if (operator.isEmpty() && isPlannable && ObservedPod.all(seen).allMatch(ObservedPod::mayBeChanged)) {
             return runbook.plan(ask, seen);
         }
@@ -65,6 +67,14 @@ final class StatefulSetGuard {
                 what,
                 operator.isPresent() ? "An operator manages its pods." : why,
                 operator.map(cure -> Remedy.of(List.of(cure))).orElseGet(() -> adviseOn(ask, pod, seen)));
+    }
+
+    /// A repair that was interrupted leaves such a learner, and that blocks the repair of every other member.
+    private static boolean isIdleLearner(Target target, ClusterState seen) {
+        return HostFinder.findMeant(seen, target).stream()
+                .flatMap(host -> ObservedPod.at(host, seen).stream())
+                .anyMatch(pod -> !pod.host().isUp()
+                        && pod.host().member().filter(Member::learner).isPresent());
     }
 
     private static Remedy adviseOn(Ask ask, ObservedPod any, ClusterState seen) {

@@ -1,11 +1,18 @@
 package dev.quorate.core.run;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodTarget;
 import dev.quorate.core.plan.Step;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The part of [StateDrift] that is about pods. A new pod has lost its hold, as a host loses its mask at a boot. But
 /// it has started etcd past the gate, perhaps from another template, so the run halts and repeats nothing.
@@ -22,6 +29,47 @@ public final class PodDrift {
         return run.baseline().differences(now).stream()
                 .filter(one -> isAboutPod(one) && !one.is().isEmpty() && !isHarmless(run.plan(), run.begun(), one))
                 .toList();
+    }
+
+    /// Returns the pod in which the helper has ended that the run still needs, as it does when the node reboots.
+    /// Kubernetes never starts that container again.
+    public static Optional<PodTarget> findEndedHelper(RunProgress run, ClusterState seen) {
+        return findPodsAtWork(run)
+                .filter(target -> seen.pod(target.host())
+                        .filter(pod -> pod.liveUid().isPresent())
+                        .flatMap(pod -> pod.repair().find(target.helper()))
+                        .filter(PodRepairFacts.Ephemeral::hasEnded)
+                        .isPresent())
+                .findFirst();
+    }
+
+    /// Returns the pods that have the run's helper, and whose node does not answer.
+    static Stream<Address> findCutOff(RunProgress run, ClusterState seen) {
+        return findPodsAtWork(run)
+                .filter(target -> seen.pod(target.host())
+                        .filter(pod -> pod.repair().find(target.helper()).isPresent())
+                        .filter(pod -> pod.isNodeSilent() || hasNoTunnel(target.host(), seen))
+                        .isPresent())
+                .map(PodTarget::host);
+    }
+
+    private static boolean hasNoTunnel(Address host, ClusterState seen) {
+        return seen.endpoints().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host)
+                        && view instanceof EndpointView.Silent silent
+                        && silent.kind() == EndpointView.Silence.TUNNEL);
+    }
+
+    /// Returns the pods that the step at the mark or a later one changes. A rollback has none.
+    private static Stream<PodTarget> findPodsAtWork(RunProgress run) {
+        return run.plan().steps().stream()
+                .skip(
+                        run.mark().isUndo()
+                                ? run.stepCount()
+                                : Math.max(0, run.mark().step() - 1))
+                .flatMap(step -> step.action().as(PodAction.class).stream())
+                .map(PodAction::pod)
+                .distinct();
     }
 
     static boolean isAboutPod(Fingerprint.Difference difference) {

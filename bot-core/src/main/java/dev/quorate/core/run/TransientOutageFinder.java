@@ -33,7 +33,8 @@ public final class TransientOutageFinder {
                         .filter(member -> !isBeingRecreated(run, member))
                         .map(Member::where)
                 : Stream.of(QUORUM_LABEL).filter(_ -> hadQuorum(run));
-        return Stream.concat(hosts, members).distinct().toList();
+        var pods = PodDrift.findCutOff(run, seen).map(Address::value);
+        return Stream.concat(Stream.concat(hosts, pods), members).distinct().toList();
     }
 
     /// A learner is away as planned while its pod is being deleted.

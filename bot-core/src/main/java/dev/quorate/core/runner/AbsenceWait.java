@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.PodDrift;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.TransientOutageFinder;
 import java.time.Duration;
@@ -36,7 +37,7 @@ final class AbsenceWait {
     /// Checks whether a step that cannot go on after this observation is worth waiting for. The way back does not
     /// wait.
     boolean shouldWait(RunProgress run, ClusterState seen) {
-        if (run.mark().isUndo()) {
+        if (run.mark().isUndo() || PodDrift.findEndedHelper(run, seen).isPresent()) {
             return false;
         }
         var absent = TransientOutageFinder.findMissing(run, seen);

@@ -28,6 +28,7 @@ import dev.quorate.core.recording.OpenRuns;
 import dev.quorate.core.recording.RevisionTracker;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.HaltCode;
+import dev.quorate.core.run.PodDrift;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
@@ -60,7 +61,10 @@ record HaltHandler(
             recorder.append(run, new RunEvent.Skipped(progress.mark()));
             return new StepOutcome.Continue();
         }
-        var retryCanWork = failure.advice() != StepFailure.Advice.NO_RETRY;
+        var endedHelper = PodDrift.findEndedHelper(progress, seen)
+                .map(pod -> " My helper container in " + pod.name()
+                        + " has ended, as it does when the node reboots, and Kubernetes cannot start it again.");
+        var retryCanWork = failure.advice() != StepFailure.Advice.NO_RETRY && endedHelper.isEmpty();
         var advice = diagnose(progress, seen, retryCanWork);
         var step = advice.isEmpty() && failure.advice() == StepFailure.Advice.ABORT
                 ? "\nEnd this run first. Ask me:\n`abort " + progress.digest().brief() + "`"
@@ -68,7 +72,7 @@ record HaltHandler(
         var quote = LogQuote.quoteFromRun(recorder.entries(run), progress.mark())
                 .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");
-        var why = HaltedRunText.describeFailure(progress) + quote;
+        var why = HaltedRunText.describeFailure(progress) + endedHelper.orElse("") + quote;
         return askPerson(
                 failure.code(),
                 Sentences.joinLines(why, HaltedRunText.of(progress, seen)),

@@ -148,6 +148,7 @@ final class LogCorpusTest {
     /// etcd 3.4 logs the stop of a peer as an error.
     private static final Set<String> HARMLESS = Set.of(
             "ElectionHistory.TRANSFER_LINE",
+            "EmptyStartCause.CAMPAIGN_LINE",
             "FatalLine.ERROR_LINE",
             "HostOutputLayout.ERROR_PATTERN",
             "HostOutputLayout.EXPECTED_PATTERN",

@@ -94,16 +94,26 @@ record SimulatedKubelet(SimulatedPodController set, SimulatedReplica replica, Si
     /// The probe asks `/readyz`, which needs a leader and fails on a learner.
     private void probe() {
         var member = replica.host.process;
-        var ready = "ready to serve client requests";
-        pod.etcd
-                .filter(run -> member.filter(one -> one.isReady).isPresent() && run.log.size() == 1)
-                .ifPresent(run -> run.log.add(toLine("info", ready, "")));
+        pod.etcd.ifPresent(run -> member.ifPresent(process -> logProgress(run, process)));
         pod.areContainersReady = pod.isOwnContainerRunning()
                 && member.filter(one -> one.leader.isPresent() && !one.isLearner())
                         .isPresent();
         pod.isReady = pod.areContainersReady;
         if (pod.isReady) {
             pod.failures = 0;
+        }
+    }
+
+    /// Until it is ready, etcd asks for votes again and again.
+    private void logProgress(SimulatedPod.Run run, SimulatedMember member) {
+        var data = member.data;
+        var words = member.isReady
+                ? "ready to serve client requests"
+                : data.member + " [logterm: " + data.term + ", index: " + data.index
+                        + "] sent MsgPreVote request to 84520a66ae161036 at term " + data.term;
+        var isLogged = member.isReady || (set.logsElections && !member.isLearner());
+        if (isLogged && !run.log.isEmpty() && !run.log.getLast().text().contains(words)) {
+            run.log.add(toLine("info", words, ""));
         }
     }
 

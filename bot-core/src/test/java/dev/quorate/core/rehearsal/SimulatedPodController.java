@@ -38,6 +38,7 @@ final class SimulatedPodController {
     boolean retainsVolumes = true;
     boolean hasRepairRole = true;
     boolean admitsChanges = true;
+    boolean logsElections = true;
     boolean isApiAway;
 
     private int revisions = 1;

@@ -165,6 +165,11 @@ public final class SimulatedPods {
     }
 
     /// While it is away, the bot reaches neither pods nor etcd. The members go on.
+    /// As with `--log-level=warn`.
+    public void logNoElections() {
+        change(() -> set.logsElections = false);
+    }
+
     public void setApiAway(boolean isAway) {
         change(() -> set.isApiAway = isAway);
     }

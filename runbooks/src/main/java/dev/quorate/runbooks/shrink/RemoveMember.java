@@ -239,7 +239,10 @@ public final class RemoveMember extends BuiltInRunbook {
         if (member.learner()) {
             remarks.add(member.where() + " is a learner and has no vote.");
         }
-        if (!onHost && !sharesItsHost(now, member)) {
+        if (now.seen().pod(member.address()).isPresent()) {
+            remarks.add("I do not change its pod or its data. To make it a member again, ask "
+                    + BotCommand.replace(member.address()) + " afterwards.");
+        } else if (!onHost && !sharesItsHost(now, member)) {
             remarks.add("I cannot work on " + member.where()
                     + ", so I could not check whether it has writes that the other members lack."
                     + " Do not delete its data, and never start etcd on that host again.");

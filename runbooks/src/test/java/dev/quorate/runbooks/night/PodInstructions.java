@@ -11,11 +11,12 @@ final class PodInstructions {
     private static final Pattern CHOICE = Pattern.compile("(?s)([^.?\\n]*)\\?.*?If so: (.*)If not: (.*)");
 
     /// A command of kubectl stands in backticks, on a line of its own, or in a block that is pasted as a whole.
-    private static final Pattern ANY = Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|promote|restart|start)"
-            + " members? |restart members|free space|(?:abort|retry|resume) )[^`A-Z\\n]*)(?:`|$)"
-            + "|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))"
-            + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout) [^`\\n]*)"
-            + "|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");
+    private static final Pattern ANY =
+            Pattern.compile("(?m)(?:`|^ +)(?<command>(?:(?:replace|remove|promote|restart|start)"
+                    + " members? |restart members|free space|(?:abort|retry|resume) )[^`A-Z\\n]*)(?:`|$)"
+                    + "|(?<block>(?s:\\( set -eo pipefail.*?echo Done \\)))"
+                    + "|(?:`|^ +)(?<line>kubectl -n store (?:delete|patch|rollout) [^`\\n]*)"
+                    + "|(?:kubelet of|[Bb]ring back|[Bb]ring) (?:the node )?node-(?<node>\\d)");
 
     private PodInstructions() {}
 

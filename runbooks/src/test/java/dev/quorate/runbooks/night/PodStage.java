@@ -55,6 +55,10 @@ final class PodStage extends MemoryStage {
         repeat(KUBERNETES_TICKS, pods::advance);
     }
 
+    SimulatedPods pods() {
+        return pods;
+    }
+
     /// The number of steps of the last plan.
     int planSteps() {
         return planSteps;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Something goes wrong at each step of a repair of `etcd-1`. The run must halt or end, no write and no old data may be
@@ -103,8 +104,13 @@ class PodStepsTest {
         "10984, the only pod with the old template has no data",
         "20505, a new pod waits for the quorum that a lost node has taken",
         "30705, a removed member is held, and so is one of the two voters",
+        "30506, an interrupted plan has left a learner, and a second pod is evicted without its data",
+        "31413, the node of the held pod is lost, and reboots",
+        "31572, an interrupted plan has left a learner, and a second volume is empty",
         "40186, a new pod has no quorum, because one node is lost and one database is damaged",
-        "50434, a pod with a damaged database is held beside one that a plan has left held"
+        "50434, a pod with a damaged database is held beside one that a plan has left held",
+        "60556, a bad template stops two pods, and the third starts with an empty volume",
+        "80028, the same while the run is stopped"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);
@@ -117,16 +123,39 @@ class PodStepsTest {
 
     @ParameterizedTest(name = "after {0}")
     @CsvSource({"retry, Abort the plan.", "abort, Hold etcd-1 down first."})
-    void a_rollout_is_not_taken_back_beside_a_silent_pod_without_a_question(String order, String otherwise) {
+    void a_rollout_is_not_taken_back_beside_a_pod_with_a_silent_log_without_a_question(String order, String otherwise) {
         var drawn = PodNights.draw(PodNights.FIRST_SEED + 60_556);
         var night = new Night(
                 drawn.seed(), drawn.cluster(), drawn.past(), drawn.task(), drawn.faults(), drawn.stop(), order, true);
         try (var stage = new PodStage(night)) {
+            stage.pods().logNoElections();
+
             assertThat(Operator.play(night, stage).toString())
                     .containsSubsequence(
                             "I cannot read the volume of etcd-1. Does it still have its data?",
                             "If so: Go back to the last template",
                             "If not: " + otherwise);
+        }
+    }
+
+    /// The held pod lacks the writes since its hold. Of the two that have them, one is away, and the other restarts.
+    @ParameterizedTest
+    @EnumSource(
+            value = Kind.class,
+            names = {"WIPE", "KILL"})
+    void a_held_pod_is_started_beside_a_silent_one_unless_that_has_lost_its_data(Kind fault) {
+        var faults = Stream.of(Kind.POWER_OFF.on(OTHER), fault.on(1))
+                .map(one -> new TimedFault(Moment.HALTED, 0, one))
+                .toList();
+        var stop = Optional.of(new Night.Stop(57, "resume"));
+        var night = toNight(new Task(Operation.RESTART_ONE, REPAIRED), faults, stop, "abort");
+        try (var stage = new PodStage(night)) {
+            var verdict = Operator.play(night, stage);
+
+            assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+            assertThat(verdict.toString().contains("I did not start etcd on etcd-1"))
+                    .as(verdict::toString)
+                    .isEqualTo(fault == Kind.WIPE);
         }
     }
 

@@ -161,6 +161,21 @@ class PodRepairRunsTest {
         assertThat(pods.membersWithData(1)).contains(old);
     }
 
+    @Test
+    void a_run_does_not_offer_a_retry_after_the_node_of_its_pod_has_rebooted() throws InterruptedException {
+        pods.damageDatabase(1);
+        bot.waitAWhile();
+        bot.interceptor.before("SetAside", () -> {
+            pods.loseNode(1);
+            pods.bringNodeBack(1);
+            bot.waitAWhile();
+        });
+
+        var outcome = run(REPLACE, RunState.NEEDS_PERSON);
+
+        assertThat(outcome).contains("My helper container in etcd-1 has ended", "Retrying will not help.");
+    }
+
     static Stream<Arguments> obstacles() {
         return Stream.of(
                 cause("Role", pods -> pods.setRepairRole(false)),
@@ -188,11 +203,12 @@ class PodRepairRunsTest {
         acknowledged.addAll(machines.write());
     }
 
-    private void run(String ask, RunState end) throws InterruptedException {
+    private String run(String ask, RunState end) throws InterruptedException {
         var told = bot.told("console").size();
         bot.runs(ask);
         var outcome = bot.outcomeAfter(told);
         assertThat(((Notice.RunChanged) outcome).state()).as(outcome.text()).isEqualTo(end);
+        return outcome.text();
     }
 
     private void assertWhole() {

@@ -30,7 +30,7 @@ final class PodDataCause implements PodCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(REPAIR_UNFINISHED);
+        return List.of(REPAIR_UNFINISHED, EmptyStartCause.VOTES_EMPTY);
     }
 
     @Override
@@ -46,6 +46,7 @@ final class PodDataCause implements PodCause {
         return detectFullVolume(pod)
                 .or(() -> detectRemoved(pod))
                 .or(() -> detectEmpty(pod))
+                .or(() -> EmptyStartCause.detect(pod))
                 .or(() -> Stream.of(new WipedDataCause(), new ForeignDataCause(), new DamagedDataCause())
                         .flatMap(cause -> cause.detect(pod.host()).stream())
                         .findFirst());

@@ -68,14 +68,13 @@ final class RolloutCause implements PodCause {
                                 .curedBy(askAboutSilentPod(pod, undo))));
     }
 
-    /// An etcd that started without a quorum answers nobody, so nothing shows whether it began with an empty volume.
+    /// An etcd that started without a quorum answers nobody, so only its log can show that it began with an empty
+    /// volume.
     private static Cure askAboutSilentPod(ObservedPod stuck, Cure start) {
         var revision = stuck.facts().status().map(PodFacts.Status::revision).orElse("");
         return ObservedPod.all(stuck.seen())
-                .filter(other ->
-                        !other.isHeld() && !other.isNodeLost() && other.facts().isRunning())
+                .filter(EmptyStartCause::mayVoteWithUnknownData)
                 .filter(other -> other.hasStatus(status -> !status.revision().equals(revision)))
-                .filter(other -> !AbsentHostCures.isAnswering(other.host().address(), stuck.seen()))
                 .findFirst()
                 .<Cure>map(other -> new Cure.Choice(
                         "I cannot read the volume of " + other.name() + ". Does it still have its data?",

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Supervisor;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.pod.EmptyStartCause;
 import java.util.Optional;
 
 /// The one answer to "may etcd start on this host now?". The runner asks right before every action whose effects can
@@ -54,7 +55,8 @@ public final class StartGate {
         return StartQuotaCheck.warnOfFullMember(start, seen);
     }
 
-    /// A pod starts from the template that it has been running with, and a run halts if that changes.
+    /// A pod starts from the template that it has been running with, and a run halts if that changes. The volumes of
+    /// the other pods are not read, so their logs must tell whether one of them has lost its data.
     private static Optional<StartVerdict> judgeSettings(StartRequest start, ObservedHost host, Supervisor supervisor) {
         return switch (supervisor) {
             case HostSupervisor onHost ->
@@ -67,13 +69,13 @@ public final class StartGate {
         if (pod.forcesNewCluster()) {
             return refuseForcedStart(host, "Remove that setting from the template of the StatefulSet.");
         }
-        return pod.pod().claim().filter(PodFacts.Claim::isDeleted).isPresent() && pod.fenced()
-                ? new StartVerdict.Unsafe(
-                        StartVerdict.Reason.DATA,
-                        "The claim of " + pod.name()
-                                + " was deleted, so its next pod would start with an empty volume.",
-                        Remedy.diagnose(host.address()).withCaution("Do not delete the pod."))
-                : new StartVerdict.Safe();
+        if (pod.pod().claim().filter(PodFacts.Claim::isDeleted).isPresent() && pod.fenced()) {
+            return new StartVerdict.Unsafe(
+                    StartVerdict.Reason.DATA,
+                    "The claim of " + pod.name() + " was deleted, so its next pod would start with an empty volume.",
+                    Remedy.diagnose(host.address()).withCaution("Do not delete the pod."));
+        }
+        return EmptyStartCause.findObjectionToStart(host.seen()).orElseGet(StartVerdict.Safe::new);
     }
 
     private static StartVerdict refuseForcedStart(ObservedHost host, String cure) {

@@ -1,0 +1,105 @@
+package dev.quorate.core.detect.pod;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.LogPattern;
+import dev.quorate.core.cluster.PodFacts;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.data.DataLossCures;
+import dev.quorate.core.detect.data.WipedDataCause;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// etcd has started on an empty volume while no peer was up to object, and so has taken its old id. It answers no
+/// client, and would give its vote to a member that lacks writes.
+///
+/// Its log shows that for as long as it lasts: each request for a vote names the term of its last entry, and only a
+/// member that has never had a leader is still at term 1.
+public final class EmptyStartCause {
+    public static final Code VOTES_EMPTY = new Code(
+            "pod-started-empty",
+            Layer.DATA,
+            Severity.CRITICAL,
+            "There is no quorum, and a pod keeps logging `[logterm: 1, index: 3] sent MsgPreVote request`.",
+            "etcd has started there with an empty volume, under its old member id.",
+            "Hold that pod before you bring back any other member.");
+
+    private static final LogPattern CAMPAIGN_LINE =
+            LogPattern.of("\\[logterm: (\\d+), index: \\d+\\] sent Msg(?:Pre)?Vote request");
+
+    private EmptyStartCause() {}
+
+    static Optional<Finding> detect(ObservedPod pod) {
+        var code = canVote(pod) ? VOTES_EMPTY : WipedDataCause.DATA_WIPED;
+        return findCampaign(pod)
+                .filter(line -> line.group(1).equals("1") && hasClusterServed(pod))
+                .map(line -> pod.toFinding(code, "etcd has started in " + pod.name() + " with an empty volume.")
+                        .shownBy(line.toEvidence()))
+                .map(new DataLossCures(pod.host())::addCures);
+    }
+
+    /// Returns why no member may start now. `seen` must hold the logs of the pods that do not answer.
+    public static Optional<StartVerdict> findObjectionToStart(ClusterState seen) {
+        var empty = ObservedPod.all(seen)
+                .filter(pod -> canVote(pod) && detect(pod).isPresent())
+                .<StartVerdict>map(pod -> new StartVerdict.Unsafe(
+                        StartVerdict.Reason.DATA,
+                        "etcd has started in " + pod.name()
+                                + " with an empty volume, and could help to elect a leader that lacks writes.",
+                        Remedy.diagnose(pod.host().address())));
+        var unknown = ObservedPod.all(seen)
+                .filter(EmptyStartCause::mayVoteWithUnknownData)
+                .<StartVerdict>map(pod -> new StartVerdict.Unknown(
+                        "etcd runs in " + pod.name() + ", and its log does not show that it still has its data.",
+                        Remedy.diagnose(pod.host().address())));
+        return Stream.concat(empty, unknown).findFirst();
+    }
+
+    /// Whether it waits for a quorum, and its log tells nothing about its data, as at the level `warn`.
+    static boolean mayVoteWithUnknownData(ObservedPod pod) {
+        return canVote(pod)
+                && !AbsentHostCures.isAnswering(pod.host().address(), pod.seen())
+                && findCampaign(pod).isEmpty();
+    }
+
+    private static boolean canVote(ObservedPod pod) {
+        return pod.facts().isRunning()
+                && !pod.isHeld()
+                && !pod.isNodeLost()
+                && pod.host().quorum().isEmpty();
+    }
+
+    /// Only the latest run counts, because the one before may be from the day on which the cluster was founded.
+    private static Optional<StartLog.Match> findCampaign(ObservedPod pod) {
+        return findLatestStart(pod)
+                .flatMap(start -> pod.host()
+                        .lastStart()
+                        .find(CAMPAIGN_LINE)
+                        .filter(match -> !match.line().at().isBefore(start)));
+    }
+
+    private static Optional<Instant> findLatestStart(ObservedPod pod) {
+        return pod.facts().status().map(PodFacts.Status::state).orElse(null) instanceof PodFacts.Running(var since)
+                ? Optional.of(since)
+                : pod.lastExit().map(PodFacts.Exited::started);
+    }
+
+    /// In a cluster that is only being founded, every log is at term 1.
+    private static boolean hasClusterServed(ObservedPod pod) {
+        var seen = pod.seen();
+        return seen.before().isPresent()
+                || !pod.set().currentRevision().equals(pod.set().updateRevision())
+                || ObservedPod.all(seen)
+                        .anyMatch(other ->
+                                AbsentHostCures.isAnswering(other.host().address(), seen)
+                                        || other.hasStatus(PodFacts.Status::areContainersReady)
+                                        || other.host().logLines().stream().anyMatch(StartLog.READY_LINE::matches));
+    }
+}
