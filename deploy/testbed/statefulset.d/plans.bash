@@ -2,7 +2,7 @@
 # The stories in which the bot has the Role for repairs, and changes the pods itself.
 
 plan_stories=(plan-wiped plan-damaged plan-removed plan-restart plan-crash plan-abort plan-evicted plan-template
-  plan-second-death plan-refusals plan-speed plan-lost-node)
+  plan-second-death plan-empty-voter plan-learner plan-reboot plan-refusals plan-speed plan-lost-node)
 
 story_plan_wiped() {
   break_for_plan etcd-1 wipe data-wiped
@@ -92,6 +92,51 @@ story_plan_second_death() {
   expect_done
 }
 
+# etcd-1 lacks the writes since its hold. Of the two that have them, one goes down, and the other forgets.
+story_plan_empty_voter() {
+  allow_repairs
+  stop_at 'restart member etcd-1' 'hold the pod'
+  write_keys 5 etcd-0
+  lab break etcd-2 missing-volume >/dev/null
+  lab break etcd-0 wipe >/dev/null
+  await finds_among pod-started-empty
+  expect_halt 'etcd has started in etcd-0 with an empty volume'
+  follow_run bob "abort $plan"
+  await finds_among pod-started-empty
+  expect "$answer" 'Hold etcd-0 down'
+  paste_lines "$(commands_for pod-started-empty)"
+  await finds_among data-wiped
+  lab heal etcd-2 >/dev/null &
+  kubectl delete pod etcd-1 >/dev/null
+  wait $!
+  await finds data-wiped
+  replace etcd-0
+}
+
+# The rollback cannot remove the learner without a quorum.
+story_plan_learner() {
+  break_for_plan etcd-1 wipe data-wiped
+  stop_at 'replace member etcd-1' 'Add a learner'
+  lab break etcd-2 missing-volume >/dev/null
+  follow_run bob "abort $plan"
+  follow_run bob "abort $plan"
+  lab heal etcd-2 >/dev/null
+  run_plan 'remove member etcd-1'
+  replace etcd-1
+}
+
+story_plan_reboot() {
+  break_for_plan etcd-1 wipe data-wiped
+  stop_at 'replace member etcd-1' 'Remove member'
+  lab break etcd-1 power-off >/dev/null
+  (sleep 20; lab heal etcd-1 >/dev/null) &
+  expect_halt 'My helper container in etcd-1 has ended'
+  expect "$(<"$work/answer.json")" 'waiting up to .* for etcd-1'
+  follow_run bob "abort $plan"
+  await finds pod-repair-unfinished
+  replace etcd-1
+}
+
 story_plan_refusals() {
   break_for_plan etcd-1 wipe data-wiped
   kubectl patch service etcd -p '{"spec":{"publishNotReadyAddresses":false}}' >/dev/null
@@ -118,6 +163,8 @@ story_plan_lost_node() {
   replace etcd-1
   [[ $(kubectl get pv "$volume" -o 'jsonpath={.status.phase}') == Released ]] || wrong 'the old volume was not kept.'
 }
+
+finds_among() { diagnose && [[ " $codes " == *" $1 "* ]]; } # CODE
 
 allow_repairs() { kubectl apply -f "$work/init/quorate-repair-role.yaml" >/dev/null; }
 

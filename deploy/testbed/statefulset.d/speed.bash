@@ -8,7 +8,6 @@ story_plan_speed() {
   for ((round = 0; round < speed_rounds; round++)); do
     break_for_plan etcd-1 wipe data-wiped
     replace etcd-1
-    [[ $(<"$work/answer.json") != *"failed to publish local member"* ]] || tell "of that, etcd took 7 s to repeat its first request"
     await is_healthy
     break_for_plan etcd-1 wipe data-wiped
     started=$(milliseconds)

@@ -1,5 +1,13 @@
 package dev.quorate.core.plan;
 
+import java.util.Set;
+import java.util.Optional;
+import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.StatefulSetPod;
@@ -50,6 +58,52 @@ public sealed interface PodCheck extends Check {
                 }
                 return new StatefulSetPod(facts).stopped() ? Verdict.holds(words()) : notYet(facts);
             });
+        }
+    }
+
+    /// The learner in the held pod has all that the cluster had when it joined, so a restart interrupts no transfer.
+    /// With a `quota`, its database also fits that.
+    ///
+    /// Its answer proves that. But a learner that has received a snapshot often answers only seven seconds later, when
+    /// it repeats its first proposal. So a stored database that lists it and has reached `revision` is proof too.
+    record HasClusterData(PodTarget pod, Url peerUrl, long revision, Optional<Long> quota) implements PodCheck {
+        @Override
+        public String words() {
+            return "the learner in " + pod.name() + " has received the cluster's data"
+                    + quota.map(bytes -> ", which fits its quota of " + Amounts.bytes(bytes))
+                            .orElse("");
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            var answers = new ClusterCheck.Answers(pod.host(), pod.name(), peerUrl).on(seen);
+            if (answers instanceof Verdict.Holds) {
+                return quota.map(bytes -> new SpaceCheck.FitsQuota(peerUrl, bytes).on(seen))
+                        .orElse(answers);
+            }
+            return findStoredData(seen)
+                    .filter(stored -> quota.stream().noneMatch(bytes -> MemberQuota.isNearlyFull(stored.bytes(), bytes)))
+                    .map(stored -> Verdict.holds(
+                            pod.name() + " has stored the cluster's data up to revision " + stored.revision()))
+                    .orElse(answers);
+        }
+
+        private Optional<DatabaseEnd> findStoredData(ClusterState seen) {
+            if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+                return Optional.empty();
+            }
+            var id = health.withPeerUrl(peerUrl).map(Member::id);
+            return seen.data(pod.host())
+                    .filter(data -> id.isPresent() && id.equals(data.wal().map(HostView.WalIdentity::member)))
+                    .flatMap(HostView.DataDirectory::database)
+                    .filter(stored -> stored.revision() >= revision
+                            && stored.members().stream()
+                                    .anyMatch(one -> id.equals(Optional.of(one.id()))));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// stale. An observation's age comes from the monotonic clock, not from its timestamp.
 ///
 /// The hosts that a recovery does without are polled in the background. Only `observeWithLostHosts` waits for them.
-/// Once one has answered, the next step begins by reading all hosts.
+/// Once one has answered, the next step begins by reading all hosts. So is the endpoint of a learner in a held pod,
+/// which would keep each observation waiting while its volume already shows the result.
 final class RunObserver implements AutoCloseable {
     /// How old an observation may be to act on it.
     private static final Duration MAX_AGE = Duration.ofMillis(500);
@@ -89,6 +91,9 @@ final class RunObserver implements AutoCloseable {
     void moveToStep(Step next) {
         step = Optional.of(next);
         focus = plan.focusOf(next).or(() -> focus);
+        next.action()
+                .as(PodAction.StartInPod.class)
+                .ifPresent(start -> latest.ifPresent(seen -> absent.startPolling(List.of(start.host()), seen)));
     }
 
     /// Takes the observation before a step. It reads every host before the first step, and before a point of no

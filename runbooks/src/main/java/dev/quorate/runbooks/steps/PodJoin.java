@@ -8,13 +8,12 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.pod.JoinSettings;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
-import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.PodAction;
+import dev.quorate.core.plan.PodCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +21,10 @@ import java.util.Optional;
 /// The start as a new member in a held pod. Nothing can stop an ephemeral container, so no step here has an undo: a
 /// rollback removes the learner, whose etcd then exits.
 ///
+/// - `revision`: that of the cluster when the plan was made
 /// - `quota`: present if a replay of the Raft log could outgrow it
-record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, Optional<Long> quota) implements JoinStart {
+record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, long revision, Optional<Long> quota)
+        implements JoinStart {
     @Override
     public Step moveDataAside(String suffix) {
         var data = launcher.focus().dataDirectory();
@@ -63,20 +64,14 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, Optiona
                 changes.flags(),
                 changes.rewritesState());
         var title = "Start etcd as a new member in a temporary container of " + name();
-        return launcher.newStep(title, noData(), start, answers(), 120);
+        return launcher.newStep(title, noData(), start, hasClusterData(Optional.empty()), 120);
     }
 
     /// The learner cannot be defragmented here. So one that has outgrown its quota halts the run, before its usual
     /// settings would raise NOSPACE for all.
     @Override
     public List<Step> settleLearner(Step catchUp) {
-        var steps = new ArrayList<>(List.of(catchUp));
-        if (liftsQuota()) {
-            steps.add(VerifySteps.belowQuota(name(), peerUrl, quota.orElseThrow()));
-        }
-        steps.add(launcher.recreate(peerUrl, answers()));
-        steps.add(catchUp);
-        return steps;
+        return List.of(launcher.recreate(peerUrl, hasClusterData(liftsQuota() ? quota : Optional.empty())), catchUp);
     }
 
     @Override
@@ -100,8 +95,8 @@ record PodJoin(PodLauncher launcher, JoinSettings settings, Url peerUrl, Optiona
         return quota.isPresent() && settings.canSet(MemberQuota.QUOTA_VARIABLE);
     }
 
-    private Check answers() {
-        return new ClusterCheck.Answers(launcher.address(), name(), peerUrl);
+    private Check hasClusterData(Optional<Long> limit) {
+        return new PodCheck.HasClusterData(launcher.target(), peerUrl, revision, limit);
     }
 
     private Check noData() {

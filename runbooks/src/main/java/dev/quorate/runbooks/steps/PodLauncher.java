@@ -160,7 +160,8 @@ public record PodLauncher(ObservedPod pod) implements Launcher {
         }
         var quota = MemberQuota.forHost(address(), now.seen(), Set.of()).bytes();
         var mayOutgrow = RaftLogReplay.estimateForJoiner(address(), now.seen()).canExceedQuota(quota);
-        return plan.apply(new PodJoin(this, settings, peerUrl, mayOutgrow ? Optional.of(quota) : Optional.empty()));
+        return plan.apply(new PodJoin(
+                this, settings, peerUrl, now.health().revision(), mayOutgrow ? Optional.of(quota) : Optional.empty()));
     }
 
     @Override
