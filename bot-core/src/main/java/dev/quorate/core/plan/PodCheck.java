@@ -1,17 +1,17 @@
 package dev.quorate.core.plan;
 
-import java.util.Set;
-import java.util.Optional;
-import dev.quorate.core.cluster.MemberQuota;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.StatefulSetPod;
 import dev.quorate.core.cluster.Url;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// A check on a pod of a StatefulSet, evaluated from what Kubernetes reports.
@@ -64,8 +64,9 @@ public sealed interface PodCheck extends Check {
     /// The learner in the held pod has all that the cluster had when it joined, so a restart interrupts no transfer.
     /// With a `quota`, its database also fits that.
     ///
-    /// Its answer proves that. But a learner that has received a snapshot often answers only seven seconds later, when
-    /// it repeats its first proposal. So a stored database that lists it and has reached `revision` is proof too.
+    /// Its answer proves that. But a learner that has received a snapshot often answers only seven seconds later,
+    /// when it repeats its first proposal. So a stored database that lists it and has reached `revision` is proof
+    /// too.
     record HasClusterData(PodTarget pod, Url peerUrl, long revision, Optional<Long> quota) implements PodCheck {
         @Override
         public String words() {
@@ -87,7 +88,8 @@ public sealed interface PodCheck extends Check {
                         .orElse(answers);
             }
             return findStoredData(seen)
-                    .filter(stored -> quota.stream().noneMatch(bytes -> MemberQuota.isNearlyFull(stored.bytes(), bytes)))
+                    .filter(stored ->
+                            quota.stream().noneMatch(bytes -> MemberQuota.isNearlyFull(stored.bytes(), bytes)))
                     .map(stored -> Verdict.holds(
                             pod.name() + " has stored the cluster's data up to revision " + stored.revision()))
                     .orElse(answers);
@@ -102,8 +104,7 @@ public sealed interface PodCheck extends Check {
                     .filter(data -> id.isPresent() && id.equals(data.wal().map(HostView.WalIdentity::member)))
                     .flatMap(HostView.DataDirectory::database)
                     .filter(stored -> stored.revision() >= revision
-                            && stored.members().stream()
-                                    .anyMatch(one -> id.equals(Optional.of(one.id()))));
+                            && stored.members().stream().anyMatch(one -> id.equals(Optional.of(one.id()))));
         }
     }
 

@@ -46,7 +46,7 @@ public record Step(
     public boolean getsData() {
         return switch (effects().pace()) {
             case DOWNLOADS_DATA -> true;
-            case RECEIVES_DATA -> after instanceof ClusterCheck.Answers;
+            case RECEIVES_DATA -> after instanceof ClusterCheck.Answers || after instanceof PodCheck.HasClusterData;
             case PROMPT, COPIES_DATA, BLOCKS_MEMBER, LOADS_DATA -> false;
         };
     }

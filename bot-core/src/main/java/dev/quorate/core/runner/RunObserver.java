@@ -11,6 +11,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PodAction;
@@ -94,6 +95,19 @@ final class RunObserver implements AutoCloseable {
         next.action()
                 .as(PodAction.StartInPod.class)
                 .ifPresent(start -> latest.ifPresent(seen -> absent.startPolling(List.of(start.host()), seen)));
+    }
+
+    /// The step has acted, so what only its precondition needs is read no more.
+    void moveToVerification() {
+        step = step.map(done -> new Step(
+                done.title(),
+                done.risk(),
+                done.target(),
+                new Check.Anything(),
+                done.action(),
+                done.after(),
+                done.undo(),
+                done.waitSeconds()));
     }
 
     /// Takes the observation before a step. It reads every host before the first step, and before a point of no

@@ -123,6 +123,9 @@ public final class StepRunner implements AutoCloseable {
         var attempt = moveTo(mark);
         var action = attempt.step().action();
         journal.startFollowing(mark, action);
+        if (!mark.isUndo()) {
+            observer.moveToVerification();
+        }
         var since = clock.elapsed();
         var seen = observer.observeDuringWait(since);
         var wait = new PostconditionWait(run, attempt, seen);

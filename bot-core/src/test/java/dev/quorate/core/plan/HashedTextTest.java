@@ -91,7 +91,7 @@ final class HashedTextTest {
             case Class<?> c when c == String.class -> name + "-0123456789abcdef";
             case Class<?> c when c == boolean.class -> flag;
             case Class<?> c when c == int.class -> 3;
-            case Class<?> c when c == long.class -> 0xa000L + name.length();
+            case Class<?> c when c == long.class || c == Long.class -> 0xa000L + name.length();
             case Class<?> c when c == Instant.class -> Instant.parse("2026-11-22T02:11:40Z");
             case Class<?> c when c == Address.class -> new Address(name + ".example");
             case Class<?> c when c == Url.class -> new Url("https", name + ".example", 2380);

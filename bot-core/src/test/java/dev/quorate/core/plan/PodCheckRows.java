@@ -1,10 +1,13 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.PodRepairFacts;
 import dev.quorate.core.cluster.PodTemplate;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.ScenePod;
+import dev.quorate.core.cluster.StoredMembers;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 /// The rows of [CheckTest] for the pod of member 2.
 final class PodCheckRows {
     private static final PodTarget POD = new PodTarget(Scene.address(2), "store", "etcd-1", "etcd", "quorate-helper-1");
+    private static final long QUOTA = 2L << 30;
     private static final PodFacts.State RUNS = new PodFacts.Running(Scene.AT);
     private static final PodFacts.State WAITS = new PodFacts.Waiting("ErrImagePull", "");
     private static final PodFacts.State ENDED = new PodFacts.Exited(1, "Error", Scene.AT, Scene.AT);
@@ -25,6 +29,7 @@ final class PodCheckRows {
         var recreated = new PodCheck.Recreated(POD, Scene.peer(2));
         var abandoned = new PodCheck.Abandoned(POD, "old", "old");
         var hasNewVolume = new PodCheck.HasNewVolume(POD, "old");
+        var hasData = new PodCheck.HasClusterData(POD, Scene.peer(2), 41, Optional.of(QUOTA));
         var join = new PodRepairFacts.Ephemeral("join-1", RUNS);
         return Stream.of(
                 Arguments.of("helper", helperRuns, usual("old", RUNS, helper(RUNS)), "holds", "can read its volume"),
@@ -35,6 +40,12 @@ final class PodCheckRows {
                 Arguments.of("still runs", held, held(true, RUNS, helper(RUNS)), "not", "that runs"),
                 Arguments.of("joins", held, held(true, ENDED, helper(RUNS), join), "not", "join-1 runs"),
                 Arguments.of("another pod", held, held(true, ENDED), "not", "has no container"),
+                Arguments.of("learner answers", hasData, held(true, ENDED).learner(2), "holds", "its quota is"),
+                Arguments.of("stored", hasData, silentLearner(2, 41, 2, QUOTA / 2), "holds", "up to revision 41"),
+                Arguments.of("still replays", hasData, silentLearner(2, 40, 2, QUOTA / 2), "not", "does not answer"),
+                Arguments.of("not listed yet", hasData, silentLearner(2, 41, 1, QUOTA / 2), "not", "does not answer"),
+                Arguments.of("old member's log", hasData, silentLearner(9, 41, 2, QUOTA / 2), "not", "does not answer"),
+                Arguments.of("outgrown", hasData, silentLearner(2, 41, 2, QUOTA), "not", "does not answer"),
                 Arguments.of("released", new PodCheck.Released(POD), usual("new", WAITS), "holds", "not held"),
                 Arguments.of("not released", new PodCheck.Released(POD), held(true, ENDED), "not", "is held"),
                 Arguments.of("recreated", recreated, usual("new", RUNS), "holds", "answers"),
@@ -44,6 +55,16 @@ final class PodCheckRows {
                 Arguments.of("new volume", hasNewVolume, usual("new", ENDED), "holds", "a new volume"),
                 Arguments.of("not set up", hasNewVolume, usual("new", WAITS), "not", "waits"),
                 Arguments.of("old volume", hasNewVolume, usual("old", RUNS), "not", "runs"));
+    }
+
+    /// The log on the volume is that of `owner`, and the database lists only the member `listed`.
+    private static Scene silentLearner(int owner, long revision, int listed, long bytes) {
+        var members = List.of(new StoredMembers.One(Scene.id(listed), true, ""));
+        return held(true, ENDED).learner(2).silent(2).host(2, host -> {
+            host.wal = Optional.of(new HostView.WalIdentity(Scene.id(owner), Scene.CLUSTER));
+            host.database = Optional.of(
+                    new DatabaseEnd(revision, 100).withMembers(members).withSize(bytes));
+        });
     }
 
     private static PodRepairFacts.Ephemeral helper(PodFacts.State state) {
