@@ -23,6 +23,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
     static final String HELPER_IMAGE = "busybox:1.37";
 
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
+    private static final Duration LOG_TAIL = Duration.ofSeconds(15);
 
     /// Whether a script can run on the volume.
     boolean isVolumeInReach() {
@@ -56,7 +57,7 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
             pod.events.forEach(event -> lines.add(
                     new LogLine(event.at(), LogLine.Source.KUBELET, event.reason() + ": " + event.message())));
             if (replica.nodeLost.isEmpty()) {
-                pod.runs.stream().skip(Math.max(0, pod.runs.size() - 2)).forEach(run -> lines.addAll(run.log));
+                pod.runs.stream().skip(Math.max(0, pod.runs.size() - 2)).forEach(run -> lines.addAll(tail(run, now)));
             }
         });
         if (replica.nodeLost.isPresent()) {
@@ -67,6 +68,13 @@ record SimulatedPodView(SimulatedPodController set, SimulatedReplica replica) {
                             + " does not answer."));
         }
         return lines.stream().sorted(Comparator.comparing(LogLine::at)).toList();
+    }
+
+    /// The requests for votes soon push the mark of the start out of what is read.
+    private static List<LogLine> tail(SimulatedPod.Run run, Instant now) {
+        var isFlooded = run.started.plus(LOG_TAIL).isBefore(now)
+                && run.log.stream().anyMatch(line -> line.text().contains("MsgPreVote"));
+        return isFlooded ? run.log.subList(1, run.log.size()) : run.log;
     }
 
     private boolean isHeld() {

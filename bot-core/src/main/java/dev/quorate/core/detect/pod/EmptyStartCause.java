@@ -39,7 +39,7 @@ public final class EmptyStartCause {
     static Optional<Finding> detect(ObservedPod pod) {
         var code = canVote(pod) ? VOTES_EMPTY : WipedDataCause.DATA_WIPED;
         return findCampaign(pod)
-                .filter(line -> line.group(1).equals("1") && hasClusterServed(pod))
+                .filter(line -> line.group(1).equals("1") && isSilent(pod) && hasClusterServed(pod))
                 .map(line -> pod.toFinding(code, "etcd has started in " + pod.name() + " with an empty volume.")
                         .shownBy(line.toEvidence()))
                 .map(new DataLossCures(pod.host())::addCures);
@@ -64,9 +64,11 @@ public final class EmptyStartCause {
 
     /// Whether it waits for a quorum, and its log tells nothing about its data, as at the level `warn`.
     static boolean mayVoteWithUnknownData(ObservedPod pod) {
-        return canVote(pod)
-                && !AbsentHostCures.isAnswering(pod.host().address(), pod.seen())
-                && findCampaign(pod).isEmpty();
+        return canVote(pod) && isSilent(pod) && findCampaign(pod).isEmpty();
+    }
+
+    private static boolean isSilent(ObservedPod pod) {
+        return !AbsentHostCures.isAnswering(pod.host().address(), pod.seen());
     }
 
     private static boolean canVote(ObservedPod pod) {
@@ -76,12 +78,12 @@ public final class EmptyStartCause {
                 && pod.host().quorum().isEmpty();
     }
 
-    /// Only the latest run counts, because the one before may be from the day on which the cluster was founded.
+    /// Only the latest run counts, because the one before may be from the day on which the cluster was founded. The
+    /// mark of its start has scrolled out of the log within seconds, so this goes by the time.
     private static Optional<StartLog.Match> findCampaign(ObservedPod pod) {
+        var log = StartLog.sinceReady(pod.host().view(), pod.seen());
         return findLatestStart(pod)
-                .flatMap(start -> pod.host()
-                        .lastStart()
-                        .find(CAMPAIGN_LINE)
+                .flatMap(start -> log.find(CAMPAIGN_LINE)
                         .filter(match -> !match.line().at().isBefore(start)));
     }
 
