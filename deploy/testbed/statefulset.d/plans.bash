@@ -100,7 +100,7 @@ story_plan_empty_voter() {
   lab break etcd-2 missing-volume >/dev/null
   lab break etcd-0 wipe >/dev/null
   await finds_among pod-started-empty
-  expect_halt 'etcd has started in etcd-0 with an empty volume'
+  expect_halt 'The volume of etcd-0 is empty'
   follow_run bob "abort $plan"
   await finds_among pod-started-empty
   expect "$answer" 'Hold etcd-0 down'
@@ -125,14 +125,16 @@ story_plan_learner() {
   replace etcd-1
 }
 
+# The run waits for the node, and gives up when that is back without the helper.
 story_plan_reboot() {
   break_for_plan etcd-1 wipe data-wiped
   stop_at 'replace member etcd-1' 'Remove member'
   lab break etcd-1 power-off >/dev/null
-  (sleep 20; lab heal etcd-1 >/dev/null) &
+  (sleep 60; lab break etcd-1 reboot >/dev/null) &
   expect_halt 'My helper container in etcd-1 has ended'
   expect "$(<"$work/answer.json")" 'waiting up to .* for etcd-1'
   follow_run bob "abort $plan"
+  wait $!
   await finds pod-repair-unfinished
   replace etcd-1
 }

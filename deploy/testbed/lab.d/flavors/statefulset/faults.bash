@@ -87,11 +87,15 @@ break_pod_by_fill_quota() {
 
 has_no_space() { [[ $(alarms_on "$1") == *NOSPACE* ]]; } # MEMBER
 
-break_pod_by_power_off() {
+break_node_by() { # FAULT
   local node
   node=$(field_of "pod/$pod" .spec.nodeName | grep .) || fail "$pod is on no node"
-  break_by_power_off "${node#node}"
+  "break_by_$1" "${node#node}"
 }
+
+break_pod_by_power_off() { break_node_by power_off; }
+
+break_pod_by_reboot() { break_node_by reboot; }
 
 break_pod_by_unbound_claim() {
   local volume

@@ -112,11 +112,12 @@ public final class AdviceOrder {
                 .toList();
     }
 
-    /// A stuck rollout is in the way of every repair of a pod. A member that was stopped on purpose is the last of its
-    /// kind to be started.
+    /// An empty pod is held before any other is started. A stuck rollout is in the way of every repair of a pod. A
+    /// member that was stopped on purpose is the last of its kind to be started.
     static Comparator<Finding> comparator() {
         return Comparator.comparing(AdviceOrder::priorityOf)
                 .thenComparing(Finding::severity)
+                .thenComparing(finding -> !DownPodDetector.isEmptyPodToHold(finding))
                 .thenComparing(finding -> !DownPodDetector.isRolloutStuck(finding))
                 .thenComparing(finding -> finding.code().equals(StoppedUnitCause.START_LOCKED));
     }

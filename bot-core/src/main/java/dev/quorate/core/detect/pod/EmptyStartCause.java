@@ -48,11 +48,11 @@ public final class EmptyStartCause {
     /// Returns why no member may start now. `seen` must hold the logs of the pods that do not answer.
     public static Optional<StartVerdict> findObjectionToStart(ClusterState seen) {
         var empty = ObservedPod.all(seen)
-                .filter(pod -> canVote(pod) && detect(pod).isPresent())
+                .filter(pod -> (canVote(pod) && detect(pod).isPresent()) || mayStartEmpty(pod))
                 .<StartVerdict>map(pod -> new StartVerdict.Unsafe(
                         StartVerdict.Reason.DATA,
-                        "etcd has started in " + pod.name()
-                                + " with an empty volume, and could help to elect a leader that lacks writes.",
+                        "The volume of " + pod.name()
+                                + " is empty, and its etcd could help to elect a leader that lacks writes.",
                         Remedy.diagnose(pod.host().address())));
         var unknown = ObservedPod.all(seen)
                 .filter(EmptyStartCause::mayVoteWithUnknownData)
@@ -65,6 +65,15 @@ public final class EmptyStartCause {
     /// Whether it waits for a quorum, and its log tells nothing about its data, as at the level `warn`.
     static boolean mayVoteWithUnknownData(ObservedPod pod) {
         return canVote(pod) && isSilent(pod) && findCampaign(pod).isEmpty();
+    }
+
+    /// It has crashed so far only because a peer was up.
+    private static boolean mayStartEmpty(ObservedPod pod) {
+        return pod.seen().answered().isEmpty()
+                && !pod.isHeld()
+                && DownPodDetector.findCause(pod)
+                        .filter(cause -> cause.code().equals(WipedDataCause.DATA_WIPED))
+                        .isPresent();
     }
 
     private static boolean isSilent(ObservedPod pod) {
