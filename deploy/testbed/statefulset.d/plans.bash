@@ -134,7 +134,6 @@ story_plan_reboot() {
   expect_halt 'My helper container in etcd-1 has ended'
   expect "$(<"$work/answer.json")" 'waiting up to .* for etcd-1'
   follow_run bob "abort $plan"
-  wait $!
   await finds pod-repair-unfinished
   replace etcd-1
 }
@@ -163,6 +162,7 @@ story_plan_lost_node() {
   is_refused 'replace member etcd-1' "kubectl patch pv $volume" || wrong "the volume would have been deleted: $answer"
   kubectl patch pv "$volume" -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}' >/dev/null
   replace etcd-1
+  expect "$answer" "stays on the volume $volume"
   [[ $(kubectl get pv "$volume" -o 'jsonpath={.status.phase}') == Released ]] || wrong 'the old volume was not kept.'
 }
 

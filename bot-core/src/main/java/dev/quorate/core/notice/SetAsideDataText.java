@@ -6,11 +6,13 @@ import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PodAction;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.RunEntry;
 import dev.quorate.core.run.RunEvent;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -73,13 +75,21 @@ public final class SetAsideDataText {
             }
         }
         var text = new StringBuilder();
+        // What a pod has written to its new volume is not the old data.
+        var abandoned = new HashSet<Address>();
         for (var number : proven) {
+            plan.step(number).action().as(PodAction.AbandonVolume.class).ifPresent(abandon -> {
+                abandoned.add(abandon.host());
+                text.append(" The old data of %s stays on the volume %s, which I could not read."
+                        .formatted(abandon.host(), abandon.volume()));
+            });
             var extent = extents.containsKey(number)
                     ? "That backup contains the writes up to " + extents.get(number)
                     : "I could not read the last revision of that backup";
             plan.step(number)
                     .action()
                     .as(Action.SetAside.class)
+                    .filter(aside -> !abandoned.contains(aside.host()))
                     .filter(aside ->
                             extents.containsKey(number) || plan.fingerprint().hasLogOn(aside.host()))
                     .ifPresent(aside -> text.append(" The old data of %s is kept as a backup in %s/member.%s. %s."

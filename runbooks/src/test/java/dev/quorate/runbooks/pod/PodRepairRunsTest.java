@@ -77,6 +77,16 @@ class PodRepairRunsTest {
     }
 
     @Test
+    void the_old_data_of_a_lost_node_is_said_to_be_on_its_volume() throws InterruptedException {
+        pods.loseNode(1);
+        bot.waitAWhile();
+
+        assertThat(run(REPLACE, RunState.DONE))
+                .contains("stays on the volume disk-1-1")
+                .doesNotContain("kept as a backup");
+    }
+
+    @Test
     void a_second_empty_volume_of_the_same_pod_is_not_called_a_removed_member() throws InterruptedException {
         pods.wipe(1);
         bot.waitAWhile();
