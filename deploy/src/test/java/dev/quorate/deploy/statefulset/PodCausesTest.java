@@ -11,6 +11,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +105,30 @@ final class PodCausesTest {
 
         assertThat(List.of(updatedByHand, otherExit, silenceOlderPods().useEmptyDir()))
                 .allSatisfy(cluster -> assertThat(cluster.diagnose().text()).doesNotContain("rollout undo"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "an empty volume, 1, 7, true",
+        "a member that has its data, 7, 7, false",
+        "a first installation whose peers cannot connect, 1, 1, false"
+    })
+    void holdsAPodWithoutQuorumOnlyIfItHasLostItsData(String name, int term, int otherTerm, boolean isEmpty) {
+        var cluster = silenceOlderPods();
+        Map.of("etcd-0", term, MIDDLE, otherTerm)
+                .forEach((pod, logTerm) ->
+                        cluster.api.replace("log-" + pod, """
+                            %s {"level":"info","logger":"raft","msg":"ee8c6e2be3197b13 [logterm: %d, index: 3] sent \
+                            MsgPreVote request to e6ee9f5035e2e508 at term %2$d"}
+                            """.formatted(cluster.api.recordedAt(), logTerm)));
+
+        var answer = cluster.diagnose();
+
+        assertThat(answer.causesIn("etcd-0").contains("pod-started-empty"))
+                .as(name)
+                .isEqualTo(isEmpty);
+        assertThat(answer.script()).contains(isEmpty ? "patch pod etcd-0" : "rollout undo");
+        assertThat(answer.text()).doesNotContain("Does it still have its data?");
     }
 
     private static RecordedCluster silenceOlderPods() {

@@ -110,7 +110,8 @@ class PodStepsTest {
         "40186, a new pod has no quorum, because one node is lost and one database is damaged",
         "50434, a pod with a damaged database is held beside one that a plan has left held",
         "60556, a bad template stops two pods, and the third starts with an empty volume",
-        "80028, the same while the run is stopped"
+        "80028, the same while the run is stopped",
+        "100150, a node stays away while the pod of an aborted repair starts"
     })
     void the_advice_makes_the_cluster_whole(long number, String name) {
         var night = PodNights.draw(PodNights.FIRST_SEED + number);

@@ -38,8 +38,8 @@ public final class EmptyStartCause {
 
     static Optional<Finding> detect(ObservedPod pod) {
         var code = canVote(pod) ? VOTES_EMPTY : WipedDataCause.DATA_WIPED;
-        return findCampaign(pod)
-                .filter(line -> line.group(1).equals("1") && isSilent(pod) && hasClusterServed(pod))
+        return findFirstTerm(pod)
+                .filter(_ -> isSilent(pod) && hasClusterServed(pod))
                 .map(line -> pod.toFinding(code, "etcd has started in " + pod.name() + " with an empty volume.")
                         .shownBy(line.toEvidence()))
                 .map(new DataLossCures(pod.host())::addCures);
@@ -87,6 +87,10 @@ public final class EmptyStartCause {
                 && pod.host().quorum().isEmpty();
     }
 
+    private static Optional<StartLog.Match> findFirstTerm(ObservedPod pod) {
+        return findCampaign(pod).filter(line -> line.group(1).equals("1"));
+    }
+
     /// Only the latest run counts, because the one before may be from the day on which the cluster was founded. The
     /// mark of its start has scrolled out of the log within seconds, so this goes by the time.
     private static Optional<StartLog.Match> findCampaign(ObservedPod pod) {
@@ -104,13 +108,20 @@ public final class EmptyStartCause {
 
     /// In a cluster that is only being founded, every log is at term 1.
     private static boolean hasClusterServed(ObservedPod pod) {
-        var seen = pod.seen();
-        return seen.before().isPresent()
-                || !pod.set().currentRevision().equals(pod.set().updateRevision())
-                || ObservedPod.all(seen)
-                        .anyMatch(other ->
-                                AbsentHostCures.isAnswering(other.host().address(), seen)
-                                        || other.hasStatus(PodFacts.Status::areContainersReady)
-                                        || other.host().logLines().stream().anyMatch(StartLog.READY_LINE::matches));
+        var others = ObservedPod.all(pod.seen())
+                .filter(other -> !other.name().equals(pod.name()))
+                .toList();
+        var mayBeFounding =
+                others.stream().anyMatch(other -> findFirstTerm(other).isPresent());
+        return pod.seen().before().isPresent()
+                || (!mayBeFounding && others.stream().anyMatch(other -> hasPast(other, pod)));
+    }
+
+    private static boolean hasPast(ObservedPod other, ObservedPod empty) {
+        var revision = empty.facts().status().map(PodFacts.Status::revision).orElse("");
+        return !isSilent(other)
+                || other.isNodeLost()
+                || other.hasStatus(status -> !status.revision().equals(revision))
+                || other.host().logLines().stream().anyMatch(StartLog.READY_LINE::matches);
     }
 }

@@ -149,6 +149,13 @@ public record PodRepairs(ObservedPod pod) {
         if (health == null || member == null || via.isEmpty()) {
             return Remedy.diagnose().withCaution("Only a member of a cluster with a quorum can be removed.");
         }
+        if (!pod.host().isUp()
+                && pod.facts().liveUid().isPresent()
+                && DownPodDetector.findCause(pod)
+                        .filter(DownPodDetector::isPodStarting)
+                        .isPresent()) {
+            return Remedy.diagnose().withCaution("Kubernetes is replacing " + pod.name() + ", so wait for it first.");
+        }
         return findObjectionToRemoval(health)
                 .orElseGet(() -> Remedy.of(List.of(new KubectlScript(via.get())
                         .defineEtcdctl(via.get())
