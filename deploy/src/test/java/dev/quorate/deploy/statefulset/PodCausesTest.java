@@ -131,6 +131,14 @@ final class PodCausesTest {
         assertThat(answer.text()).doesNotContain("Does it still have its data?");
     }
 
+    @Test
+    void doubtsTheDataOfASilentPodOnlyIfItHasStartedSinceTheLastQuorum() {
+        var question = "Does it still have its data?";
+
+        assertThat(silenceOlderPods().diagnose().text()).contains(question);
+        assertThat(silenceOlderPods().rememberQuorum().diagnose().text()).doesNotContain(question);
+    }
+
     private static RecordedCluster silenceOlderPods() {
         var cluster = new RecordedCluster("stuck-rollout");
         cluster.etcd.silence(Silence.TIMEOUT, "etcd-0");

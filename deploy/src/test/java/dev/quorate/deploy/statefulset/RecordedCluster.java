@@ -132,6 +132,11 @@ final class RecordedCluster {
         return this;
     }
 
+    RecordedCluster rememberQuorum() {
+        before = Optional.of(new Sighting(ScriptedEtcd.CLUSTER, ScriptedEtcd.REVISION, 1, clock.now()));
+        return this;
+    }
+
     Answer diagnose() {
         return check(Answer.of(ask("diagnose", Optional.empty())));
     }

@@ -62,9 +62,14 @@ public final class EmptyStartCause {
         return Stream.concat(empty, unknown).findFirst();
     }
 
-    /// Whether it waits for a quorum, and its log tells nothing about its data, as at the level `warn`.
+    /// Whether it waits for a quorum, and its log tells nothing about its data, as at the level `warn`. One that
+    /// ran while there was a quorum has only fallen silent.
     static boolean mayVoteWithUnknownData(ObservedPod pod) {
-        return canVote(pod) && isSilent(pod) && findCampaign(pod).isEmpty();
+        var hasRunWithQuorum = pod.seen()
+                .before()
+                .flatMap(earlier -> findLatestStart(pod).filter(earlier.at()::isAfter))
+                .isPresent();
+        return canVote(pod) && isSilent(pod) && findCampaign(pod).isEmpty() && !hasRunWithQuorum;
     }
 
     /// It has crashed so far only because a peer was up.
