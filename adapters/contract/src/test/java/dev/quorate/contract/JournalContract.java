@@ -253,6 +253,7 @@ public abstract class JournalContract {
                     Map.entry(String.class, () -> random.nextInt(8) == 0 ? CUT : oneOf(TEXTS)),
                     Map.entry(int.class, random::nextInt),
                     Map.entry(long.class, random::nextLong),
+                    Map.entry(Long.class, random::nextLong),
                     Map.entry(boolean.class, random::nextBoolean),
                     Map.entry(Instant.class, this::time),
                     Map.entry(Duration.class, () -> Duration.ofNanos(random.nextLong())),
