@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// stale. An observation's age comes from the monotonic clock, not from its timestamp.
 ///
 /// The hosts that a recovery does without are polled in the background. Only `observeWithLostHosts` waits for them.
-/// Once one has answered, the next step begins by reading all hosts. So is the endpoint of a learner in a held pod,
-/// which would keep each observation waiting while its volume already shows the result.
+/// Once one has answered, the next step begins by reading all hosts. The endpoint of a learner in a held pod is
+/// polled too, because it would keep each observation waiting while its volume already shows the result.
 final class RunObserver implements AutoCloseable {
     /// How old an observation may be to act on it.
     private static final Duration MAX_AGE = Duration.ofMillis(500);

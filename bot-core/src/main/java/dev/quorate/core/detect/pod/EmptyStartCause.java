@@ -37,9 +37,11 @@ public final class EmptyStartCause {
     private EmptyStartCause() {}
 
     static Optional<Finding> detect(ObservedPod pod) {
+        if (!isSilent(pod) || findFirstTerm(pod).isEmpty() || !hasClusterServed(pod)) {
+            return Optional.empty();
+        }
         var code = canVote(pod) ? VOTES_EMPTY : WipedDataCause.DATA_WIPED;
         return findFirstTerm(pod)
-                .filter(_ -> isSilent(pod) && hasClusterServed(pod))
                 .map(line -> pod.toFinding(code, "etcd has started in " + pod.name() + " with an empty volume.")
                         .shownBy(line.toEvidence()))
                 .map(new DataLossCures(pod.host())::addCures);
