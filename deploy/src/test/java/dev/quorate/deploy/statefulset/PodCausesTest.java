@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.pod.EmptyStartCause;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -137,6 +139,24 @@ final class PodCausesTest {
 
         assertThat(silenceOlderPods().diagnose().text()).contains(question);
         assertThat(silenceOlderPods().rememberQuorum().diagnose().text()).doesNotContain(question);
+    }
+
+    @Test
+    void startsNoMemberBesideACrashingEmptyPodOnceNoPeerAnswers() {
+        var cluster = new RecordedCluster("wiped");
+        assertThat(EmptyStartCause.findObjectionToStart(cluster.observe())).isEmpty();
+
+        cluster.etcd.silence(Silence.REFUSED, "etcd-0");
+        cluster.etcd.silence(Silence.REFUSED, "etcd-2");
+
+        assertThat(EmptyStartCause.findObjectionToStart(cluster.observe()))
+                .containsInstanceOf(StartVerdict.Unsafe.class);
+    }
+
+    @Test
+    void startsNoMemberBesideASilentPodWhoseLogShowsNoElection() {
+        assertThat(EmptyStartCause.findObjectionToStart(silenceOlderPods().observe()))
+                .containsInstanceOf(StartVerdict.Unknown.class);
     }
 
     private static RecordedCluster silenceOlderPods() {

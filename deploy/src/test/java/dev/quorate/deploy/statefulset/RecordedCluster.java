@@ -141,6 +141,10 @@ final class RecordedCluster {
         return check(Answer.of(ask("diagnose", Optional.empty())));
     }
 
+    ClusterState observe() {
+        return observe(connect(), new DiagnoseQuestion().details());
+    }
+
     Report ask(String head, Optional<Target> member) {
         var question = Questions.all().stream()
                 .filter(one -> one.phrase().head().equals(head))
