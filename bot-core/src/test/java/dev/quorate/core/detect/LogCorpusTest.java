@@ -30,9 +30,9 @@ final class LogCorpusTest {
     private static final String EXPECTED = """
         address-missing PortOrLockCause.BAD_ADDRESS_LINE 10.0.1.9
         bad-ciphers BadSettingsCause.BAD_CIPHERS_LINE
-        bad-flag-value BadSettingsCause.BAD_VALUE_LINE
-        bad-timeouts BadSettingsCause.BAD_VALUE_LINE
-        bad-variable BadSettingsCause.BAD_VALUE_LINE
+        bad-flag-value StartFailures.BAD_VALUE_LINE
+        bad-timeouts StartFailures.BAD_VALUE_LINE
+        bad-variable StartFailures.BAD_VALUE_LINE
         called-without-tls PeerLines.REJECTED_CALLER 10.0.1.2
         called-without-tls PeerSchemeDetector.NOT_TLS_LINE
         called-without-tls PeerSchemeDetector.REJECTED_NO_CLIENT_LINE
@@ -61,9 +61,9 @@ final class LogCorpusTest {
         defragmented BacklogDetector.DEFRAG_END_LINE
         defragmenting BacklogDetector.DEFRAG_START_LINE
         disk-failing UnwritableDiskCause.IO_ERROR_LINE
-        disk-full FullDiskCause.NO_SPACE_LINE
+        disk-full StartFailures.NO_SPACE_LINE
         few-files OpenFilesDetector.FILE_LIMIT_LINE
-        flag-without-value BadSettingsCause.BAD_VALUE_LINE
+        flag-without-value StartFailures.BAD_VALUE_LINE
         healthy BacklogDetector.DEFRAG_END_LINE
         healthy ElectionHistory.ELECTION_LINE
         healthy HostOutputLayout.MILESTONE_PATTERN
@@ -100,7 +100,7 @@ final class LogCorpusTest {
         peer-name-unknown Whereabouts.LOOKUP_LINE gone.test
         peer-stopped HostOutputLayout.EXPECTED_PATTERN
         peer-stopped PeerLines.PEER_ID 940feae903dd7834
-        peer-tls-without-files BadSettingsCause.BAD_VALUE_LINE
+        peer-tls-without-files StartFailures.BAD_VALUE_LINE
         peer-unreachable UnreachableHostDetector.NO_ANSWER_LINE 10.0.1.3
         port-taken PortOrLockCause.PORT_TAKEN_LINE 10.0.1.1
         proxy-cannot-connect WebProxyCause.PROXY_ERROR_LINE
@@ -112,12 +112,12 @@ final class LogCorpusTest {
         read-only UnwritableDiskCause.READ_ONLY_LINE /srv/1/.touch
         removed FatalLine.ENDED_BY_ITSELF
         removed ForeignDataCause.REMOVED_LINE
-        set-twice BadSettingsCause.CONFLICT_LINE ETCD_NAME
+        set-twice StartFailures.CONFLICT_LINE ETCD_NAME
         slow-disk SlowDiskDetector.SLOW_SYNC_LINE
         slow-read HeavyClientDetector.CLIENT_FIELD 10.0.1.2
         slow-read HeavyClientDetector.KEY_FIELD /key/
         slow-read HeavyClientDetector.RESPONSE_SIZE_FIELDS 3
-        stray-word BadSettingsCause.BAD_VALUE_LINE
+        stray-word StartFailures.BAD_VALUE_LINE
         stream-lost PeerLines.PEER_ID 940feae903dd7834
         stream-lost SlowNetworkDetector.STREAM_LOST_LINE
         systemd MissingFileCause.CHDIR_ERROR_LINE
@@ -134,7 +134,7 @@ final class LogCorpusTest {
         systemd StoppedUnitCause.START_LIMIT_LINE
         systemd StoppedUnitCause.STOP_LINE
         tls-without-files MissingFileCause.HALF_PAIR_LINE
-        unknown-flag BadSettingsCause.UNKNOWN_FLAG_LINE nmae
+        unknown-flag StartFailures.UNKNOWN_FLAG_LINE nmae
         url-not-in-cluster BadSettingsCause.JOIN_ERROR_LINE
         v2-data WrongVersionCause.FATAL_BLOCKER_LINE
         wal-changed DamagedDataCause.DAMAGED_WAL_LINE

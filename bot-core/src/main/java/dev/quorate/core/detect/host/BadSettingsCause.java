@@ -3,11 +3,11 @@ package dev.quorate.core.detect.host;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -18,21 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// etcd refuses its flags, variables or configuration file.
 public final class BadSettingsCause implements HostCause {
-    static final LogPattern CONFLICT_LINE = LogPattern.of(
-                    "conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})")
-            .reading("environment-variable");
-    static final LogPattern UNKNOWN_FLAG_LINE = LogPattern.of("flag provided but not defined: -{1,2}([\\w-]{1,80})");
-    private static final LogPattern BAD_VALUE_LINE = LogPattern.of(
-                    "(?:error verifying|failed to verify) flags",
-                    "invalid (?:boolean )?value .{1,200} for (?:flag |-|ETCD_)",
-                    "is not a valid flag",
-                    "flag needs an argument",
-                    "cannot listen on TLS for")
-            .orFrom("etcd v3.4.23 embed/config.go", "unexpected error (?:setting up|creating)");
     /// etcd 3.3 only says that its listener was closed, and 3.4 with its default logger crashes.
     private static final LogPattern BAD_CIPHERS_LINE = LogPattern.of(
                     "missing an HTTP/2-required", "^panic: runtime error: invalid memory address")
@@ -68,11 +56,6 @@ public final class BadSettingsCause implements HostCause {
             "Its initial-cluster does not match its own name and URL, or the member list.",
             "List exactly the cluster's members in initial-cluster.");
 
-    /// Whether etcd ended with this line before it opened its data.
-    public static boolean isRefusalOfSettings(LogLine line) {
-        return Stream.of(CONFLICT_LINE, UNKNOWN_FLAG_LINE, BAD_VALUE_LINE).anyMatch(pattern -> pattern.matches(line));
-    }
-
     private static Code newCode(String id, String symptom, String cause, String cure) {
         return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
     }
@@ -87,12 +70,12 @@ public final class BadSettingsCause implements HostCause {
         var errors = new StartErrorMatcher(host);
         var cures = new HostCures(host);
         return errors.find(
-                        CONFLICT_LINE,
+                        StartFailures.CONFLICT_LINE,
                         GIVEN_TWICE,
                         line -> line.group(1) + " is set both as a variable and as a flag",
                         line -> cures.editSettings(adviseOnDuplicate(host, line.group(1))))
                 .or(() -> errors.find(
-                        UNKNOWN_FLAG_LINE,
+                        StartFailures.UNKNOWN_FLAG_LINE,
                         UNKNOWN_FLAG,
                         line -> describeUnknownFlag(host, line.group(1)),
                         line -> cures.editSettings(adviseOnUnknownFlag(host, line.group(1)))))
@@ -109,7 +92,10 @@ public final class BadSettingsCause implements HostCause {
                         "a listen URL has a host name, and etcd needs an IP address there",
                         "write the host's IP address into that listen URL"))
                 .or(() -> errors.findBadSetting(
-                        BAD_VALUE_LINE, BAD_VALUE, "it refuses one of its settings", "correct that setting"));
+                        StartFailures.BAD_VALUE_LINE,
+                        BAD_VALUE,
+                        "it refuses one of its settings",
+                        "correct that setting"));
     }
 
     /// The flag's value must stay, since it is the one that etcd used before 3.4. Another data directory would make an

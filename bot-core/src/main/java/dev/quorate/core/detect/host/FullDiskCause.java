@@ -4,25 +4,21 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.LogPattern;
 import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.HostCause;
 import dev.quorate.core.detect.facts.HostCures;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.finding.Layer;
-import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The disk under the data has no space or no inodes left.
 public final class FullDiskCause implements HostCause {
-    public static final LogPattern NO_SPACE_LINE = LogPattern.of("(?i)no space left on device");
-
     /// etcd allocates each file of its log in advance.
     static final long WAL_FILE_BYTES = 64L << 20;
 
@@ -32,28 +28,21 @@ public final class FullDiskCause implements HostCause {
     /// A file is named if it takes up this fraction of the disk.
     private static final int LARGE_FILE_DIVISOR = 50;
 
-    public static final Code CODE = new Code(
-            "disk-full",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"no space left on device\".",
-            "The disk under its data has no space or no inodes left.",
-            "Free some space. Do not delete any of etcd's own files.");
-
     @Override
     public List<Code> codes() {
-        return List.of(CODE);
+        return List.of(StartFailures.DISK_FULL);
     }
 
     @Override
     public Optional<Finding> detect(ObservedHost host) {
-        var logged = host.lastStart().findEvidence(NO_SPACE_LINE);
+        var logged = host.lastStart().findEvidence(StartFailures.NO_SPACE_LINE);
 
         return host.disks().stream()
                 .filter(disk -> !disk.readOnly() && isFull(disk, !logged.isEmpty()))
                 .filter(_ -> !logged.isEmpty() || !isEtcdRunning(host))
                 .findFirst()
-                .map(disk -> CODE.on(host.address(), "etcd is down on " + host.address() + ", and its disk is full.")
+                .map(disk -> StartFailures.DISK_FULL
+                        .on(host.address(), "etcd is down on " + host.address() + ", and its disk is full.")
                         .shownBy(logged)
                         .shownBy(describeUsage(disk, host))
                         .meaning(

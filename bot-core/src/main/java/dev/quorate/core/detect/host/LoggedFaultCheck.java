@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import java.time.Duration;
@@ -111,12 +112,12 @@ public record LoggedFaultCheck(ObservedHost host) {
                         MissingFileCause.SPAWN_ERROR_LINE, found -> checkProgram(found.group(1), found.group(2), line)),
                 new Rule(PortOrLockCause.PORT_TAKEN_LINE, found -> checkPort(found.group(2))),
                 new Rule(PortOrLockCause.BAD_ADDRESS_LINE, found -> checkAddress(found.group(1))),
-                new Rule(FullDiskCause.NO_SPACE_LINE, _ -> checkDisks(disk -> FullDiskCause.isFull(disk, true))),
+                new Rule(StartFailures.NO_SPACE_LINE, _ -> checkDisks(disk -> FullDiskCause.isFull(disk, true))),
                 new Rule(READ_ONLY_LINE, _ -> isStopped ? checkDisks(HostExam.FileSystem::readOnly) : State.UNKNOWN),
                 new Rule(
-                        BadSettingsCause.UNKNOWN_FLAG_LINE,
+                        StartFailures.UNKNOWN_FLAG_LINE,
                         found -> checkCommand(command -> lacksFlag(command, found.group(1)))),
-                new Rule(BadSettingsCause.CONFLICT_LINE, _ -> checkCommand(this::setsNothingTwice)),
+                new Rule(StartFailures.CONFLICT_LINE, _ -> checkCommand(this::setsNothingTwice)),
                 new Rule(
                         RefusedDataDirCause.BAD_MODE_LINE,
                         _ -> toFaultState(data.map(dir -> !dir.mode().endsWith("700")))),

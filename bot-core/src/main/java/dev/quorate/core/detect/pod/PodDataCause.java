@@ -7,7 +7,7 @@ import dev.quorate.core.detect.data.DamagedDataCause;
 import dev.quorate.core.detect.data.DataLossCures;
 import dev.quorate.core.detect.data.ForeignDataCause;
 import dev.quorate.core.detect.data.WipedDataCause;
-import dev.quorate.core.detect.host.FullDiskCause;
+import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -104,9 +104,9 @@ final class PodDataCause implements PodCause {
         var claim = pod.template().dataVolume().flatMap(PodTemplate.Volume::claim);
         return pod.host()
                 .lastStart()
-                .find(FullDiskCause.NO_SPACE_LINE)
+                .find(StartFailures.NO_SPACE_LINE)
                 .map(line -> pod.toFinding(
-                                FullDiskCause.CODE, "etcd is down in " + pod.name() + ", and its volume is full.")
+                                StartFailures.DISK_FULL, "etcd is down in " + pod.name() + ", and its volume is full.")
                         .shownBy(line.toEvidence())
                         .meaning("Do not delete any of etcd's files.")
                         .curedBy(claim.map(name -> pod.kubectl(

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.PodFacts;
 import dev.quorate.core.cluster.StatefulSetName;
 import dev.quorate.core.detect.facts.AbsentHostCures;
 import dev.quorate.core.detect.facts.ObservedMember;
-import dev.quorate.core.detect.host.BadSettingsCause;
+import dev.quorate.core.detect.facts.StartFailures;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -160,7 +160,7 @@ final class RolloutCause implements PodCause {
                 || pod.isOnEmptyDir()
                 || !StatefulSetName.isValid(last)
                 || FatalLine.in(pod.host().logLines())
-                        .filter(BadSettingsCause::isRefusalOfSettings)
+                        .filter(StartFailures::isRefusalOfSettings)
                         .isEmpty()) {
             return Optional.empty();
         }
