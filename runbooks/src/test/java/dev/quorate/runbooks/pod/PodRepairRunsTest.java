@@ -186,6 +186,25 @@ class PodRepairRunsTest {
         assertThat(outcome).contains("My helper container in etcd-1 has ended", "Retrying will not help.");
     }
 
+    @Test
+    void a_run_whose_helper_has_ended_does_not_wait_for_another_member() throws InterruptedException {
+        pods.damageDatabase(1);
+        bot.waitAWhile();
+        bot.interceptor.before("SetAside", () -> {
+            pods.loseNode(1);
+            pods.bringNodeBack(1);
+            pods.loseNode(2);
+            bot.waitAWhile();
+        });
+
+        var outcome = run(REPLACE, RunState.NEEDS_PERSON);
+
+        assertThat(outcome).contains("My helper container in etcd-1 has ended");
+        assertThat(bot.told("console"))
+                .extracting(told -> told.notice().text())
+                .noneMatch(text -> text.contains("waiting up to"));
+    }
+
     static Stream<Arguments> obstacles() {
         return Stream.of(
                 cause("Role", pods -> pods.setRepairRole(false)),
