@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -42,8 +43,12 @@ public final class HttpListener implements AutoCloseable {
 
     /// - `connections`: further ones wait to be accepted
     /// - `time`: from the start of a connection to its end. A silent one gets a third of it.
-    record Limits(int connections, Duration time) {
-        static final Limits STANDARD = new Limits(128, Duration.ofSeconds(15));
+    public record Limits(int connections, Duration time) {
+        public static final Limits STANDARD = new Limits(128, Duration.ofSeconds(15));
+
+        public Limits withTime(Duration other) {
+            return new Limits(connections, other);
+        }
     }
 
     private final Server server = new Server(newThreadPool());
@@ -57,7 +62,7 @@ public final class HttpListener implements AutoCloseable {
         return open(at, names, routes, Limits.STANDARD);
     }
 
-    static HttpListener open(
+    public static HttpListener open(
             InetSocketAddress at, Supplier<AllowedHostNames> names, Supplier<Routes> routes, Limits limits)
             throws IOException {
         var isLocal = at.getAddress().isLoopbackAddress();
@@ -83,7 +88,8 @@ public final class HttpListener implements AutoCloseable {
         server.setHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback done) {
-                return send(answerSafely(answer, new HttpCall(request)), response, done);
+                var reply = answerSafely(answer, new HttpCall(request));
+                return send(reply, response, Callback.from(() -> discardUnreadBody(request, done), done::failed));
             }
         });
         // Jetty's own error page would repeat the request.
@@ -122,6 +128,12 @@ public final class HttpListener implements AutoCloseable {
         reply.headers().forEach(response.getHeaders()::put);
         response.write(true, ByteBuffer.wrap(reply.body()), done);
         return true;
+    }
+
+    /// Closing a connection on which the client still sends resets it, and the client loses the reply. The deadline of
+    /// the connection ends a body that goes on. The reply is out, so a client that leaves early is no failure.
+    private static void discardUnreadBody(Request request, Callback done) {
+        Content.Source.consumeAll(request, Callback.from(done::succeeded));
     }
 
     private static QueuedThreadPool newThreadPool() {

@@ -3,6 +3,7 @@ package dev.quorate.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class HttpListenerTest {
     private static final int BETWEEN_BYTES_MILLIS = 100;
@@ -31,8 +34,7 @@ final class HttpListenerTest {
                             .map(body -> HttpReply.text(200, new String(body, UTF_8)))
                             .orElse(HttpReply.text(413, "no")));
 
-    private HttpListener listener =
-            open(0, new HttpListener.Limits(HttpListener.Limits.STANDARD.connections(), Await.DEADLINE));
+    private HttpListener listener = open(0, HttpListener.Limits.STANDARD.withTime(Await.DEADLINE));
 
     @AfterEach
     void close() {
@@ -83,6 +85,38 @@ final class HttpListenerTest {
         assertThat(send(post + "Content-Length: 900000\r\n\r\n")).startsWith("HTTP/1.1 413");
         assertThat(send(post + "Transfer-Encoding: chunked\r\n\r\n9\r\n123456789\r\n0\r\n\r\n"))
                 .startsWith("HTTP/1.1 413");
+    }
+
+    /// Many clients read only after they have sent everything. The body is longer than the buffers of the two sockets.
+    @ParameterizedTest
+    @CsvSource({"/small, false, 413", "/small, true, 413", "/nowhere, false, 404", "/things/a, true, 405"})
+    void a_refusal_reaches_a_client_that_is_still_sending(String path, boolean isChunked, int status)
+            throws IOException {
+        var body = "a".repeat(32 << 20);
+        var rest = isChunked
+                ? "Transfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n0\r\n\r\n".formatted(body.length(), body)
+                : "Content-Length: " + body.length() + "\r\n\r\n" + body;
+        assertThat(send("POST " + path + " HTTP/1.1\r\nHost: localhost\r\n" + rest))
+                .startsWith("HTTP/1.1 " + status);
+    }
+
+    @Test
+    void a_client_that_asks_first_is_not_invited_to_send_a_refused_body() throws IOException {
+        assertThat(send("POST /small HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: 9\r\n\r\n"))
+                .startsWith("HTTP/1.1 413")
+                .endsWith("no\n");
+    }
+
+    @Test
+    void a_refused_body_that_never_ends_is_cut_off() throws IOException {
+        listener.close();
+        listener = open(0, new HttpListener.Limits(1, Duration.ofSeconds(3)));
+        try (var endless = connect()) {
+            var out = endless.getOutputStream();
+            var head = "POST /small HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + Long.MAX_VALUE / 10 + "\r\n\r\n";
+            out.write(head.getBytes(UTF_8));
+            Await.until("the end of the connection", () -> catchIOException(() -> out.write('a')) != null);
+        }
     }
 
     @Test

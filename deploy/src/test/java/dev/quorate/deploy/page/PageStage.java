@@ -109,7 +109,8 @@ final class PageStage implements WatchStatus, AutoCloseable {
             listener = HttpListener.open(
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
                     () -> new AllowedHostNames(List.of("scraped.example")),
-                    () -> routes);
+                    () -> routes,
+                    HttpListener.Limits.STANDARD.withTime(Await.DEADLINE));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
