@@ -62,6 +62,19 @@ final class PodPlansTest {
     }
 
     @Test
+    void removesALeftoverLearnerAndLeavesItsPodAlone() {
+        var cluster = repairable("removed");
+        cluster.etcd.list("etcd-1", true);
+
+        assertThat(listActions(cluster, "remove member etcd-1"))
+                .contains("RemoveMember")
+                .doesNotContain("HoldPod", "SetAside", "RecreatePod");
+        assertThat(plan(cluster, "remove member etcd-1").remarks())
+                .anyMatch(remark ->
+                        remark.startsWith("I do not change its pod or its data.") && remark.contains(REPLACE));
+    }
+
+    @Test
     void restartsOnePodAfterTheOther() {
         var plan = plan(repairable("healthy"), "restart members");
 

@@ -164,6 +164,15 @@ final class PodRepairsTest {
         assertThat(cluster.refuse("remove member etcd-1").script()).containsSubsequence("get pod etcd-0", REMOVE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"mid-rollout, etcd-2", "mid-rollout-2, etcd-1"})
+    void removesNoMemberWhosePodIsTerminatingOrNew(String recording, String pod) {
+        var answer = new RecordedCluster(recording).refuse("remove member " + pod);
+
+        assertThat(answer.text()).contains("Kubernetes is replacing " + pod + ", so wait for it first.");
+        assertThat(answer.shell()).isEmpty();
+    }
+
     @Test
     void restartsOneOfTwoMembersAndWarnsOfTheOutage() {
         var cluster = new RecordedCluster("healthy");

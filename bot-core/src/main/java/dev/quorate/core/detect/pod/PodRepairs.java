@@ -150,7 +150,7 @@ public record PodRepairs(ObservedPod pod) {
             return Remedy.diagnose().withCaution("Only a member of a cluster with a quorum can be removed.");
         }
         if (!pod.host().isUp()
-                && pod.facts().liveUid().isPresent()
+                && pod.facts().status().isPresent()
                 && DownPodDetector.findCause(pod)
                         .filter(DownPodDetector::isPodStarting)
                         .isPresent()) {
