@@ -92,7 +92,7 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
             return view;
         }
         // If `/version` answers, a handshake has just worked. The one before may have tried to resume a bad session.
-        var handshakeFailed = view instanceof EndpointView.Silent silent && silent.kind() == Silence.TLS;
+        var handshakeFailed = view.isSilent(Silence.TLS);
         return detectGeneration(endpoint, GrpcDeadlines.remaining(time).dividedBy(2))
                 .filter(now -> now != before || handshakeFailed)
                 .map(now -> clientFor(now).observe(endpoint, GrpcDeadlines.remaining(time)))

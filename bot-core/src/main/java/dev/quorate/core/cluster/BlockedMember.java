@@ -74,7 +74,7 @@ public record BlockedMember(Member member, boolean certain) {
 
     private static boolean mayListen(ClusterState seen, EndpointView view) {
         var port = seen.exam().of(view.endpoint()).orElse(Vitals.NONE).clientPort();
-        return !(view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.REFUSED)
+        return !view.isSilent(EndpointView.Silence.REFUSED)
                 && !(port instanceof Contact.Refused || port instanceof Contact.Unreachable);
     }
 

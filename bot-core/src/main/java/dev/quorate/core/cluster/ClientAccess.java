@@ -115,9 +115,8 @@ public record ClientAccess(ClusterState seen) {
     /// An etcd that runs and lets a request time out is frozen, or waits for a quorum.
     private boolean mayBeVoting(Address host) {
         var hangs = seen.endpoints().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host)
-                        && view instanceof EndpointView.Silent silent
-                        && silent.kind() == EndpointView.Silence.TIMEOUT);
+                .anyMatch(
+                        view -> view.endpoint().address().equals(host) && view.isSilent(EndpointView.Silence.TIMEOUT));
         return seen.facts(host)
                 .map(facts -> switch (facts.owner()) {
                     case HostView.Unit(var unit) ->

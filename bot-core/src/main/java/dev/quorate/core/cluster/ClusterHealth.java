@@ -160,8 +160,7 @@ public sealed interface ClusterHealth permits Picture {
         var answered = state.answered();
         var current = state.servingEndpoints();
         var denied = state.endpoints().stream()
-                .filter(view ->
-                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED)
+                .filter(view -> view.isSilent(EndpointView.Silence.DENIED))
                 .toList();
         if (!denied.isEmpty()) {
             return new Blind(denied.stream()

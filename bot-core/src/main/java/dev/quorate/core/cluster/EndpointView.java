@@ -8,6 +8,11 @@ public sealed interface EndpointView {
 
     Evidence evidence();
 
+    /// Whether it did not answer, for this reason.
+    default boolean isSilent(Silence reason) {
+        return this instanceof Silent silent && silent.kind() == reason;
+    }
+
     /// It answered Status. `reading` says whether it could also read linearizably.
     record Answered(Url endpoint, Evidence evidence, Status status, Reading reading) implements EndpointView {
         /// Whether it has read through a quorum.

@@ -131,9 +131,7 @@ public record SplitBrain(List<Side> sides) {
     }
 
     private static boolean isAnyAccessDenied(ClusterState seen) {
-        return seen.endpoints().stream()
-                .anyMatch(view ->
-                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED);
+        return seen.endpoints().stream().anyMatch(view -> view.isSilent(EndpointView.Silence.DENIED));
     }
 
     private static List<Side> groupByCluster(ClusterState seen) {

@@ -35,8 +35,7 @@ record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) 
     /// of a majority whose etcd is seen to run, these members get one long deadline.
     private boolean isMajorityOnlySlow(ClusterState seen) throws InterruptedException {
         var late = seen.endpoints().stream()
-                .filter(view ->
-                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
+                .filter(view -> view.isSilent(EndpointView.Silence.TIMEOUT))
                 .map(EndpointView::endpoint)
                 .filter(url -> seen.unit(url.address())
                         .filter(HostView.UnitFacts::running)

@@ -52,8 +52,7 @@ record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorServ
                 .map(EndpointView::endpoint)
                 .toList();
         var asked = first.stream()
-                .filter(view ->
-                        !(view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TUNNEL))
+                .filter(view -> !view.isSilent(EndpointView.Silence.TUNNEL))
                 .map(EndpointView::endpoint)
                 .toList();
         var again = retryDeadline(doubtful, asked, reads);

@@ -205,7 +205,7 @@ record VitalsReader(ClusterReader cluster, Clock clock) {
                     case TUNNEL, BOT_LATE -> false;
                 };
         };
-        var denied = view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED;
+        var denied = view.isSilent(EndpointView.Silence.DENIED);
         return wanted ? Set.of(denied ? Part.DENIAL : Part.HANDSHAKE) : Set.of();
     }
 

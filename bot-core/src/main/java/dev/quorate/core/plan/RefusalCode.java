@@ -99,9 +99,7 @@ public enum RefusalCode {
 
     /// The code for a command that needs a quorum, when this observation shows none.
     public static RefusalCode withoutSeenQuorum(ClusterState seen) {
-        var isDenied = seen.endpoints().stream()
-                .anyMatch(view ->
-                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED);
+        var isDenied = seen.endpoints().stream().anyMatch(view -> view.isSilent(EndpointView.Silence.DENIED));
         return (isDenied || new ClientAccess(seen).isQuorumUnknown()) ? CLUSTER_UNREACHABLE : NO_QUORUM;
     }
 }

@@ -62,8 +62,7 @@ record MemberTable(ClusterState seen) {
 
     private boolean wasBotLateFor(Member member) {
         return seen.endpoints().stream()
-                .anyMatch(view -> view instanceof EndpointView.Silent silent
-                        && silent.kind() == EndpointView.Silence.BOT_LATE
+                .anyMatch(view -> view.isSilent(EndpointView.Silence.BOT_LATE)
                         && member.isAt(view.endpoint().address()));
     }
 

@@ -55,8 +55,7 @@ public final class StatusHeadline {
     /// A slow bot misses answers, but a refused connection is no matter of time.
     private static boolean isMajorityRefusing(ClusterState seen) {
         var refusing = seen.endpoints().stream()
-                .filter(view ->
-                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.REFUSED)
+                .filter(view -> view.isSilent(EndpointView.Silence.REFUSED))
                 .count();
         return SlowBotDetector.missedAnyAnswer(seen)
                 && 2 * refusing > seen.endpoints().size();

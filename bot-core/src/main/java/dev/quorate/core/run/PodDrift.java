@@ -55,9 +55,7 @@ public final class PodDrift {
 
     private static boolean hasNoTunnel(Address host, ClusterState seen) {
         return seen.endpoints().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host)
-                        && view instanceof EndpointView.Silent silent
-                        && silent.kind() == EndpointView.Silence.TUNNEL);
+                .anyMatch(view -> view.endpoint().address().equals(host) && view.isSilent(EndpointView.Silence.TUNNEL));
     }
 
     /// Returns the pods that the step at the mark or a later one changes. A rollback has none.

@@ -160,11 +160,11 @@ public final class ClusterDiscovery {
     }
 
     static boolean isDenied(EndpointView view) {
-        return view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED;
+        return view.isSilent(EndpointView.Silence.DENIED);
     }
 
     private static boolean wasBotTooSlow(EndpointView view) {
-        return view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.BOT_LATE;
+        return view.isSilent(EndpointView.Silence.BOT_LATE);
     }
 
     /// The folder is a dummy, because discovery saves no snapshot.

@@ -146,7 +146,7 @@ public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointVi
     }
 
     public boolean isSilent(EndpointView.Silence kind) {
-        return view instanceof EndpointView.Silent silent && silent.kind() == kind;
+        return view.isSilent(kind);
     }
 
     /// Whether its process lives, though it may be too slow to answer.

@@ -260,8 +260,7 @@ public final class EndpointPoller {
     }
 
     private static boolean servesOnlyMetrics(EndpointView view, ClusterState seen) {
-        return view instanceof EndpointView.Silent silent
-                && silent.kind() == EndpointView.Silence.TIMEOUT
+        return view.isSilent(EndpointView.Silence.TIMEOUT)
                 && seen.exam().of(view.endpoint()).flatMap(Vitals::latest).isPresent();
     }
 

@@ -66,7 +66,7 @@ public record PollResult(
     /// The hosts whose endpoints are silent in this way.
     public List<String> silentHosts(EndpointView.Silence kind) {
         return seen.endpoints().stream()
-                .filter(view -> view instanceof EndpointView.Silent silent && silent.kind() == kind)
+                .filter(view -> view.isSilent(kind))
                 .map(view -> view.endpoint().host())
                 .toList();
     }
