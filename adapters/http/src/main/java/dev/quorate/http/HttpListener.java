@@ -57,11 +57,6 @@ public final class HttpListener implements AutoCloseable {
     /// Listens at once. On loopback it answers only to `names`; elsewhere scrapers use names that we cannot know.
     ///
     /// - `names`, `routes`: asked at each request, so they may change
-    public static HttpListener open(InetSocketAddress at, Supplier<AllowedHostNames> names, Supplier<Routes> routes)
-            throws IOException {
-        return open(at, names, routes, Limits.STANDARD);
-    }
-
     public static HttpListener open(
             InetSocketAddress at, Supplier<AllowedHostNames> names, Supplier<Routes> routes, Limits limits)
             throws IOException {

@@ -116,7 +116,8 @@ final class RehearsalBot implements AutoCloseable {
             return Optional.of(HttpListener.open(
                     new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
                     () -> new AllowedHostNames(List.of()),
-                    routes::get));
+                    routes::get,
+                    HttpListener.Limits.STANDARD));
         } catch (IOException e) {
             LOG.warn("the rehearsal has no web page, because it cannot listen on loopback: {}", e.getMessage());
             return Optional.empty();
