@@ -84,7 +84,8 @@ final class SlackHistory {
     }
 
     private Result<Page> readPage(String channel, Optional<String> thread, Instant since, String cursor) {
-        var oldest = since.getEpochSecond() + ".000000";
+        // Slack answers a zero with decimals with invalid_ts_oldest.
+        var oldest = since.getEpochSecond() > 0 ? since.getEpochSecond() + ".000000" : null;
         var next = cursor.isEmpty() ? null : cursor;
         if (thread.isPresent()) {
             SlackCall<ConversationsRepliesResponse> replies =

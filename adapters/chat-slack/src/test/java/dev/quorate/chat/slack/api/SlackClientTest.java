@@ -112,6 +112,14 @@ final class SlackClientTest {
     }
 
     @Test
+    void a_read_from_the_beginning_sends_no_oldest() {
+        answers("auth.test", okJson("{\"ok\":true,\"bot_id\":\"B1\",\"user_id\":\"U1\"}"));
+        answers("conversations.replies", okJson("{\"ok\":true,\"messages\":[]}"));
+        api.listOwnMessages("C024BE91L", Optional.of("1.0"), Instant.EPOCH);
+        assertThat(sent()).contains("ts=1.0").doesNotContain("oldest");
+    }
+
+    @Test
     void too_fast_in_a_body_is_later_too() {
         answers("chat.postMessage", okJson("{\"ok\":false,\"error\":\"ratelimited\"}"));
         assertThat(api.post(POST)).isEqualTo(new Result.Later<>(Duration.ofSeconds(30)));

@@ -72,6 +72,12 @@ final class LookupMethods {
     }
 
     private static Answer page(Call call, List<JsonObject> all) {
+        for (var bound : List.of("oldest", "latest")) {
+            // The only zero that Slack takes is a plain 0.
+            if (!call.get(bound).matches("|0|[1-9][0-9]*(\\.[0-9]{1,6})?")) {
+                return Answer.error("invalid_ts_" + bound);
+            }
+        }
         var wanted = all.stream().filter(message -> isBetween(call, message)).toList();
         var limit = call.has("limit") ? Integer.parseInt(call.get("limit")) : 100;
         var from = Optional.of(call.get("cursor"))
