@@ -49,8 +49,9 @@ final class LoggingBot implements AutoCloseable {
     static final ClusterName PROD = new ClusterName("prod");
 
     final List<String> room = new CopyOnWriteArrayList<>();
-    final Clock clock = new SystemClock();
     final Path offSite;
+    Clock clock = new SystemClock();
+    AgeKeys keys;
     Path store;
     Duration every = Duration.ofHours(6);
     ChangeLogSettings settings = ChangeLogSettings.DEFAULT;
@@ -60,7 +61,6 @@ final class LoggingBot implements AutoCloseable {
 
     private final Path home;
     private final List<Url> endpoints;
-    private final AgeKeys keys;
     private Optional<Running> running = Optional.empty();
     private int restores;
 

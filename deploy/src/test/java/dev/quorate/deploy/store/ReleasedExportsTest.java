@@ -16,10 +16,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// JSON exports as commit 7a2a186a wrote them: the oldest run of its released store, and the incident of a rehearsal
-/// with its plan.
+/// with its plan. A further run is from version 0.5.0.
 final class ReleasedExportsTest {
     private static final String EXPORTS = "released-exports-7a2a186a";
     private static final String STORE = "released-store-7a2a186a";
@@ -28,9 +28,9 @@ final class ReleasedExportsTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"run.json.gz", "incident.json.gz"})
-    void it_still_verifies_and_a_change_is_still_found(String name) throws IOException {
-        var export = new String(ReleasedStore.bytes(EXPORTS, name), StandardCharsets.UTF_8);
+    @CsvSource({EXPORTS + ", run.json.gz", EXPORTS + ", incident.json.gz", "released-store-cc1c0d61, run.json.gz"})
+    void it_still_verifies_and_a_change_is_still_found(String release, String name) throws IOException {
+        var export = new String(ReleasedStore.bytes(release, name), StandardCharsets.UTF_8);
 
         assertThat(verify(export)).isInstanceOf(RecordVerification.Intact.class);
         assertThat(verify(export.replace("alice", "eve"))).isInstanceOf(RecordVerification.Broken.class);

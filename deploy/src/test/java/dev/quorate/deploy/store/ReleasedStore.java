@@ -119,21 +119,22 @@ final class ReleasedStore {
 
     static Engine served(String release, Path folder, Store store, WatchSettings watch, Clock clock)
             throws IOException {
-        var watched = new ArrayList<TestCluster>();
-        for (var name : CLUSTERS) {
-            watched.add(watched(release, folder, name, clock));
-        }
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
-        var engine = TestBot.builder(clock, store)
-                .clusters(watched)
-                .rule(two)
-                .people(people())
-                .watch(watch)
-                .build();
+        var engine =
+                configured(release, folder, store, clock).rule(two).watch(watch).build();
         // Slack has the old card and takes nothing new.
         engine.connect(List.of(new ScriptedChat("console", "unix"), new AwayChat("slack", true)));
         engine.recover();
         return engine;
+    }
+
+    /// Returns a bot with the old bot's clusters and people.
+    static TestBot.Builder configured(String release, Path folder, Store store, Clock clock) throws IOException {
+        var watched = new ArrayList<TestCluster>();
+        for (var name : CLUSTERS) {
+            watched.add(watched(release, folder, name, clock));
+        }
+        return TestBot.builder(clock, store).clusters(watched).people(people());
     }
 
     /// Gives both approvals. Those from before a start do not count.
@@ -151,8 +152,11 @@ final class ReleasedStore {
     private static TestCluster watched(String release, Path folder, String name, Clock clock) throws IOException {
         var world = Files.write(folder.resolve(name + ".txt"), bytes(release, name + ".txt"));
         var cluster = KeptCluster.ofThree(world, name, clock);
-        var slack = "slack:C0" + name.toUpperCase(Locale.ROOT).replace("-", "");
-        return cluster.watched(List.of("console:" + name, slack));
+        return cluster.watched(List.of("console:" + name, "slack:" + slackChannel(name)));
+    }
+
+    static String slackChannel(String cluster) {
+        return "C0" + cluster.toUpperCase(Locale.ROOT).replace("-", "");
     }
 
     private static MemoryPeople people() {

@@ -24,7 +24,6 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.runbooks.stage.TestCluster;
@@ -33,7 +32,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +55,7 @@ final class ReleasedThreadsTest {
     private static final Map<String, String> ALICE = Map.of("slack", "U0ALICE01", "discord", "1000000000000000001");
     private static final Map<String, String> BOB = Map.of("slack", "U0BOB0001", "discord", "1000000000000000002");
 
-    private final Clock wall = new Shifted(Duration.between(Instant.now(), SOON_AFTER));
+    private final Clock wall = ShiftedClock.startingAt(SOON_AFTER);
     private final Clock clock = new SettableClock(SOON_AFTER);
 
     @TempDir
@@ -138,7 +136,7 @@ final class ReleasedThreadsTest {
         assertThat(end.contains("<@" + id(ALICE, chat) + ">")).isEqualTo(isSlack == cluster.equals("waiting"));
     }
 
-    private static boolean isTold(Store store, RunProgress run) {
+    static boolean isTold(Store store, RunProgress run) {
         return run.state() == RunState.DONE
                 && store.outbox().pending("slack", 0, 1).isEmpty()
                 && store.outbox().pending("discord", 0, 1).isEmpty();
@@ -148,7 +146,7 @@ final class ReleasedThreadsTest {
         return List.of(card(store, chat, run(store, "waiting")), card(store, chat, run(store, "halfway")));
     }
 
-    private static String card(Store store, String chat, RunProgress run) {
+    static String card(Store store, String chat, RunProgress run) {
         return store.outbox().metadata(chat, "card/" + run.run()).orElseThrow().split(" ", 2)[1];
     }
 
@@ -204,7 +202,7 @@ final class ReleasedThreadsTest {
         return discord;
     }
 
-    private static SlackChat chat(FakeSlack slack, RemoteChat.Dependencies dependencies) {
+    static SlackChat chat(FakeSlack slack, RemoteChat.Dependencies dependencies) {
         var socket = new SlackSettings.Mode.Socket(new SlackToken(FakeSlack.APP_TOKEN));
         return new SlackChat(
                 new SlackSettings(slack.apiUrl(), new SlackToken(FakeSlack.BOT_TOKEN), socket), dependencies);
@@ -227,18 +225,5 @@ final class ReleasedThreadsTest {
         return new String(ReleasedStore.bytes("released-threads", resource), StandardCharsets.UTF_8)
                 .lines()
                 .toList();
-    }
-
-    /// Runs as the real clock does, on the day of the old bot.
-    private record Shifted(Duration by) implements Clock {
-        @Override
-        public Instant now() {
-            return Instant.now().plus(by);
-        }
-
-        @Override
-        public void pause(Duration time) throws InterruptedException {
-            new WallClock().pause(time);
-        }
     }
 }
