@@ -6,6 +6,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
+import java.util.List;
 import java.util.Optional;
 
 /// The outgoing side of a chat. It handles its own markup, limits and retries, and never makes a run fail.
@@ -59,6 +60,11 @@ public interface ChatPort {
         return showsWholePlan(run)
                 ? Optional.empty()
                 : Optional.of("its card is on its way, or shows only a part and the rest is on its way");
+    }
+
+    /// Returns this chat's current problems other than a `receiveFailure`, each with what to do.
+    default List<String> listWarnings() {
+        return List.of();
     }
 
     /// A chat that people watch live. It shows notices immediately and in full, and they end with the process.

@@ -86,7 +86,8 @@ public final class Notifier {
 
     /// Returns what is wrong with the bot itself at the moment.
     public List<String> listWarnings() {
-        var failures = chats.values().stream().flatMap(chat -> describeReceiveFailure(chat).stream());
+        var failures = chats.values().stream()
+                .flatMap(chat -> Stream.concat(describeReceiveFailure(chat).stream(), chat.listWarnings().stream()));
         var others = warnings.stream().flatMap(warning -> warning.get().stream());
         return Stream.concat(failures.sorted(), others).toList();
     }
