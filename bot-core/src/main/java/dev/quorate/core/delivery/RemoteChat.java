@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.ConnectionState;
@@ -42,7 +43,17 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
             Function<Request, List<String>> approvers,
             Function<RunProgress, Url> via,
             Clock clock,
-            Optional<WebPageAddress> page) {
+            Optional<WebPageAddress> page,
+            ChatDecorator decorator) {
+
+        public Dependencies(
+                Store store,
+                Function<Request, List<String>> approvers,
+                Function<RunProgress, Url> via,
+                Clock clock,
+                Optional<WebPageAddress> page) {
+            this(store, approvers, via, clock, page, ChatDecorator.NONE);
+        }
         /// For a bot without a web page.
         public Dependencies(
                 Store store, Function<Request, List<String>> approvers, Function<RunProgress, Url> via, Clock clock) {
@@ -50,7 +61,8 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
         }
     }
 
-    protected RemoteChat(ChatClient<M> client, ChatRenderer<M> rendering, ChatDialect dialect, Dependencies bot) {
+    protected RemoteChat(ChatClient<M> api, ChatRenderer<M> rendering, ChatDialect dialect, Dependencies bot) {
+        var client = bot.decorator().decorateClient(api, rendering);
         clock = bot.clock();
         links = new SecretLinkSender<>(client, rendering, dialect);
         index = MessageIndex.of(bot.store().outbox(), dialect.chat());

@@ -124,4 +124,9 @@ public final class PlainRendering implements ChatRenderer<String> {
     public String renderText(Line line) {
         return line.toPlainText();
     }
+
+    @Override
+    public String addLabel(String label, String message) {
+        return label + "\n" + message;
+    }
 }

@@ -3,6 +3,7 @@ package dev.quorate.deploy.chats;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.layout.WebPageAddress;
@@ -49,9 +50,21 @@ public interface ChatService {
             BiFunction<String, Request, List<String>> approvers,
             Function<RunProgress, Url> via,
             Clock clock,
-            Optional<WebPageAddress> page) {
+            Optional<WebPageAddress> page,
+            ChatDecorator decorator) {
+
+        public Dependencies(
+                Store store,
+                BiFunction<String, Request, List<String>> approvers,
+                Function<RunProgress, Url> via,
+                Clock clock,
+                Optional<WebPageAddress> page) {
+            this(store, approvers, via, clock, page, ChatDecorator.NONE);
+        }
+
         RemoteChat.Dependencies forChat(String chat) {
-            return new RemoteChat.Dependencies(store, request -> approvers.apply(chat, request), via, clock, page);
+            return new RemoteChat.Dependencies(
+                    store, request -> approvers.apply(chat, request), via, clock, page, decorator);
         }
     }
 

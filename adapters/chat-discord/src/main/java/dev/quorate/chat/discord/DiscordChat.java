@@ -12,6 +12,7 @@ import dev.quorate.chat.discord.inbound.DiscordListener;
 import dev.quorate.chat.discord.inbound.OptionCompleter;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.MessageHandler;
@@ -25,6 +26,7 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 public final class DiscordChat extends RemoteChat<MessageCreateData> {
     private final DiscordSettings settings;
     private final SlashCommands commands;
+    private final ChatDecorator decorator;
     private final CircuitBreaker breaker;
     private final DiscordRest rest;
     private final InteractionTokens tokens;
@@ -48,6 +50,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
         this.breaker = breaker;
         this.rest = rest;
         this.tokens = tokens;
+        decorator = bot.decorator();
         directory = new DiscordDirectory(rest, settings.guilds(), clock);
     }
 
@@ -61,6 +64,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
                 index,
                 new ButtonResponder(cards),
                 tokens,
+                decorator,
                 clock);
         var address = new DiscordGateway.Address(
                 settings.apiUrl(), settings.gatewayUrl(), settings.token(), settings.network());

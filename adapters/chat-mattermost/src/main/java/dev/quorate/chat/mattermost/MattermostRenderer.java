@@ -119,6 +119,12 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
                         new MattermostMessage(both, next.calls(), Optional.empty(), first.hasLink() || next.hasLink()));
     }
 
+    @Override
+    public MattermostMessage addLabel(String label, MattermostMessage message) {
+        return new MattermostMessage(
+                label + "\n\n" + message.markdown(), message.calls(), message.ack(), message.hasLink());
+    }
+
     private static String toCodeBlock(List<Line> lines) {
         return lines.stream()
                 .map(line -> line.toPlainText().replace("```", "'''") + "\n")

@@ -30,6 +30,9 @@ public interface ChatRenderer<M> {
     /// Combines two messages, each keeping its own lines; empty if the result would be too long.
     Optional<M> tryJoin(M first, M next);
 
+    /// Puts a line of our own above a message. Every message has room for 50 characters without markup.
+    M addLabel(String label, M message);
+
     /// A host's journal while the step runs; `about` names where it is from.
     M renderLiveLog(Notice.HostLines about, List<String> last, long total);
 

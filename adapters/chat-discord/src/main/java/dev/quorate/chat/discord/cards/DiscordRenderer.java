@@ -10,6 +10,7 @@ import dev.quorate.core.notice.Card;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.Function;
+import net.dv8tion.jda.api.components.textdisplay.TextDisplay;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// Renders notices as Discord markdown and components.
@@ -55,5 +56,17 @@ public final class DiscordRenderer extends LayoutChatRenderer<MessageCreateData>
     @Override
     public Optional<MessageCreateData> tryJoin(MessageCreateData first, MessageCreateData next) {
         return DiscordLayoutRenderer.tryJoin(first, next);
+    }
+
+    @Override
+    public MessageCreateData addLabel(String label, MessageCreateData message) {
+        var labeled = DiscordLayoutRenderer.newMessage(message.isSuppressedNotifications())
+                .mentionUsers(message.getMentionedUsers());
+        if (message.isUsingComponentsV2()) {
+            labeled.useComponentsV2().addComponents(TextDisplay.of(label));
+        } else {
+            labeled.setContent(label + "\n" + message.getContent());
+        }
+        return labeled.addComponents(message.getComponents()).build();
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.chat.discord.api.DiscordRest;
 import dev.quorate.chat.discord.api.InteractionTokens;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
 import java.util.List;
@@ -22,6 +23,7 @@ public record DiscordListener(
         MessageIndex messageIndex,
         ButtonForms forms,
         InteractionTokens tokens,
+        ChatDecorator decorator,
         Clock clock) {
     public DiscordListener {
         guilds = Set.copyOf(guilds);
@@ -32,11 +34,11 @@ public record DiscordListener(
     public DiscordGateway createGateway(DiscordGateway.Address address, DiscordRest rest, CircuitBreaker breaker) {
         var tree = new SlashCommandTree(offers);
         tree.guildCommands();
-        var answers = new InteractionAcknowledger(tokens);
-        var messages = new DiscordMessageHandler(guilds, handler);
+        var answers = new InteractionAcknowledger(tokens, decorator);
+        var messages = new DiscordMessageHandler(guilds, handler, decorator);
         var commands = new SlashCommandHandler(tree, completion, guilds, handler, answers);
         var clicks = new DiscordClickHandler(messageIndex, forms, guilds, handler, answers, clock);
-        var router = new EventRouter(tree, guilds, messages, commands, clicks);
+        var router = new EventRouter(tree, guilds, messages, commands, clicks, decorator);
         return new DiscordGateway(address, rest, breaker, router, clock);
     }
 }

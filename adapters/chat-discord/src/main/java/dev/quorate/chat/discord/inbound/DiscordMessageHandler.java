@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.core.delivery.InteractionHandler;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /// Handles messages that mention the bot or reply to it; other input must be a command. Discord hides the content of
 /// other messages, because we do not request the privilege to read them. Edits are ignored.
-record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
+record DiscordMessageHandler(Set<String> guilds, MessageHandler handler, ChatDecorator decorator) {
     private static final Logger LOG = LoggerFactory.getLogger(DiscordMessageHandler.class);
 
     private static final String ROLE_MENTION_REPLY =
@@ -70,7 +71,9 @@ record DiscordMessageHandler(Set<String> guilds, MessageHandler handler) {
                     .map(jda::getGuildById)
                     .filter(guild -> mentionsOwnRole(guild, message))
                     .map(guild -> guild.getChannelById(GuildMessageChannel.class, message.getString("channel_id")))
-                    .ifPresent(channel -> channel.sendMessage(ROLE_MENTION_REPLY)
+                    .filter(channel ->
+                            decorator.answersIn(InputOrigin.toRoom(channel).channel()))
+                    .ifPresent(channel -> channel.sendMessage(decorator.decorateText(ROLE_MENTION_REPLY))
                             .setMessageReference(message.getString("id"))
                             .queue());
         }

@@ -1,5 +1,6 @@
 package dev.quorate.chat.discord.inbound;
 
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import java.util.Set;
 import net.dv8tion.jda.api.JDA;
 import net.dv8tion.jda.api.entities.Guild;
@@ -14,6 +15,7 @@ import net.dv8tion.jda.api.events.interaction.component.ButtonInteractionEvent;
 import net.dv8tion.jda.api.events.message.MessageReceivedEvent;
 import net.dv8tion.jda.api.events.session.ReadyEvent;
 import net.dv8tion.jda.api.hooks.EventListener;
+import net.dv8tion.jda.api.interactions.Interaction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +25,17 @@ record EventRouter(
         Set<String> guilds,
         DiscordMessageHandler messages,
         SlashCommandHandler interactions,
-        DiscordClickHandler clicks)
+        DiscordClickHandler clicks,
+        ChatDecorator decorator)
         implements EventListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventRouter.class);
 
     @Override
     public void onEvent(GenericEvent event) {
+        if (event instanceof Interaction interaction && !decorator.answersIn(findChannel(interaction))) {
+            // An interaction takes only one answer, which another bot with this token may want to give.
+            return;
+        }
         switch (event) {
             case RawGatewayEvent raw
             when raw.getType().equals("MESSAGE_CREATE") -> messages.onRawMessage(raw.getJDA(), raw.getPayload());
@@ -42,6 +49,12 @@ record EventRouter(
             case GuildJoinEvent there -> registerGuildCommands(there.getGuild());
             default -> {}
         }
+    }
+
+    private String findChannel(Interaction interaction) {
+        return InputOrigin.of(interaction, guilds) instanceof InputOrigin.Room room
+                ? room.channel()
+                : String.valueOf(interaction.getChannelId());
     }
 
     private void registerGlobalCommand(JDA discord) {

@@ -82,7 +82,7 @@ sealed interface InputOrigin {
                 : new Elsewhere();
     }
 
-    private static InputOrigin toRoom(Channel channel) {
+    static Room toRoom(Channel channel) {
         return channel instanceof ThreadChannel thread
                 ? new Room(thread.getParentChannel().getId(), thread.getId())
                 : new Room(channel.getId(), channel.getId());

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.chat.discord.api.InteractionTokens;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +30,13 @@ final class InteractionAcknowledger {
     private static final int MAX_REMEMBERED = 10_000;
 
     private final InteractionTokens tokens;
+    private final ChatDecorator decorator;
     private final Cache<String, Boolean> answeredIds =
             Caffeine.newBuilder().maximumSize(MAX_REMEMBERED).build();
 
-    InteractionAcknowledger(InteractionTokens tokens) {
+    InteractionAcknowledger(InteractionTokens tokens, ChatDecorator decorator) {
         this.tokens = tokens;
+        this.decorator = decorator;
     }
 
     /// Notes that an interaction is about to be handled and will be answered shortly.
@@ -64,9 +67,9 @@ final class InteractionAcknowledger {
         send(interaction, interaction.replyChoices(choices), Optional.empty());
     }
 
-    private static RestAction<?> ephemeralReply(IReplyCallback interaction, String words) {
+    private RestAction<?> ephemeralReply(IReplyCallback interaction, String words) {
         return interaction
-                .reply(words)
+                .reply(decorator.decorateText(words))
                 .setEphemeral(true)
                 .setSuppressEmbeds(true)
                 .setAllowedMentions(EnumSet.noneOf(Message.MentionType.class));

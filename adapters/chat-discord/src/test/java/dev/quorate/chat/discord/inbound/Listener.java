@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.chat.ChatDecorator;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.plan.Ask;
@@ -80,6 +81,7 @@ final class Listener implements MessageHandler, MessageIndex, ButtonForms, Optio
                         this,
                         this,
                         new InteractionTokens(clock),
+                        ChatDecorator.NONE,
                         clock)
                 .createGateway(address, calls, breaker);
     }

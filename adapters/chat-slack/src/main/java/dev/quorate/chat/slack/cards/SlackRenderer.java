@@ -51,4 +51,14 @@ public final class SlackRenderer extends LayoutChatRenderer<SlackMessage> {
                 ? Optional.empty()
                 : Optional.of(new SlackMessage(first.text() + "\n" + next.text(), blocks));
     }
+
+    /// A message without blocks gets none, because Slack would then hide its text.
+    @Override
+    public SlackMessage addLabel(String label, SlackMessage message) {
+        var blocks = new ArrayList<LayoutBlock>(message.blocks());
+        if (!blocks.isEmpty()) {
+            blocks.addFirst(BlockWriter.smallPrintBlock(label));
+        }
+        return new SlackMessage(label + "\n" + message.text(), blocks);
+    }
 }
