@@ -25,7 +25,7 @@ public enum RefusalCode {
 
     // Who has sent it, and where
     UNKNOWN_ACCOUNT,
-    /// The chat does not vouch for the account, or could not be asked.
+    /// The chat does not vouch for the account.
     ACCOUNT_NOT_TRUSTED,
     /// The command does not count in this room, thread or direct message.
     WRONG_ROOM,
@@ -47,6 +47,8 @@ public enum RefusalCode {
     RATE_LIMITED,
     /// The bot is shutting down or on standby, was away for too long, or a service that it needs has failed.
     BOT_UNAVAILABLE,
+    /// The chat gave no usable answer about an account or a room. That is neither a yes nor a no.
+    CHAT_UNAVAILABLE,
     BOT_DISK_FULL,
     /// The bot's configuration lacks a host, an endpoint, a login or a feature, or does not fit the cluster.
     NOT_CONFIGURED,

@@ -15,6 +15,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.deploy.yaml.SecretFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -38,8 +39,9 @@ public interface ChatService {
         return Optional.empty();
     }
 
-    /// Tests the configured settings without posting anything. `rooms` are the IDs of this chat's rooms.
-    List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException;
+    /// Tests the configured settings without posting anything. `rooms` are the IDs of this chat's rooms, and
+    /// `people` holds the names of the people to look up, by account ID.
+    List<SetupCheckResult> checkSetup(List<String> rooms, Map<String, String> people, Clock clock) throws IOException;
 
     /// What a chat needs from the bot.
     ///

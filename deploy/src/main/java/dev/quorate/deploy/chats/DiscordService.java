@@ -13,6 +13,7 @@ import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -80,12 +81,13 @@ record DiscordService(
     }
 
     @Override
-    public List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException {
+    public List<SetupCheckResult> checkSetup(List<String> rooms, Map<String, String> people, Clock clock)
+            throws IOException {
         var gateway = gatewayUrl.or(
                 () -> Optional.of(DiscordGateway.Address.DEFAULT_URL).filter(_ -> apiUrl.equals(DEFAULT_API_URL)));
         return way.checkConnectivity(
                 Stream.concat(Stream.of(apiUrl), gateway.stream()).toList(),
-                network ->
-                        DiscordSetupCheck.run(apiUrl, network, token.readAs(DiscordToken::new), guilds, rooms, clock));
+                network -> DiscordSetupCheck.run(
+                        apiUrl, network, token.readAs(DiscordToken::new), guilds, rooms, people, clock));
     }
 }

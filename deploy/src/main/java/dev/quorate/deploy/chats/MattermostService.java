@@ -1,10 +1,9 @@
 package dev.quorate.deploy.chats;
 
 import dev.quorate.chat.mattermost.MattermostChat;
-import dev.quorate.chat.mattermost.MattermostDirectory;
 import dev.quorate.chat.mattermost.MattermostSettings;
+import dev.quorate.chat.mattermost.MattermostSetupCheck;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
-import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
@@ -13,6 +12,7 @@ import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,20 +59,11 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
     }
 
     @Override
-    public List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException {
+    public List<SetupCheckResult> checkSetup(List<String> rooms, Map<String, String> people, Clock clock)
+            throws IOException {
         return way.checkConnectivity(
-                Stream.concat(Stream.of(url), socketUrl.stream()).toList(), network -> checkChannels(rooms, network));
-    }
-
-    private List<SetupCheckResult> checkChannels(List<String> rooms, Network network) throws IOException {
-        try (var directory = new MattermostDirectory(readSettings(network))) {
-            return rooms.stream()
-                    .map(room -> directory
-                            .checkBotAccess(room)
-                            .map(no -> new SetupCheckResult(Grade.BAD, room + ": " + no.why(), no.instead()))
-                            .orElse(new SetupCheckResult(Grade.GOOD, "the bot is in channel " + room, "")))
-                    .toList();
-        }
+                Stream.concat(Stream.of(url), socketUrl.stream()).toList(),
+                network -> MattermostSetupCheck.run(readSettings(network), rooms, people, clock));
     }
 
     private MattermostSettings readSettings(Network network) throws IOException {

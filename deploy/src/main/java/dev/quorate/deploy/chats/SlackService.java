@@ -15,6 +15,7 @@ import dev.quorate.deploy.yaml.YamlSection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -131,13 +132,15 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
     }
 
     @Override
-    public List<SetupCheckResult> checkSetup(List<String> rooms, Clock clock) throws IOException {
+    public List<SetupCheckResult> checkSetup(List<String> rooms, Map<String, String> people, Clock clock)
+            throws IOException {
         var appToken = mode instanceof SocketMode(var file)
                 ? Optional.of(file.readAs(SlackToken::new))
                 : Optional.<SlackToken>empty();
         return way.checkConnectivity(
                 urlsToCheck(),
-                network -> SlackSetupCheck.run(apiUrl, network, botToken.readAs(SlackToken::new), appToken, rooms));
+                network -> SlackSetupCheck.run(
+                        apiUrl, network, botToken.readAs(SlackToken::new), appToken, rooms, people, clock));
     }
 
     /// Slack hands out addresses on other hosts for files and sockets, which a proxy may not allow.

@@ -27,7 +27,8 @@ final class ChatServiceCheck {
                     "write " + chat + ":CHANNEL-ID under a cluster's rooms"));
         }
         try {
-            service.checkSetup(rooms, clock).forEach(result -> lines.add(toLine(chat + ": " + result.what(), result)));
+            service.checkSetup(rooms, configuration.people().namesOn(chat), clock)
+                    .forEach(result -> lines.add(toLine(chat + ": " + result.what(), result)));
         } catch (IOException e) {
             lines.add(CheckLine.fail(chat + ": " + e.getMessage(), "put the token into that file"));
         }

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.delivery.chat.ChatSetupCheck;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.observe.BatchRunner;
@@ -57,7 +58,7 @@ public final class CheckRunner {
         var executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
             var chats = new ArrayList<RunningCheck>();
-            chats.add(new RunningCheck("chats", executor.submit(() -> ConsoleCheck.run(configuration))));
+            var console = new RunningCheck("chats", executor.submit(() -> ConsoleCheck.run(configuration)));
             for (var service : configuration.chats().services()) {
                 var running = executor.submit(() -> ChatServiceCheck.run(configuration, service, clock));
                 chats.add(new RunningCheck(service.name(), running));
@@ -78,7 +79,11 @@ public final class CheckRunner {
             if (diagnosis.isPresent()) {
                 results.addAll(diagnosis.get().findDuplicates());
             }
-            results.addAll(await(chats));
+            results.addAll(await(List.of(console)));
+            results.addAll(await(
+                    chats,
+                    ChatSetupCheck.deadlineFor(configuration.people().all().size())));
+            results.addAll(ChatOutageCheck.run(configuration));
             results.addAll(
                     await(List.of(paging), WebClient.DEADLINE.multipliedBy(2).plus(GRACE)));
             SlowBotDetector.detectCpuStall(clock.recentStall())

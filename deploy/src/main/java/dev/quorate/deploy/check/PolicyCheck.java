@@ -42,7 +42,7 @@ public final class PolicyCheck {
         return lines;
     }
 
-    private static String listClusters(List<ClusterName> clusters) {
+    static String listClusters(List<ClusterName> clusters) {
         return clusters.stream()
                         .limit(MAX_NAMED_CLUSTERS)
                         .map(ClusterName::value)

@@ -105,13 +105,28 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
 
     private int run(Path config) throws InterruptedException {
         var configuration = ConfigurationFile.read(config);
-        var lines = runChecks(
-                configuration, Optional.of(new ClusterDiagnosisCheck(configuration, new SystemResolver(), clock)));
+        var lines = new ArrayList<>(runChecks(
+                configuration, Optional.of(new ClusterDiagnosisCheck(configuration, new SystemResolver(), clock))));
+        configuration
+                .chats()
+                .services()
+                .forEach(service ->
+                        suggestRehearsal(service.name(), configuration, config).ifPresent(lines::add));
         var code = print(lines);
         if (!json) {
             streams.print(List.of("next: " + suggestNextStep(lines, config)));
         }
         return code;
+    }
+
+    private static Optional<CheckLine> suggestRehearsal(String chat, Configuration configuration, Path config) {
+        return configuration.rooms().stream()
+                .filter(room -> room.startsWith(chat + ":"))
+                .findFirst()
+                .map(room -> CheckLine.ok(chat
+                        + ": nothing was posted. Only a rehearsal shows that posting, editing, files and receiving"
+                        + " votes work: `quorate rehearse --config "
+                        + Usage.quotePath(config) + " --room " + room + "`"));
     }
 
     private static String suggestNextStep(List<CheckLine> lines, Path config) {

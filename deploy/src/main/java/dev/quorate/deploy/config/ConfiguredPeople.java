@@ -100,6 +100,14 @@ public final class ConfiguredPeople implements People {
                 .toList();
     }
 
+    /// Returns the names of the people on this chat, by account ID.
+    public Map<String, String> namesOn(String chat) {
+        return byAccount.entrySet().stream()
+                .filter(entry -> entry.getKey().chat().equals(chat))
+                .collect(Collectors.toMap(
+                        entry -> entry.getKey().id(), entry -> entry.getValue().name()));
+    }
+
     /// Whether an account of this chat is mapped to anybody.
     public boolean hasAccountsOn(String chat) {
         return byAccount.keySet().stream().anyMatch(account -> account.chat().equals(chat));

@@ -76,6 +76,15 @@ final class DiscordFindingsTest {
     }
 
     @Test
+    void a_person_who_has_left_the_server_is_named() {
+        assertThat(lines()).contains("ok    discord: people: 1 of 1 account confirmed");
+        discord.stage().leaves(ALICE);
+
+        assertThat(lines())
+                .anyMatch(line -> line.startsWith("warn  discord: person alice") && line.contains("not a member"));
+    }
+
+    @Test
     void a_server_without_the_bot_fails() {
         serve("290926798626357999");
         assertThat(lines())

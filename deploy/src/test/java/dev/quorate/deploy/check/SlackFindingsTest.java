@@ -28,6 +28,7 @@ final class SlackFindingsTest {
     @BeforeEach
     void workspace() throws Exception {
         slack = FakeSlack.start(new WallClock());
+        slack.person("U024BE7LH");
         slack.channel(ROOM, "U024BE7LH");
         folder = ConfigurationFolder.in(temporary);
         folder.write(ConfigurationFolder.CONSOLE_ONLY
@@ -55,7 +56,8 @@ final class SlackFindingsTest {
                         "ok    slack: app token: Socket Mode may be used",
                         "ok    slack: bot token: we are quorate in the workspace Fake",
                         "ok    slack: scopes: all 10 that are needed are granted",
-                        "ok    slack: room " + ROOM + ": I am in #room-c024be91l");
+                        "ok    slack: room " + ROOM + ": I am in #room-c024be91l",
+                        "ok    slack: people: 1 of 1 account confirmed");
         assertThat(slack.messages(ROOM)).isEmpty();
         assertThat(slack.violations()).isEmpty();
     }

@@ -193,8 +193,13 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
         var id = path.replaceFirst(".*(\\w{26}).*", "$1");
         var query = String.valueOf(call.getRequestURI().getQuery());
         return switch (call.getRequestMethod() + " " + path.replaceAll("\\w{26}", "ID")) {
-            case "GET users/ID", "GET channels/ID/members/ID" -> found(Optional.ofNullable(users.get(id)));
-            case "GET channels/ID" -> new Answer(200, channel);
+            case "GET users/ID" ->
+                users.containsKey(id) ? new Answer(200, users.get(id)) : no(404, "app.user.missing_account.const");
+            case "GET channels/ID/members/ID" ->
+                users.containsKey(id)
+                        ? new Answer(200, JSON.valueToTree(Map.of("channel_id", path.split("/", -1)[1], "user_id", id)))
+                        : no(404, "app.channel.get_member.missing.app_error");
+            case "GET channels/ID" -> new Answer(200, channel.deepCopy().put("id", id));
             case "GET channels/ID/posts" -> page(id, query);
             case "GET posts/ID" -> found(post(id));
             case "POST channels/direct" -> {

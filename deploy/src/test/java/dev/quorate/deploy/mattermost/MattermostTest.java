@@ -3,7 +3,7 @@ package dev.quorate.deploy.mattermost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.mattermost.MattermostChat;
-import dev.quorate.chat.mattermost.MattermostDirectory;
+import dev.quorate.chat.mattermost.MattermostSetupCheck;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.port.People;
@@ -168,16 +168,21 @@ class MattermostTest {
 
     @Test
     void check_finds_a_wrong_token_and_a_shared_or_archived_channel() {
-        var ops = FakeMattermost.id("ops");
-        try (var wrong = new MattermostDirectory(server.settings("wrong"));
-                var right = new MattermostDirectory(server.settings(FakeMattermost.TOKEN))) {
-            assertThat(wrong.checkBotAccess(ops).orElseThrow().instead()).contains("token");
-            assertThat(right.checkBotAccess(ops)).isEmpty();
-            server.channel.put("shared", true);
-            assertThat(right.checkBotAccess(ops).orElseThrow().why()).contains("shared");
-            server.channel.put("delete_at", 17);
-            assertThat(right.checkBotAccess(ops).orElseThrow().why()).contains("archived");
-        }
+        assertThat(check("wrong")).contains("BAD", "token file");
+        assertThat(check(FakeMattermost.TOKEN)).contains("1 of 1 account").doesNotContain("BAD", "POOR");
+        server.channel.put("shared", true);
+        assertThat(check(FakeMattermost.TOKEN)).contains("BAD", "shared");
+        server.channel.put("delete_at", 17);
+        assertThat(check(FakeMattermost.TOKEN)).contains("BAD", "archived");
+    }
+
+    private String check(String token) {
+        return MattermostSetupCheck.run(
+                        server.settings(token),
+                        List.of(FakeMattermost.id("ops")),
+                        Map.of(FakeMattermost.id("bob"), "bob"),
+                        new WallClock())
+                .toString();
     }
 
     @Test

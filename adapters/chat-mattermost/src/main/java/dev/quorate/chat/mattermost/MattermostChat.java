@@ -21,7 +21,7 @@ public final class MattermostChat extends RemoteChat<MattermostMessage> {
         var client = new MattermostClient(rest, settings.url());
         super(client, new MattermostRenderer(bot.page()), new MattermostDialect(), bot);
         this.rest = rest;
-        directory = new MattermostDirectory(rest);
+        directory = new MattermostDirectory(rest, clock);
         reconnector = new Reconnector("Mattermost", clock);
         reconnector.setState(new ConnectionState.Connecting("not connected yet"));
     }
@@ -40,12 +40,12 @@ public final class MattermostChat extends RemoteChat<MattermostMessage> {
 
     @Override
     public Optional<Refusal> refusalFor(People.Account account, Place place) {
-        return directory.checkAccount(account.id(), place.channel());
+        return directory.refusalFor(account.id(), place.channel());
     }
 
     @Override
     public Optional<Refusal> refusalFor(Place place) {
-        return directory.checkChannel(place.channel());
+        return directory.refusalFor(place.channel());
     }
 
     @Override

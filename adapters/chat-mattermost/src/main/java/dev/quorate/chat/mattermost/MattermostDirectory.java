@@ -1,37 +1,64 @@
 package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.delivery.chat.AccountRefusals;
+import dev.quorate.core.delivery.chat.ChatLookup;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
+import dev.quorate.core.port.Clock;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.Set;
 
 /// Checks accounts and channels with the server, without a cache.
-public final class MattermostDirectory implements AutoCloseable {
+final class MattermostDirectory {
+    private static final String ADVICE =
+            "Use a regular member's account in a channel that is not shared with another server, or use the console.";
+    private static final String BOT_ADVICE =
+            "Add the bot to the team and the channel, or correct the channel's id in the configuration.";
+    private static final AccountRefusals REFUSALS = new AccountRefusals("Mattermost", ADVICE);
+
+    /// The server's ids for a user, channel or membership that does not exist, or that the bot may not see.
+    private static final Set<String> NOT_FOUND_ERRORS = Set.of(
+            "app.user.missing_account.const",
+            "app.channel.get.existing.app_error",
+            "app.channel.get_member.missing.app_error",
+            "api.context.permissions.app_error");
+
     private final MattermostRest rest;
+    private final Clock clock;
 
-    public MattermostDirectory(MattermostSettings settings) {
-        this(new MattermostRest(settings));
-    }
-
-    MattermostDirectory(MattermostRest rest) {
+    MattermostDirectory(MattermostRest rest, Clock clock) {
         this.rest = rest;
+        this.clock = clock;
     }
 
-    /// Returns why the bot cannot serve in this channel; empty if it can.
-    public Optional<Refusal> checkBotAccess(String channel) {
-        return checkChannel(channel)
-                .or(() -> refusalFor(
-                        RefusalCode.WRONG_ROOM,
-                        "channels/" + channel + "/members/me",
-                        "the bot's membership",
-                        _ -> ""));
+    /// Returns why this account may not decide in this channel at the moment. May take seconds.
+    Optional<Refusal> refusalFor(String user, String channel) {
+        return REFUSALS.refuseUnlessConfirmed(
+                () -> checkUser(user).or(() -> checkChannel(channel)).or(() -> checkMembership(user, channel)));
     }
 
-    Optional<Refusal> checkChannel(String channel) {
-        return refusalFor(
-                RefusalCode.WRONG_ROOM, "channels/" + channel, "this channel", MattermostDirectory::channelProblem);
+    /// Returns why the bot does not answer in this channel at the moment. May take seconds.
+    Optional<Refusal> refusalFor(String channel) {
+        return REFUSALS.refuseUnlessConfirmed(() -> checkChannel(channel))
+                .flatMap(no -> refuse(no.code(), no.why(), no.instead()));
+    }
+
+    Optional<Refusal> checkBotMembership(String channel) {
+        return fetch("channels/" + channel + "/members/me", "channel_id", channel)
+                        .isPresent()
+                ? Optional.empty()
+                : refuse(RefusalCode.WRONG_ROOM, "I am not in this channel.", BOT_ADVICE);
+    }
+
+    Optional<Refusal> checkChannel(String id) {
+        var channel = fetch("channels/" + id, "id", id);
+        if (channel.isEmpty()) {
+            return refuse(RefusalCode.WRONG_ROOM, "I cannot see this channel.", BOT_ADVICE);
+        }
+        var problem = channelProblem(channel.get());
+        return problem.isEmpty() ? Optional.empty() : refuse(RefusalCode.WRONG_ROOM, problem, ADVICE);
     }
 
     private static String channelProblem(JsonNode channel) {
@@ -41,19 +68,21 @@ public final class MattermostDirectory implements AutoCloseable {
         return channel.path("shared").asBoolean() ? "This channel is shared with another server." : "";
     }
 
-    Optional<Refusal> checkAccount(String user, String channel) {
-        var membership = "channels/" + channel + "/members/" + user;
-        return refusalFor(
+    Optional<Refusal> checkUser(String id) {
+        var problem = fetch("users/" + id, "id", id)
+                .map(MattermostDirectory::accountProblem)
+                .orElse("Mattermost knows no such account.");
+        return problem.isEmpty() ? Optional.empty() : refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, problem, ADVICE);
+    }
+
+    Optional<Refusal> checkMembership(String user, String channel) {
+        return fetch("channels/" + channel + "/members/" + user, "user_id", user)
+                        .isPresent()
+                ? Optional.empty()
+                : refuse(
                         RefusalCode.ACCOUNT_NOT_TRUSTED,
-                        "users/" + user,
-                        "this account",
-                        MattermostDirectory::accountProblem)
-                .or(() -> checkChannel(channel))
-                .or(() -> refusalFor(
-                        RefusalCode.ACCOUNT_NOT_TRUSTED,
-                        membership,
-                        "this account's membership of the channel",
-                        _ -> ""));
+                        "This Mattermost account is not a member of the channel.",
+                        "Join the channel, and try again.");
     }
 
     private static String accountProblem(JsonNode user) {
@@ -69,37 +98,22 @@ public final class MattermostDirectory implements AutoCloseable {
         return user.path("roles").asText().contains("system_guest") ? "This Mattermost account is a guest." : "";
     }
 
-    /// - `code`: for an objection. A failed lookup has its own code.
-    private Optional<Refusal> refusalFor(
-            RefusalCode code, String path, String what, Function<JsonNode, String> objection) {
-        var unconfirmed = "Mattermost does not confirm " + what + ": ";
-        var later = "Try again in a minute, or use the console.";
-        return switch (rest.get(path).map(objection)) {
-            case Result.Done<String>(var why) ->
-                why.isEmpty()
-                        ? Optional.empty()
-                        : refuse(
-                                code,
-                                why,
-                                "Use a regular member's account in a channel that is not shared with another server,"
-                                        + " or use the console.");
-            case Result.Refused<String>(var error, var whatToDo, _) ->
-                refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, unconfirmed + error + ".", whatToDo);
-            case Result.Unreached<String>(var why) ->
-                refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, unconfirmed + why + ".", later);
-            case Result.Unknown<String>(var why) ->
-                refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, unconfirmed + why + ".", later);
-            case Result.Later<String> _ ->
-                refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, unconfirmed + "it is rate-limiting my requests.", later);
-        };
+    /// Returns the object that has `id` in the field `idField`, or empty if the server says that it has none for us.
+    private Optional<JsonNode> fetch(String path, String idField, String id) {
+        return ChatLookup.fetch(clock, () -> {
+            var result = rest.get(path);
+            if (result instanceof Result.Refused<JsonNode> no && NOT_FOUND_ERRORS.contains(no.error())) {
+                return new Result.Done<>(Optional.<JsonNode>empty());
+            }
+            return ChatLookup.requireComplete(
+                            result,
+                            "GET " + path,
+                            found -> id.equals(found.path(idField).asText()))
+                    .map(Optional::of);
+        });
     }
 
     private static Optional<Refusal> refuse(RefusalCode code, String why, String instead) {
         return Optional.of(new Refusal(code, "I did nothing.", why, instead));
-    }
-
-    @Override
-    public void close() {
-        rest.close();
     }
 }

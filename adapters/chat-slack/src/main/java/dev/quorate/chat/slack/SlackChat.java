@@ -29,7 +29,7 @@ public final class SlackChat extends RemoteChat<SlackMessage> {
         super(api, new SlackRenderer(bot.page()), new SlackDialect(), bot);
         this.settings = settings;
         this.api = api;
-        directory = new SlackDirectory(api.sdk(), settings.botToken().secret(), clock);
+        directory = new SlackDirectory(api, settings.botToken(), clock);
     }
 
     /// Returns immediately, as Slack may be down. Throws if HTTP mode cannot listen or has no valid signing secret.

@@ -3,30 +3,31 @@ package dev.quorate.core.delivery.chat;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.RefusalCode;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The refusals for an account or a room that a chat does not confirm as eligible.
 ///
 /// - `chat`: as people call it
 /// - `room`: the sentence that says where to go instead
 public record AccountRefusals(String chat, String room) {
-    /// The chat did not answer a question. Caches keep no exception, so the next one is asked again.
+    /// The chat gave no usable answer to a question. Caches keep no exception, so the next one is asked again.
     public static final class LookupException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private final String error;
+        private final String advice;
 
         public LookupException(String why) {
-            this(why, "");
+            this(why, "try again in a minute");
         }
 
-        /// - `error`: the chat's own word
-        public LookupException(String why, String error) {
+        /// - `advice`: for the operator who runs `quorate check`
+        LookupException(String why, String advice) {
             super(why);
-            this.error = error;
+            this.advice = advice;
         }
 
-        public String error() {
-            return error;
+        String advice() {
+            return advice;
         }
     }
 
@@ -45,10 +46,15 @@ public record AccountRefusals(String chat, String room) {
         return refuse(RefusalCode.WRONG_ROOM, "I do not know the " + chat + " channel that this came from.", room);
     }
 
-    public Optional<Refusal> afterFailedLookup(LookupException failure) {
-        return refuse(
-                RefusalCode.ACCOUNT_NOT_TRUSTED,
-                chat + " did not tell me who this account is and where this was said: " + failure.getMessage() + ".",
-                "Say it again in a minute. If that fails too, run `quorate check` on the bot's host.");
+    /// Returns the verdict of `lookups`, or a refusal if one of them got no usable answer.
+    public Optional<Refusal> refuseUnlessConfirmed(Supplier<Optional<Refusal>> lookups) {
+        try {
+            return lookups.get();
+        } catch (LookupException e) {
+            return refuse(
+                    RefusalCode.CHAT_UNAVAILABLE,
+                    "I could not look up the account or the channel in " + chat + " (" + e.getMessage() + ").",
+                    "Try again in a minute.");
+        }
     }
 }

@@ -3,7 +3,8 @@ package dev.quorate.chat.discord.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.quorate.core.delivery.chat.AccountRefusals.LookupException;
+import dev.quorate.core.delivery.chat.ChatLookup;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
@@ -17,14 +18,13 @@ import java.util.function.Function;
 /// never cached. Concurrent callers share one call. Roles are not looked up, because they grant no authority here.
 public final class DiscordDirectory {
     private static final Duration CACHE_TTL = Duration.ofSeconds(60);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int CACHE_SIZE = 10_000;
 
     private final DiscordRest rest;
     private final Set<String> guilds;
     private final Clock clock;
-    private final Cache<String, Optional<JsonNode>> guildMembers;
-    private final Cache<String, Optional<JsonNode>> channels;
+    private final Cache<String, RestReply> guildMembers;
+    private final Cache<String, RestReply> channels;
 
     /// - `guilds`: the ids of the allowed servers; decisions from any other server are refused
     public DiscordDirectory(DiscordRest rest, Set<String> guilds, Clock clock) {
@@ -45,70 +45,83 @@ public final class DiscordDirectory {
         return refusalFor(account, place, this::fetchChannel);
     }
 
-    private Optional<Refusal> refusalFor(
-            People.Account account, Place place, Function<String, Optional<JsonNode>> channels) {
+    private Optional<Refusal> refusalFor(People.Account account, Place place, Function<String, RestReply> channels) {
         var channel = DiscordLocation.channelOf(place);
         if (channel.isEmpty()
                 || !account.chat().equals(DiscordLocation.CHAT_NAME)
                 || !DiscordLocation.isId(account.id())) {
             return DiscordEligibility.REFUSALS.inUnknownRoom();
         }
-        try {
-            var room = channels.apply(channel.get()).orElseThrow(() -> new LookupException("it knows no such channel"));
-            return DiscordEligibility.checkRoom(room, channel.get(), guilds)
-                    .or(() -> checkThread(place, room, channels))
-                    .or(() ->
-                            checkGuildMember(account.id(), room.path("guild_id").asText()));
-        } catch (LookupException e) {
-            return DiscordEligibility.REFUSALS.afterFailedLookup(e);
-        }
+        return DiscordEligibility.REFUSALS.refuseUnlessConfirmed(() -> checkRoom(
+                channels.apply(channel.get()),
+                room -> checkThread(place, room, channels)
+                        .or(() -> checkGuildMember(
+                                account.id(), room.path("guild_id").asText()))));
+    }
+
+    /// Checks the channel, and passes it to `next` if votes count there.
+    Optional<Refusal> checkRoom(RestReply channel, Function<JsonNode, Optional<Refusal>> next) {
+        return channel instanceof RestReply.Done(var room)
+                ? DiscordEligibility.checkRoom(room, guilds).or(() -> next.apply(room))
+                : DiscordEligibility.refuseUnseenRoom();
     }
 
     /// Checks the thread, if there is one. A click on a card without a thread counts as made in the channel.
-    private static Optional<Refusal> checkThread(
-            Place place, JsonNode room, Function<String, Optional<JsonNode>> channels) {
+    private static Optional<Refusal> checkThread(Place place, JsonNode room, Function<String, RestReply> channels) {
         return DiscordLocation.of(place)
                 .flatMap(DiscordLocation::thread)
-                .flatMap(channels)
-                .flatMap(thread -> DiscordEligibility.checkThread(thread, room));
+                .map(channels)
+                .flatMap(reply -> {
+                    if (reply instanceof RestReply.Refused no && no.hasCode(DiscordErrorCodes.UNKNOWN_CHANNEL)) {
+                        return Optional.empty();
+                    }
+                    return reply instanceof RestReply.Done(var thread)
+                            ? DiscordEligibility.checkThread(thread, room)
+                            : DiscordEligibility.refuseUnseenRoom();
+                });
     }
 
     /// Checks the membership. Non-members are cached too, so that they cannot use up the calls that members need.
-    private Optional<Refusal> checkGuildMember(String user, String guild) {
+    Optional<Refusal> checkGuildMember(String user, String guild) {
         var call = RestCall.get("guilds/{}/members/{}", guild, user);
-        return guildMembers
-                .get(
-                        guild + "/" + user,
-                        _ -> fetch(call, DiscordErrorCodes.UNKNOWN_MEMBER, DiscordErrorCodes.UNKNOWN_USER))
-                .map(member -> DiscordEligibility.checkGuildMember(member, user, clock.now()))
-                .orElseGet(DiscordEligibility::refuseNotInGuild);
+        var reply = guildMembers.get(
+                guild + "/" + user,
+                _ -> fetch(call, "/user/id", DiscordErrorCodes.UNKNOWN_MEMBER, DiscordErrorCodes.UNKNOWN_USER));
+        return reply instanceof RestReply.Done(var member)
+                ? DiscordEligibility.checkGuildMember(member, clock.now())
+                : DiscordEligibility.refuseNotInGuild();
     }
 
-    /// Returns the channel, or empty if there is none. Empty is not cached: the next message may create the thread.
-    private Optional<JsonNode> cachedChannel(String id) {
+    /// A missing channel is not cached: the next message may create the thread.
+    private RestReply cachedChannel(String id) {
         var channel = channels.get(id, this::fetchChannel);
-        if (channel.isEmpty()) {
+        if (channel instanceof RestReply.Refused) {
             channels.invalidate(id);
         }
         return channel;
     }
 
-    private Optional<JsonNode> fetchChannel(String id) {
-        return fetch(RestCall.get("channels/{}", id), DiscordErrorCodes.UNKNOWN_CHANNEL);
+    RestReply fetchChannel(String id) {
+        return fetch(
+                RestCall.get("channels/{}", id),
+                "/id",
+                DiscordErrorCodes.UNKNOWN_CHANNEL,
+                DiscordErrorCodes.MISSING_ACCESS);
     }
 
-    /// Empty if Discord answers with one of the error codes `notFound`.
-    private Optional<JsonNode> fetch(RestCall call, int... notFound) {
-        return switch (rest.call(call, TIMEOUT)) {
-            case RestReply.Done(var body) -> Optional.of(body);
-            case RestReply.Refused refused when refused.hasCode(notFound) -> Optional.empty();
-            case RestReply.Refused refused ->
-                throw new LookupException("it answered " + DiscordErrors.describeError(refused));
-            case RestReply.RetryLater(var pause) ->
-                throw new LookupException("it is rate-limiting me for " + pause.toSeconds() + " s");
-            case RestReply.Unreached(var why) -> throw new LookupException(why);
-            case RestReply.Unknown(var why) -> throw new LookupException(why);
-        };
+    /// Returns `Done` with an object that has the call's last id at `idPointer`, or `Refused` with a code of
+    /// `notFound`.
+    private RestReply fetch(RestCall call, String idPointer, int... notFound) {
+        var id = call.ids().getLast();
+        return ChatLookup.fetch(clock, () -> {
+            var reply = rest.call(call);
+            if (reply instanceof RestReply.Refused no && no.hasCode(notFound)) {
+                return new Result.Done<>(reply);
+            }
+            var foundId =
+                    DiscordErrors.toResult(reply, body -> body.at(idPointer).asText());
+            return ChatLookup.requireComplete(foundId, call.name(), id::equals).map(_ -> reply);
+        });
     }
 
     /// Entries expire by the given clock, which tests can advance.

@@ -37,14 +37,8 @@ final class DiscordEligibility {
 
     private DiscordEligibility() {}
 
-    static Optional<Refusal> checkGuildMember(JsonNode member, String id, Instant now) {
+    static Optional<Refusal> checkGuildMember(JsonNode member, Instant now) {
         var user = member.path("user");
-        if (!id.equals(user.path("id").asText())) {
-            return refuse(
-                    RefusalCode.ACCOUNT_NOT_TRUSTED,
-                    "Discord returned a different account than the one I looked up.",
-                    ACCOUNT_ADVICE);
-        }
         if (isSet(user.path("bot")) || isSet(user.path("system")) || isAppAccount(user)) {
             return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Discord account is a program.", ACCOUNT_ADVICE);
         }
@@ -73,13 +67,7 @@ final class DiscordEligibility {
         return Optional.empty();
     }
 
-    static Optional<Refusal> checkRoom(JsonNode room, String id, Set<String> guilds) {
-        if (!id.equals(room.path("id").asText())) {
-            return refuse(
-                    RefusalCode.WRONG_ROOM,
-                    "Discord returned a different channel than the one I looked up.",
-                    ROOM_ADVICE);
-        }
+    static Optional<Refusal> checkRoom(JsonNode room, Set<String> guilds) {
         var type = room.path("type").asInt(-1);
         if (type == DIRECT_CHANNEL || type == GROUP_CHANNEL) {
             return REFUSALS.inDirectMessage();
@@ -112,6 +100,13 @@ final class DiscordEligibility {
             return refuse(RefusalCode.WRONG_ROOM, "This thread belongs to another channel.", ROOM_ADVICE);
         }
         return Optional.empty();
+    }
+
+    static Optional<Refusal> refuseUnseenRoom() {
+        return refuse(
+                RefusalCode.WRONG_ROOM,
+                "There is no such channel, or I may not see it.",
+                "Give my role View Channel there, or correct the channel's id in the configuration.");
     }
 
     static Optional<Refusal> refuseNotInGuild() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.delivery.chat.ChatSetupCheck;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,15 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import net.dv8tion.jda.api.Permission;
 
 /// Checks the setup before the bot runs: its token is valid, it is in its servers, and it has the permissions it needs
-/// in its rooms. Changes nothing and posts nothing.
+/// in its rooms. Looks up the people too. Changes nothing and posts nothing.
 public final class DiscordSetupCheck extends ChatSetupCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int FEW_SESSIONS = 50;
 
     private final DiscordRest rest;
+    private final DiscordDirectory directory;
     private final String apiUrl;
     private final Set<String> guilds;
 
@@ -28,8 +31,11 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
     private final Map<String, JsonNode> servers = new HashMap<>();
 
     private final Map<String, JsonNode> ownMemberships = new HashMap<>();
+    private final Set<String> serversWithRoom = new TreeSet<>();
 
-    private DiscordSetupCheck(DiscordRest rest, String apiUrl, Set<String> guilds) {
+    private DiscordSetupCheck(DiscordRest rest, String apiUrl, Set<String> guilds, Clock clock) {
+        super(clock);
+        directory = new DiscordDirectory(rest, guilds, clock);
         this.rest = rest;
         this.apiUrl = apiUrl;
         this.guilds = guilds;
@@ -38,21 +44,23 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
     /// Runs the checks. May take seconds.
     ///
     /// - `channels`: the ids of the rooms that clusters are bound to
+    /// - `people`: their names by account id
     public static List<SetupCheckResult> run(
             String apiUrl,
             Network network,
             DiscordToken token,
             Set<String> guilds,
             List<String> channels,
+            Map<String, String> people,
             Clock clock) {
         try (var rest = new DiscordRest(apiUrl, token, network, new CircuitBreaker(clock), clock)) {
-            var check = new DiscordSetupCheck(rest, apiUrl, Set.copyOf(guilds));
-            check.checkAll(channels);
+            var check = new DiscordSetupCheck(rest, apiUrl, Set.copyOf(guilds), clock);
+            check.checkAll(channels, people, new DiscordClient(rest, new InteractionTokens(clock)));
             return check.results();
         }
     }
 
-    private void checkAll(List<String> channels) {
+    private void checkAll(List<String> channels, Map<String, String> people, DiscordClient client) {
         var us = tryCall("token", RestCall.get("users/@me"));
         if (us.isEmpty()) {
             return;
@@ -62,7 +70,14 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         checkSessionLimit();
         var self = us.get().path("id").asText();
         guilds.stream().sorted().forEach(guild -> checkServer(guild, self));
-        checkRooms(channels, this::checkRoom, "check by hand that the bot is in the others and may write there");
+        var tried = limitRooms(channels, "check by hand that the bot is in the others and may write there");
+        if (checkRooms(tried, client, this::checkRoom).size() < channels.size()) {
+            // The other rooms may be in any of the servers.
+            serversWithRoom.addAll(servers.keySet());
+        }
+        if (!serversWithRoom.isEmpty()) {
+            checkPeople(people, id -> checkAnywhere(serversWithRoom, guild -> directory.checkGuildMember(id, guild)));
+        }
     }
 
     private void checkApplication() {
@@ -112,12 +127,12 @@ public final class DiscordSetupCheck extends ChatSetupCheck {
         }
     }
 
-    private void checkRoom(String channel) {
-        tryCall("room " + channel, RestCall.get("channels/{}", channel))
-                .ifPresent(room -> DiscordEligibility.checkRoom(room, channel, guilds)
-                        .ifPresentOrElse(
-                                refusal -> reportFailure("room " + channel + ": " + refusal.why(), refusal.instead()),
-                                () -> checkPermissions(channel, room)));
+    private Optional<Refusal> checkRoom(String channel) {
+        return directory.checkRoom(directory.fetchChannel(channel), room -> {
+            serversWithRoom.add(room.path("guild_id").asText());
+            checkPermissions(channel, room);
+            return Optional.empty();
+        });
     }
 
     private void checkPermissions(String channel, JsonNode room) {

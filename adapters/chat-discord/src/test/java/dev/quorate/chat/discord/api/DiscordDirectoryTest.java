@@ -16,12 +16,15 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -138,6 +141,25 @@ final class DiscordDirectoryTest {
                         .isEmpty();
             });
         }
+    }
+
+    @Test
+    void an_unusable_answer_is_retried_and_a_no_is_not() {
+        var directory = directory();
+        for (var answer : List.of(
+                okJson("{}"),
+                unknown(99_999),
+                aResponse().withStatus(502),
+                aResponse().withStatus(403).withBody("<html>"),
+                aResponse().withStatus(404).withBody("<html>"))) {
+            answers(memberPath(), answer);
+            assertThat(directory.refusalFor(ANN, AT_TOP)).map(Refusal::code).contains(RefusalCode.CHAT_UNAVAILABLE);
+            server.verify(3, getRequestedFor(urlPathEqualTo(memberPath())));
+            server.resetRequests();
+        }
+        answers(memberPath(), unknown(10_007));
+        assertThat(directory.refusalFor(ANN, AT_TOP)).map(Refusal::code).contains(RefusalCode.ACCOUNT_NOT_TRUSTED);
+        server.verify(1, getRequestedFor(urlPathEqualTo(memberPath())));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -97,7 +98,7 @@ final class DiscordSetupCheckTest {
         var url = discord.apiUrl();
         discord.close();
         assertThat(DiscordSetupCheck.run(
-                        url, Network.withJavaDefaults(), new DiscordToken("t"), Set.of(), List.of(), clock))
+                        url, Network.withJavaDefaults(), new DiscordToken("t"), Set.of(), List.of(), Map.of(), clock))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.what()).contains(url));
     }
@@ -151,6 +152,7 @@ final class DiscordSetupCheckTest {
                         new DiscordToken(token),
                         guilds,
                         List.of(rooms),
+                        Map.of(),
                         clock)
                 .stream()
                 .map(finding -> finding.grade() + " " + finding.what() + ": " + finding.instead())

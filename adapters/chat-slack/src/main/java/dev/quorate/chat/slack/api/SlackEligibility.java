@@ -24,13 +24,7 @@ final class SlackEligibility {
 
     private SlackEligibility() {}
 
-    static Optional<Refusal> checkUser(User user, String id, SlackDirectory.Workspace workspace) {
-        if (!id.equals(user.getId())) {
-            return refuse(
-                    RefusalCode.ACCOUNT_NOT_TRUSTED,
-                    "Slack returned a different account than the one I looked up.",
-                    ACCOUNT_ADVICE);
-        }
+    static Optional<Refusal> checkUser(User user, SlackDirectory.Workspace workspace) {
         if (user.isDeleted()) {
             return refuse(RefusalCode.ACCOUNT_NOT_TRUSTED, "This Slack account is deactivated.", ACCOUNT_ADVICE);
         }
@@ -57,14 +51,8 @@ final class SlackEligibility {
         return Optional.empty();
     }
 
-    static Optional<Refusal> checkRoom(Conversation room, String id, SlackDirectory.Workspace workspace) {
-        if (!id.equals(room.getId())) {
-            return refuse(
-                    RefusalCode.WRONG_ROOM,
-                    "Slack returned a different channel than the one I looked up.",
-                    ROOM_ADVICE);
-        }
-        if (room.isIm() || room.isMpim() || id.startsWith("D")) {
+    static Optional<Refusal> checkRoom(Conversation room, SlackDirectory.Workspace workspace) {
+        if (room.isIm() || room.isMpim() || room.getId().startsWith("D")) {
             return REFUSALS.inDirectMessage();
         }
         if (room.isArchived()) {
@@ -88,6 +76,18 @@ final class SlackEligibility {
             return refuse(RefusalCode.WRONG_ROOM, "I am not in this channel.", "Invite me there, and decide again.");
         }
         return Optional.empty();
+    }
+
+    static Optional<Refusal> refuseUnknownUser() {
+        return refuse(
+                RefusalCode.ACCOUNT_NOT_TRUSTED, "Slack knows no such account in this workspace.", ACCOUNT_ADVICE);
+    }
+
+    static Optional<Refusal> refuseUnseenRoom() {
+        return refuse(
+                RefusalCode.WRONG_ROOM,
+                "I cannot see this channel.",
+                "Invite me there, or correct its id in the configuration.");
     }
 
     /// A colleague is in our organization, and still in one of its workspaces.
@@ -114,8 +114,12 @@ final class SlackEligibility {
         return !enterprise.isEmpty() && !enterprise.equals(workspace.enterprise());
     }
 
+    /// In an Enterprise Grid, Slack may name the organization instead of a workspace.
     private static boolean isOtherTeam(@Nullable String team, SlackDirectory.Workspace workspace) {
-        return team != null && !team.isEmpty() && !team.equals(workspace.team());
+        return team != null
+                && !team.isEmpty()
+                && !team.equals(workspace.team())
+                && !team.equals(workspace.enterprise());
     }
 
     private static boolean hasTeams(@Nullable List<String> teams) {

@@ -1,6 +1,5 @@
 package dev.quorate.chat.slack.api;
 
-import com.slack.api.Slack;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.methods.response.auth.AuthTestResponse;
@@ -8,6 +7,8 @@ import dev.quorate.core.delivery.chat.ChatSetupCheck;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -17,17 +18,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the app before the bot runs: its tokens are valid, it has exactly the scopes that we need, and it is in its
-/// rooms. Changes nothing and posts nothing.
+/// Checks the app before the bot runs: its tokens are valid, it has exactly the scopes that we need, and its rooms
+/// and people count. Changes nothing and posts nothing.
 public final class SlackSetupCheck extends ChatSetupCheck {
     private static final String SCOPES_HEADER = "x-oauth-scopes";
 
-    private final Slack sdk;
+    private final SlackClient api;
+    private final SlackDirectory directory;
     private final String apiUrl;
     private final SlackToken botToken;
 
-    private SlackSetupCheck(Slack sdk, String apiUrl, SlackToken botToken) {
-        this.sdk = sdk;
+    private SlackSetupCheck(SlackClient api, String apiUrl, SlackToken botToken, Clock clock) {
+        super(clock);
+        this.api = api;
+        directory = new SlackDirectory(api, botToken, clock);
         this.apiUrl = apiUrl;
         this.botToken = botToken;
     }
@@ -36,26 +40,31 @@ public final class SlackSetupCheck extends ChatSetupCheck {
     ///
     /// - `appToken`: with Socket Mode only
     /// - `channels`: the ids of the rooms that clusters are bound to
+    /// - `people`: their names by account id
     public static List<SetupCheckResult> run(
-            String apiUrl, Network network, SlackToken botToken, Optional<SlackToken> appToken, List<String> channels) {
-        var http = new SlackHttp(apiUrl, network);
-        try {
-            var check = new SlackSetupCheck(http.sdk(), apiUrl, botToken);
+            String apiUrl,
+            Network network,
+            SlackToken botToken,
+            Optional<SlackToken> appToken,
+            List<String> channels,
+            Map<String, String> people,
+            Clock clock) {
+        try (var api = new SlackClient(apiUrl, botToken, network, clock)) {
+            var check = new SlackSetupCheck(api, apiUrl, botToken, clock);
             appToken.ifPresent(check::checkAppToken);
-            check.checkBotToken(channels);
+            check.checkBotToken(channels, people);
             return check.results();
-        } finally {
-            http.close();
         }
     }
 
-    private void checkBotToken(List<String> channels) {
+    private void checkBotToken(List<String> channels, Map<String, String> people) {
         var us = tryCall("bot token", botToken, slack -> slack.authTest(request -> request), "");
         us.ifPresent(answer -> {
             reportOk("bot token: we are " + answer.getUser() + " in the workspace " + answer.getTeam());
             checkScopes(answer);
             var advice = "check by hand that the bot is in the others, and that nobody else is";
-            checkRooms(channels, channel -> checkRoom(channel, answer), advice);
+            checkRooms(limitRooms(channels, advice), api, this::checkRoom);
+            checkPeople(people, directory::checkAccount);
         });
     }
 
@@ -107,21 +116,20 @@ public final class SlackSetupCheck extends ChatSetupCheck {
         return granted;
     }
 
-    private void checkRoom(String channel, AuthTestResponse us) {
-        var workspace = SlackDirectory.toWorkspace(us);
-        var where = "room " + channel;
-        var room = tryCall(where, botToken, slack -> slack.conversationsInfo(request -> request.channel(channel)), "");
-        room.ifPresent(answer -> SlackEligibility.checkRoom(answer.getChannel(), channel, workspace)
-                .ifPresentOrElse(
-                        refusal -> reportFailure(where + ": " + refusal.why(), refusal.instead()),
-                        () -> reportOk(
-                                where + ": I am in #" + answer.getChannel().getName())));
+    private Optional<Refusal> checkRoom(String channel) {
+        var refusal = directory.checkRoom(channel);
+        if (refusal.isEmpty()) {
+            directory
+                    .cachedRoom(channel)
+                    .ifPresent(room -> reportOk("room " + channel + ": I am in #" + room.getName()));
+        }
+        return refusal;
     }
 
     private <T extends SlackApiTextResponse> Optional<T> tryCall(
             String what, SlackToken token, SlackCall<T> call, String instead) {
         try {
-            var answer = call.sendWith(sdk.methods(token.secret()));
+            var answer = call.sendWith(api.sdk().methods(token.secret()));
             if (answer.isOk()) {
                 return Optional.of(answer);
             }

@@ -4,19 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import com.slack.api.Slack;
-import com.slack.api.SlackConfig;
 import dev.quorate.chat.slack.fake.FakeSlack;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -29,14 +32,17 @@ final class SlackDirectoryTest {
     private static final String ALICE = "U024BE7LH";
     private static final String ROOM = "C024BE91L";
     private static final String TS = "1712345678.000100";
+    private static final SlackToken TOKEN = new SlackToken(FakeSlack.BOT_TOKEN);
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private FakeSlack slack;
+    private SlackClient api;
     private SlackDirectory directory;
 
     @BeforeEach
     void start() throws InterruptedException {
         slack = FakeSlack.start(clock);
+        api = new SlackClient(slack.apiUrl(), TOKEN, Network.withJavaDefaults(), clock);
         slack.person(ALICE);
         slack.channel(ROOM, ALICE);
         directory = fresh();
@@ -44,6 +50,7 @@ final class SlackDirectoryTest {
 
     @AfterEach
     void stop() {
+        api.close();
         slack.close();
     }
 
@@ -107,6 +114,8 @@ final class SlackDirectoryTest {
     private static Stream<Shape> normal() {
         return Stream.of(
                 allowed("a full member", user -> {}),
+                allowed("a profile that the SDK cannot parse", user -> set(user, "profile", "odd", "updated", "never")),
+                new Shape("a topic that the SDK cannot parse", true, user -> {}, room -> set(room, "topic", "odd")),
                 allowed("an administrator", user -> set(user, "is_admin", true)),
                 allowed("an owner", user -> set(user, "is_owner", true)),
                 allowed("the primary owner", user -> set(user, "is_primary_owner", true)),
@@ -195,23 +204,56 @@ final class SlackDirectoryTest {
     }
 
     @Test
-    void what_cannot_be_looked_up_is_in_doubt_and_the_failure_is_not_remembered() {
+    void an_unusable_answer_is_retried_and_is_neither_a_no_nor_remembered() {
+        List<IntConsumer> faults = new ArrayList<>(List.of(slack.faults()::serverErrors, slack.faults()::loseAnswers));
+        for (var body :
+                List.of("<html>", "", "{\"ok\":true}", "{\"ok\":true,\"user\":{}}", "{\"ok\":true,\"channel\":null}")) {
+            faults.add(times ->
+                    slack.faults().answerOddly(Collections.nCopies(times, body).toArray(String[]::new)));
+        }
         for (var method : List.of("users.info", "conversations.info", "auth.test")) {
-            directory = fresh();
             slack.faults().only(method);
-            slack.faults().serverErrors(1);
-            assertThat(doubt()).map(Refusal::why).get().asString().contains(method + " was answered 500");
-            slack.faults().slowDown(1, 1);
-            assertThat(doubt()).map(Refusal::why).get().asString().contains("429");
-            // The HTTP client itself retries once when a kept-alive connection breaks.
-            slack.faults().loseAnswers(9);
-            assertThat(doubt()).map(Refusal::why).get().asString().contains("no answer");
-            slack.faults().loseAnswers(0);
-            assertThat(doubt()).isEmpty();
+            for (var fault : faults) {
+                clock.advance(Duration.ofMinutes(2));
+                fault.accept(3);
+                assertThat(doubt()).as(method).map(Refusal::code).contains(RefusalCode.CHAT_UNAVAILABLE);
+                fault.accept(2);
+                assertThat(doubt()).as(method).isEmpty();
+            }
         }
         slack.faults().revoke(FakeSlack.BOT_TOKEN);
         directory = fresh();
         assertThat(doubt()).map(Refusal::why).get().asString().contains("invalid_auth");
+    }
+
+    @Test
+    void an_unknown_error_is_retried_but_a_no_is_not() {
+        slack.faults().only("users.info");
+        slack.faults().answerOddly("{\"ok\":false,\"error\":\"user_not_found\"}");
+        assertThat(doubt()).map(Refusal::code).contains(RefusalCode.ACCOUNT_NOT_TRUSTED);
+        slack.faults().answerOddly("{\"ok\":false,\"error\":\"surprise\"}");
+        assertThat(doubt()).isEmpty();
+    }
+
+    @Test
+    void short_rate_limits_are_waited_out_for_ten_seconds_in_all() {
+        slack.faults().slowDown(3, 3);
+        assertThat(doubt()).isEmpty();
+        directory = fresh();
+        slack.faults().slowDown(4, 3);
+        assertThat(doubt()).map(Refusal::code).contains(RefusalCode.CHAT_UNAVAILABLE);
+    }
+
+    @Test
+    void in_a_grid_the_context_of_a_channel_may_be_our_organization_but_no_other() {
+        slack.faults().only("auth.test");
+        for (var context : List.of("E0OURS", "E0OTHER")) {
+            directory = fresh();
+            slack.faults()
+                    .answerOddly("{\"ok\":true,\"enterprise_id\":\"E0OURS\",\"team_id\":\"" + FakeSlack.TEAM + "\"}");
+            slack.changeRoom(ROOM, room -> set(room, "context_team_id", context));
+            assertThat(doubt().isEmpty()).as(context).isEqualTo(context.equals("E0OURS"));
+        }
     }
 
     @Test
@@ -251,9 +293,7 @@ final class SlackDirectoryTest {
     }
 
     private SlackDirectory fresh() {
-        var config = new SlackConfig();
-        config.setMethodsEndpointUrlPrefix(slack.apiUrl());
-        return new SlackDirectory(Slack.getInstance(config), FakeSlack.BOT_TOKEN, clock);
+        return new SlackDirectory(api, TOKEN, clock);
     }
 
     private static People.Account account(String id) {
