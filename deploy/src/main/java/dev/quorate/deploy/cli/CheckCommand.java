@@ -125,7 +125,7 @@ public record CheckCommand(Optional<Path> config, List<Path> files, boolean json
                 .findFirst()
                 .map(room -> CheckLine.ok(chat
                         + ": nothing was posted. Only a rehearsal shows that posting, editing, files and receiving"
-                        + " votes work: `quorate rehearse --config "
+                        + " votes work. While the bot is stopped, run `quorate rehearse --config "
                         + Usage.quotePath(config) + " --room " + room + "`"));
     }
 

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.testing.WallClock;
+import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -116,6 +120,24 @@ final class SlackFindingsTest {
         assertThat(lines())
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("fail  slack: ") && line.contains("no answer from " + address));
+    }
+
+    @Test
+    void the_command_names_the_rehearsal_and_warns_of_an_outage_of_the_chat() throws Exception {
+        folder.write(Files.readString(folder.file())
+                .replaceFirst(" *ssh:.*\n", "")
+                .replace("\"console:ops\", ", "")
+                .replace("http://127.0.0.1:1\"", slack.apiUrl().replace("/api/", "\"")));
+        var output = new ByteArrayOutputStream();
+        var printing = new PrintStream(output, true, StandardCharsets.UTF_8);
+
+        var _ = new Cli(printing, printing)
+                .run("check", "--config", folder.file().toString());
+
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .contains(
+                        "warn  slack: if this chat is down",
+                        "`quorate rehearse --config " + folder.file() + " --room slack:" + ROOM + "`");
     }
 
     private List<String> lines() {

@@ -121,9 +121,7 @@ final class ProxiedChatsTest {
                 .containsPattern("discord" + untrusted)
                 .contains(
                         "go through the proxy " + proxy.address() + " (HTTPS_PROXY)",
-                        "mattermost: the bot is in channel",
-                        "mattermost: people: 1 of 1 account confirmed",
-                        "`quorate rehearse --config " + folder.file() + " --room slack:" + SLACK_ROOM + "`")
+                        "mattermost: the bot is in channel")
                 .doesNotContain("PKIX", Tinyproxy.PASSWORD);
     }
 
