@@ -389,17 +389,6 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>com.slack.api</groupId>
-        <artifactId>bolt-socket-mode</artifactId>
-        <version>1.51.0</version>
-        <exclusions>
-          <exclusion>
-            <groupId>com.squareup.okhttp3</groupId>
-            <artifactId>okhttp</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
         <groupId>net.dv8tion</groupId>
         <artifactId>JDA</artifactId>
         <version>6.5.0</version>

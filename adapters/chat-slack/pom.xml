@@ -28,10 +28,6 @@
       <artifactId>bolt</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.slack.api</groupId>
-      <artifactId>bolt-socket-mode</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-jvm</artifactId>
     </dependency>

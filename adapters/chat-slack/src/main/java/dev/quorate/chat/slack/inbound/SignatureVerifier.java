@@ -1,26 +1,22 @@
 package dev.quorate.chat.slack.inbound;
 
+import com.slack.api.app_backend.SlackSignature;
 import dev.quorate.core.port.Clock;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Verifies Slack's signature of a request: HMAC-SHA256 over `v0:TIMESTAMP:BODY`, with the body's raw bytes. Refuses a
-/// timestamp that is too old or too new. Source: docs.slack.dev/authentication/verifying-requests-from-slack.
+/// Compares a request's signature with the one that Slack's SDK computes. The SDK's own verifier is not used, because
+/// it accepts timestamps from the future and does not compare in constant time.
 final class SignatureVerifier {
     private static final int MIN_SECRET_LENGTH = 32;
     private static final long MAX_SKEW_SECONDS = Duration.ofMinutes(5).toSeconds();
-    private static final int MAX_STAMP_LENGTH = 11;
+    private static final Pattern STAMP_FORMAT = Pattern.compile("[0-9]{1,11}");
     private static final Pattern SIGNATURE_FORMAT = Pattern.compile("v0=[0-9a-f]{64}");
-    private static final String HMAC = "HmacSHA256";
 
-    private final SecretKeySpec key;
+    private final SlackSignature.Generator generator;
     private final Clock clock;
 
     /// Throws if the secret is missing or too short to be Slack's. Anybody could sign with an empty one.
@@ -29,7 +25,7 @@ final class SignatureVerifier {
             throw new IllegalArgumentException("Slack's signing secret is missing or too short; copy it from Basic"
                     + " Information of the app's settings into signing-secret-file.");
         }
-        key = new SecretKeySpec(secret.strip().getBytes(StandardCharsets.UTF_8), HMAC);
+        generator = new SlackSignature.Generator(secret.strip());
         this.clock = clock;
     }
 
@@ -50,22 +46,13 @@ final class SignatureVerifier {
     }
 
     private boolean isRecent(String stamp) {
-        if (stamp.isEmpty()
-                || stamp.length() > MAX_STAMP_LENGTH
-                || !stamp.chars().allMatch(c -> c >= '0' && c <= '9')) {
-            return false;
-        }
-        return Math.abs(clock.now().getEpochSecond() - Long.parseLong(stamp)) <= MAX_SKEW_SECONDS;
+        return STAMP_FORMAT.matcher(stamp).matches()
+                && Math.abs(clock.now().getEpochSecond() - Long.parseLong(stamp)) <= MAX_SKEW_SECONDS;
     }
 
     private byte[] expectedSignature(String stamp, byte[] body) {
-        try {
-            var mac = Mac.getInstance(HMAC);
-            mac.init(key);
-            mac.update(("v0:" + stamp + ":").getBytes(StandardCharsets.UTF_8));
-            return ("v0=" + HexFormat.of().formatHex(mac.doFinal(body))).getBytes(StandardCharsets.UTF_8);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + HMAC, e);
-        }
+        return generator
+                .generate(stamp, new String(body, StandardCharsets.UTF_8))
+                .getBytes(StandardCharsets.UTF_8);
     }
 }

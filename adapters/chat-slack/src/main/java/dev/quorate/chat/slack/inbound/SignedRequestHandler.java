@@ -1,5 +1,6 @@
 package dev.quorate.chat.slack.inbound;
 
+import com.slack.api.app_backend.SlackSignature.HeaderNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Handles Slack's requests: verifies the signature over the raw bytes, then reads the content. 200 means that the
+/// Handles Slack's requests: verifies the signature, then reads the content. 200 means that the
 /// input is stored durably. Any other status makes Slack resend it, and the retry is handled like the first.
 ///
 /// Anybody can send a request, and its signature is verified only after the last byte. Until then it must use very
@@ -99,11 +100,11 @@ final class SignedRequestHandler extends Handler.Abstract {
     }
 
     private static @Nullable String timestampHeader(Request request) {
-        return request.getHeaders().get("X-Slack-Request-Timestamp");
+        return request.getHeaders().get(HeaderNames.X_SLACK_REQUEST_TIMESTAMP);
     }
 
     private static @Nullable String signatureHeader(Request request) {
-        return request.getHeaders().get("X-Slack-Signature");
+        return request.getHeaders().get(HeaderNames.X_SLACK_SIGNATURE);
     }
 
     private static int logBadSignature() {

@@ -1,13 +1,18 @@
 package dev.quorate.chat.slack.inbound;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import com.slack.api.bolt.response.Response;
+import com.slack.api.socket_mode.SocketModeClient;
+import com.slack.api.socket_mode.request.DisconnectMessage;
+import com.slack.api.socket_mode.request.HelloMessage;
+import com.slack.api.socket_mode.response.MapResponse;
 import dev.quorate.core.network.Network;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,13 +25,13 @@ import org.java_websocket.handshake.ServerHandshake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One Socket Mode connection. The SDK's client is not used: it takes no certificate authority, dies silently on a
-/// refused token, and wakes a hundred times a second. Each envelope gets a thread. When `concurrency` threads are
+/// One Socket Mode connection. The SDK's clients take no certificate authority; see
+/// docs/development/decisions/0015-slack-socket-mode.md. Each envelope gets a thread. When `concurrency` threads are
 /// busy, reading waits.
 final class SocketSession extends WebSocketClient {
     private static final Logger LOG = LoggerFactory.getLogger(SocketSession.class);
     private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
-    private static final Duration PONG_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration PONG_TIMEOUT = Duration.ofSeconds(5);
 
     private final Network network;
     private final BoltBridge boltBridge;
@@ -183,8 +188,8 @@ final class SocketSession extends WebSocketClient {
 
     private void dispatch(JsonObject message) {
         switch (JsonFields.getText(message, "type")) {
-            case "hello" -> helloReceived.countDown();
-            case "disconnect" -> {
+            case HelloMessage.TYPE -> helloReceived.countDown();
+            case DisconnectMessage.TYPE -> {
                 refreshRequested = true;
                 ended.countDown();
             }
@@ -211,13 +216,11 @@ final class SocketSession extends WebSocketClient {
             LOG.error("A delivery of Slack was answered {}", response.getStatusCode());
             return;
         }
-        var ack = new JsonObject();
-        ack.addProperty("envelope_id", id);
-        var body = response.getBody();
-        if (body != null && body.startsWith("{")) {
-            ack.add("payload", JsonParser.parseString(body));
-        }
-        var text = ack.toString();
+        var ack = MapResponse.builder().envelopeId(id);
+        Optional.ofNullable(response.getBody())
+                .flatMap(JsonFields::parseObject)
+                .ifPresent(body -> ack.payload(Map.copyOf(body.asMap())));
+        var text = SocketModeClient.GSON.toJson(ack.build());
         if (!trySend(text) && !fallbackSender.test(text)) {
             LOG.info("The socket closed before an acknowledgement; Slack will deliver again");
         }

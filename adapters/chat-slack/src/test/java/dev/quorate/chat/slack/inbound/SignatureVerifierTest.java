@@ -37,6 +37,14 @@ final class SignatureVerifierTest {
     }
 
     @Test
+    void characters_outside_ascii_are_signed_too() {
+        var sign = FakeSlack.signature(SECRET, "1531420618", "Zürich 🔥");
+
+        assertThat(signature.isValid("1531420618", sign, bytes("Zürich 🔥"))).isTrue();
+        assertThat(signature.isValid("1531420618", sign, bytes("Zärich 🔥"))).isFalse();
+    }
+
+    @Test
     void of_5000_mutations_none_is_good() {
         var random = new SplittableRandom(20261122);
         var accepted = 0;
