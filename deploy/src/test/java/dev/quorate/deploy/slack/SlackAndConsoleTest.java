@@ -3,11 +3,15 @@ package dev.quorate.deploy.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.OpenPlan;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,22 @@ final class SlackAndConsoleTest {
             stage.scene().says("alice", "status");
             stage.scene()
                     .awaitAtTheConsole("I cannot receive messages from slack: Slack refused apps.connections.open");
+        }
+    }
+
+    @Test
+    void status_warns_of_another_installation_with_the_same_app() throws Exception {
+        var slack = FakeSlack.start(new WallClock());
+        var _ = slack.openForeignSocket();
+        var clock = new SettableClock(new WallClock().now());
+        try (var stage = new SlackFixture(slack, clock)) {
+            stage.scene().catchUp();
+            Await.until("a recount", () -> {
+                clock.advance(Duration.ofSeconds(1));
+                return slack.hellos() > 1 && slack.openSockets() == 1;
+            });
+            stage.scene().says("alice", "status");
+            stage.scene().awaitAtTheConsole("Another installation seems to share my Slack app");
         }
     }
 

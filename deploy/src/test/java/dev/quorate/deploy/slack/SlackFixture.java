@@ -8,6 +8,7 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.SlackMenus;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -44,6 +45,10 @@ final class SlackFixture implements ChatFixture {
     private final SlackInput wire;
 
     SlackFixture(FakeSlack slack) {
+        this(slack, new WallClock());
+    }
+
+    SlackFixture(FakeSlack slack, Clock chatClock) {
         this.slack = slack;
         SlackPeople.join(slack);
         List.of(OPS, LAB, SHARED, LOST, UNBOUND).forEach(channel -> slack.channel(channel, SlackPeople.ids()));
@@ -56,7 +61,7 @@ final class SlackFixture implements ChatFixture {
                         forgeryStage.store(),
                         _ -> List.copyOf(called),
                         forgeryStage.engine()::chooseEndpoint,
-                        new WallClock(),
+                        chatClock,
                         LinkCounter.PAGE));
         forgeryStage.connect(chat);
         chat.start(forgeryStage.engine(), SlackMenus.of(forgeryStage.engine()));

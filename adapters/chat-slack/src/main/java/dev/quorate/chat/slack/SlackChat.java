@@ -15,6 +15,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
+import java.util.List;
 import java.util.Optional;
 
 /// The Slack adapter: sends the outbox entries for Slack and receives its messages.
@@ -66,6 +67,11 @@ public final class SlackChat extends RemoteChat<SlackMessage> {
     @Override
     public synchronized Optional<ConnectionState> connectionState() {
         return transport.map(SlackTransport::connectionState);
+    }
+
+    @Override
+    public synchronized List<String> listWarnings() {
+        return transport.map(SlackTransport::listWarnings).orElse(List.of());
     }
 
     @Override

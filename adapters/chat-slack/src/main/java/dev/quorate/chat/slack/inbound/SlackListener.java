@@ -31,7 +31,7 @@ public record SlackListener(
         BiConsumer<BotIdentity, JsonObject> surfaces) {
     public SlackTransport socketTransport(String appToken, Network network) {
         var api = new InboundApi(slack, botToken, Optional.of(appToken));
-        return new SocketTransport(network, api, bridgeFactory(api), clock);
+        return new SocketTransport(network, api, bridgeFactory(api), clock, SocketTransport.PING_INTERVAL);
     }
 
     /// Throws if the signing secret is missing or too short to be Slack's.

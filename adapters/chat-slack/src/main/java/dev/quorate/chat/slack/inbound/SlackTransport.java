@@ -1,6 +1,7 @@
 package dev.quorate.chat.slack.inbound;
 
 import dev.quorate.core.delivery.chat.ConnectionState;
+import java.util.List;
 
 /// The inbound connection from Slack: Socket Mode or HTTP. It never gives up, because an administrator may later allow
 /// what Slack refuses.
@@ -9,6 +10,11 @@ public interface SlackTransport extends AutoCloseable {
     void start();
 
     ConnectionState connectionState();
+
+    /// Returns why messages may get lost although the connection is up, with what to do.
+    default List<String> listWarnings() {
+        return List.of();
+    }
 
     @Override
     void close();

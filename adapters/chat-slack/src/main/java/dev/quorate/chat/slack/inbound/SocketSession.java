@@ -30,7 +30,6 @@ import org.slf4j.LoggerFactory;
 /// busy, reading waits.
 final class SocketSession extends WebSocketClient {
     private static final Logger LOG = LoggerFactory.getLogger(SocketSession.class);
-    private static final Duration PING_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PONG_TIMEOUT = Duration.ofSeconds(5);
 
     private final Network network;
@@ -43,6 +42,7 @@ final class SocketSession extends WebSocketClient {
     private final Semaphore signsOfLife = new Semaphore(0);
     private volatile boolean isWaitingForHandler;
     private volatile boolean refreshRequested;
+    private volatile int connectionCount;
 
     /// `fallbackSender` sends an acknowledgement through another session, once this one is closed.
     SocketSession(
@@ -52,7 +52,7 @@ final class SocketSession extends WebSocketClient {
         if (getURI().getHost() == null) {
             throw new URISyntaxException("", "no host");
         }
-        // `awaitEnd` sends the pings.
+        // `staysAliveFor` sends the pings.
         setConnectionLostTimeout(0);
         this.network = network;
         this.boltBridge = boltBridge;
@@ -80,14 +80,21 @@ final class SocketSession extends WebSocketClient {
         return false;
     }
 
-    /// Returns when the connection is lost, or when Slack wants a new one in its place.
-    void awaitEnd() throws InterruptedException {
-        while (!ended.await(PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-            if (!answersPing()) {
-                LOG.warn("The socket to Slack does not answer; it is replaced");
-                return;
-            }
+    /// Returns how many connections the app had at the hello, including this one. Zero if Slack did not say.
+    int connectionCount() {
+        return connectionCount;
+    }
+
+    /// Waits, and then pings. Returns false as soon as the connection is lost, or Slack wants a new one in its place.
+    boolean staysAliveFor(Duration time) throws InterruptedException {
+        if (ended.await(time.toMillis(), TimeUnit.MILLISECONDS)) {
+            return false;
         }
+        var isAlive = answersPing();
+        if (!isAlive) {
+            LOG.warn("The socket to Slack does not answer; it is replaced");
+        }
+        return isAlive;
     }
 
     /// The pong waits behind the envelopes that are not read yet, so those count too. Slack sends no click again that
@@ -188,8 +195,13 @@ final class SocketSession extends WebSocketClient {
 
     private void dispatch(JsonObject message) {
         switch (JsonFields.getText(message, "type")) {
-            case HelloMessage.TYPE -> helloReceived.countDown();
+            case HelloMessage.TYPE -> {
+                var count = JsonFields.getText(message, "num_connections");
+                connectionCount = count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
+                helloReceived.countDown();
+            }
             case DisconnectMessage.TYPE -> {
+                LOG.info("Slack asks for a new socket: {}", JsonFields.getText(message, "reason"));
                 refreshRequested = true;
                 ended.countDown();
             }

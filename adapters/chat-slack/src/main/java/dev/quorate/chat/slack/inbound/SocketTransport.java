@@ -2,10 +2,12 @@ package dev.quorate.chat.slack.inbound;
 
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.delivery.chat.Reconnector;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.net.URISyntaxException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -15,6 +17,8 @@ import org.slf4j.LoggerFactory;
 /// repeats when the connection ends. If Slack asks for a new connection, the old one stays until the new one gets its
 /// hello.
 final class SocketTransport implements SlackTransport {
+    static final Duration PING_INTERVAL = Duration.ofSeconds(10);
+
     private static final Logger LOG = LoggerFactory.getLogger(SocketTransport.class);
     private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
@@ -24,15 +28,24 @@ final class SocketTransport implements SlackTransport {
     private final InboundApi api;
     private final Function<BotIdentity, BoltBridge> bridgeFactory;
     private final Clock clock;
+    private final Duration pingInterval;
     private final Reconnector reconnector;
+    private final SharedAppDetector sharedApp;
     private volatile Optional<SocketSession> currentSession = Optional.empty();
 
-    SocketTransport(Network network, InboundApi api, Function<BotIdentity, BoltBridge> bridgeFactory, Clock clock) {
+    SocketTransport(
+            Network network,
+            InboundApi api,
+            Function<BotIdentity, BoltBridge> bridgeFactory,
+            Clock clock,
+            Duration pingInterval) {
         this.network = network;
         this.api = api;
         this.bridgeFactory = bridgeFactory;
         this.clock = clock;
+        this.pingInterval = pingInterval;
         this.reconnector = new Reconnector("Slack", clock);
+        this.sharedApp = new SharedAppDetector(clock);
     }
 
     @Override
@@ -48,6 +61,11 @@ final class SocketTransport implements SlackTransport {
                         && currentSession.filter(SocketSession::isOpen).isEmpty()
                 ? new ConnectionState.Connecting("the socket was lost")
                 : state;
+    }
+
+    @Override
+    public List<String> listWarnings() {
+        return sharedApp.listWarnings();
     }
 
     @Override
@@ -68,10 +86,11 @@ final class SocketTransport implements SlackTransport {
             var since = clock.elapsed();
             var greeted = connect(address, boltBridge);
             if (greeted.isPresent()) {
+                sharedApp.onConnect(hasOtherConnections(greeted.get()));
                 replaceSession(greeted);
                 reconnector.setState(new ConnectionState.Ready("connected by Socket Mode"));
                 LOG.info("Slack: connected by Socket Mode");
-                awaitEnd(greeted.get());
+                awaitEnd(greeted.get(), boltBridge);
             }
             tries = greeted.isPresent()
                     ? Reconnector.countFailedTries(tries, clock.elapsed().minus(since))
@@ -79,15 +98,40 @@ final class SocketTransport implements SlackTransport {
         }
     }
 
-    private void awaitEnd(SocketSession session) throws InterruptedException {
-        session.awaitEnd();
-        if (session.isRefreshRequested()) {
-            LOG.info("Slack asks for a new socket");
-        } else {
+    private void awaitEnd(SocketSession first, BoltBridge boltBridge) throws InterruptedException {
+        var session = first;
+        while (session.staysAliveFor(pingInterval)) {
+            if (sharedApp.tryBeginRecount()) {
+                session = recountConnections(boltBridge).orElse(session);
+            }
+            if (reconnector.isStopped()) {
+                return;
+            }
+        }
+        if (!session.isRefreshRequested()) {
             reconnector.setState(new ConnectionState.Connecting("the socket was lost"));
             replaceSession(Optional.empty());
             LOG.warn("Slack: the socket was lost; connecting again");
         }
+    }
+
+    /// Replaces the session, to get a new hello. Returns empty if that fails; the old session then stays.
+    private Optional<SocketSession> recountConnections(BoltBridge boltBridge) throws InterruptedException {
+        if (!(api.fetchSocketUrl() instanceof Result.Done<String>(var address)) || reconnector.isStopped()) {
+            return Optional.empty();
+        }
+        var greeted = connect(address, boltBridge);
+        if (greeted.isPresent()) {
+            sharedApp.onRecount(hasOtherConnections(greeted.get()));
+            replaceSession(greeted);
+        }
+        return greeted;
+    }
+
+    /// Slack's count includes the new session, and the one that it is about to replace.
+    private boolean hasOtherConnections(SocketSession fresh) {
+        var ours = currentSession.filter(SocketSession::isOpen).isPresent() ? 2 : 1;
+        return fresh.connectionCount() > ours;
     }
 
     private Optional<SocketSession> connect(String address, BoltBridge boltBridge) throws InterruptedException {

@@ -146,6 +146,19 @@ public final class FakeSlack implements AutoCloseable {
         return sockets.openSockets();
     }
 
+    public int hellos() {
+        return sockets.hellos();
+    }
+
+    public int pings() {
+        return sockets.pings();
+    }
+
+    /// Adds a connection of the same app, which takes its share of the deliveries. Returns what closes it.
+    public Runnable openForeignSocket() {
+        return sockets.openForeign();
+    }
+
     /// All sockets break.
     public void cutSockets() {
         sockets.cut();

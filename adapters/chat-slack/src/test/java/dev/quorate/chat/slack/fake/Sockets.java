@@ -8,11 +8,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.java_websocket.WebSocket;
 import org.java_websocket.exceptions.WebsocketNotConnectedException;
+import org.java_websocket.framing.Framedata;
 import org.java_websocket.handshake.ClientHandshake;
 
-/// The server side of Socket Mode.
+/// The server side of Socket Mode. Each delivery goes to only one of the connections, and each hello counts them all.
 final class Sockets extends FlushingServer {
     private static final int MOST = 10;
 
@@ -21,6 +23,9 @@ final class Sockets extends FlushingServer {
     private final Faults faults;
     private final Set<String> tickets = new HashSet<>();
     private final Map<WebSocket, Deliveries.Carrier> open = new ConcurrentHashMap<>();
+    private final AtomicInteger foreign = new AtomicInteger();
+    private final AtomicInteger hellos = new AtomicInteger();
+    private final AtomicInteger pings = new AtomicInteger();
 
     Sockets(Deliveries deliveries, ViolationLog violationLog, Faults faults) {
         this.deliveries = deliveries;
@@ -60,12 +65,19 @@ final class Sockets extends FlushingServer {
                         "type",
                         "hello",
                         "num_connections",
-                        open.size(),
+                        open.size() + foreign.get(),
                         "debug_info",
                         Json.of("host", "fake", "approximate_connection_time", 18060),
                         "connection_info",
                         Json.of("app_id", Workspace.APP)));
         deliveries.open(carrier);
+        hellos.incrementAndGet();
+    }
+
+    @Override
+    public void onWebsocketPing(WebSocket socket, Framedata ping) {
+        super.onWebsocketPing(socket, ping);
+        pings.incrementAndGet();
     }
 
     @Override
@@ -96,6 +108,24 @@ final class Sockets extends FlushingServer {
 
     int openSockets() {
         return open.size();
+    }
+
+    int hellos() {
+        return hellos.get();
+    }
+
+    int pings() {
+        return pings.get();
+    }
+
+    Runnable openForeign() {
+        Deliveries.Carrier carrier = delivery -> deliveries.acknowledged(delivery.envelope(), new JsonObject());
+        foreign.incrementAndGet();
+        deliveries.open(carrier);
+        return () -> {
+            deliveries.closed(carrier);
+            foreign.decrementAndGet();
+        };
     }
 
     /// Breaks all connections without a closing handshake.

@@ -369,7 +369,8 @@ final class SocketTransportTest {
                     swallowAnInterrupt();
                     return intake();
                 },
-                new WallClock());
+                new WallClock(),
+                SocketTransport.PING_INTERVAL);
         transport.start();
         Await.latch("the introduction", introduced);
         var calls = slack.calls();
