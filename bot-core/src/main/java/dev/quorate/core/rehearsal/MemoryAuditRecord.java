@@ -29,6 +29,12 @@ public final class MemoryAuditRecord implements AuditRecord {
         return new Store(this, outbox, inbox, Disk.UNLIMITED, HostOutputSpool.NONE, revisions, incidents);
     }
 
+    /// Like `toStore`, with outbox entries whose numbers are above `number`.
+    public Store toStoreNumberedAfter(long number) {
+        outbox.skipNumbers(number);
+        return toStore();
+    }
+
     @Override
     public synchronized RunEntry append(
             RunId run, long after, Instant at, RunEvent event, NoticeFactory outboxEntries) {

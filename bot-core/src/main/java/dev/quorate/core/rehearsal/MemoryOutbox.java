@@ -16,6 +16,11 @@ public final class MemoryOutbox implements Outbox {
     private final Map<String, Map<String, String>> metadata = new HashMap<>();
     private long lastNumber;
 
+    /// Leaves the next `count` numbers unused.
+    synchronized void skipNumbers(long count) {
+        lastNumber += count;
+    }
+
     @Override
     public synchronized void put(Instant at, List<Outgoing> outgoing) {
         outgoing.forEach(one -> entriesOf(one.place().chat()).put(++lastNumber, new OutboxEntry(lastNumber, at, one)));

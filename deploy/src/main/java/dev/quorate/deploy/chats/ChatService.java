@@ -29,6 +29,10 @@ public interface ChatService {
     /// Returns the text for the bot's "ready" line, such as `Slack by socket`.
     String describe();
 
+    default boolean hasButtons() {
+        return true;
+    }
+
     List<SecretFile> secrets();
 
     /// Creates the leader's connection, without opening it. Throws if a secret cannot be read.

@@ -32,6 +32,7 @@ record DiscordService(
             "discord",
             new ChatKind.IdFormat(ID, "a user id such as \"80351110224678912\""),
             new ChatKind.IdFormat(ID, "discord:1098765432109876543"),
+            "{token-file: discord-token, guilds: [\"290926798626357999\"]}",
             DiscordService::read);
 
     DiscordService {

@@ -25,6 +25,7 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
             "mattermost",
             new ChatKind.IdFormat(ID, "a user id such as 9tq4xk1mfjg6ursb3hzw8ycdoe"),
             new ChatKind.IdFormat(ID, "mattermost:4xp9fdt77pncbef59f4k1qe83o"),
+            "{url: \"https://chat.example.com\", token-file: mattermost-token}",
             MattermostService::read);
 
     private static ChatService read(YamlField field) {
@@ -45,6 +46,11 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
     @Override
     public String describe() {
         return "Mattermost";
+    }
+
+    @Override
+    public boolean hasButtons() {
+        return false;
     }
 
     @Override

@@ -25,6 +25,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, OutboundNetwo
             "slack",
             new ChatKind.IdFormat(Pattern.compile("[UW][A-Z0-9]{2,20}"), "a member id such as U024BE7LH"),
             new ChatKind.IdFormat(Pattern.compile("[CDG][A-Z0-9]{2,20}"), "slack:C024BE91L"),
+            "{mode: socket, bot-token-file: slack-bot, app-token-file: slack-app}",
             SlackService::read);
 
     private static final List<String> KEYS = List.of(

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Checks whether people can reach the bot through a chat service and get a plan approved there.
-final class ChatServiceCheck {
+public final class ChatServiceCheck {
     private ChatServiceCheck() {}
 
     static List<CheckLine> run(Configuration configuration, ChatService service, Clock clock) {
@@ -42,7 +42,7 @@ final class ChatServiceCheck {
                 .toList();
     }
 
-    private static CheckLine toLine(String what, SetupCheckResult result) {
+    public static CheckLine toLine(String what, SetupCheckResult result) {
         return switch (result.grade()) {
             case GOOD -> CheckLine.ok(what);
             case POOR -> CheckLine.warn(what, result.instead());

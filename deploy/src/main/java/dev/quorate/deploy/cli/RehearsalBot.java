@@ -9,6 +9,7 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.redaction.Redactor;
@@ -45,11 +46,12 @@ final class RehearsalBot implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RehearsalBot.class);
     private static final ClusterName NAME = new ClusterName("rehearsal");
     private static final String ROOM = "console:ops";
-    private static final String GROUP = "etcd-oncall";
+    static final String GROUP = "etcd-oncall";
 
     /// Faster than the real watch, so that nobody waits for the story to begin.
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+    static final String REQUEST = "replace member 10.0.1.2 because its disk was wiped";
     static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private final Clock clock;
@@ -67,13 +69,7 @@ final class RehearsalBot implements AutoCloseable {
         var people = new MemoryPeople(Stream.of("alice", "bob", "carol")
                 .collect(Collectors.toMap(RehearsalBot::account, name -> new Person(name, Set.of(GROUP)))));
         engine = new Engine(
-                new EngineParts(
-                        List.of(new ClusterPorts(inventory, cluster, cluster)),
-                        Runbooks.all(),
-                        ApprovalPolicy.defaults(),
-                        people,
-                        store,
-                        clock),
+                createParts(cluster, inventory, people, store, clock),
                 new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, POLL_INTERVAL));
         listener = listenOnLoopback();
         var address = listener.map(open -> new WebPageAddress("http://127.0.0.1:" + open.port()));
@@ -86,6 +82,25 @@ final class RehearsalBot implements AutoCloseable {
                 new ConsoleChat.Settings(
                         socket, List.of(ROOM), ConsoleChat.AllowAs.OWNER, UnaryOperator.identity(), address),
                 engine::complete,
+                clock);
+    }
+
+    /// Creates only the engine, on a cluster whose member 10.0.1.2 is wiped. It has no watch, because the buttons of an
+    /// incident would outlive the rehearsal, and then speak to the real bot.
+    static Engine createEngineForChat(List<String> rooms, People people, Store store, Clock clock) {
+        var cluster = new RehearsalCluster(NAME, 3, clock);
+        cluster.wipeMemberData(2);
+        return new Engine(createParts(cluster, cluster.inventory(rooms), people, store, clock), WatchSettings.OFF);
+    }
+
+    private static EngineParts createParts(
+            RehearsalCluster cluster, Inventory inventory, People people, Store store, Clock clock) {
+        return new EngineParts(
+                List.of(new ClusterPorts(inventory, cluster, cluster)),
+                Runbooks.all(),
+                ApprovalPolicy.defaults(),
+                people,
+                store,
                 clock);
     }
 

@@ -39,8 +39,8 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
 
     static final Usage USAGE = Usage.of(
                     "rehearse", "Shows a repair on a simulated cluster. Changes nothing real.", RehearseCommand::of)
-            .withOptions(SOCKET)
-            .withExamples("rehearse");
+            .withOptions(SOCKET, RehearseInChatCommand.ROOM, RehearseInChatCommand.CONFIG)
+            .withExamples("rehearse", "rehearse --room slack:C024BE91L --config rehearsal.yaml");
 
     /// How long the web page stays up after the repair.
     private static final Duration PAGE_LIFETIME = Duration.ofMinutes(15);
@@ -50,6 +50,12 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     }
 
     private static Command of(Arguments given, Clock clock, CommandOutput commandOutput) {
+        if (given.has(RehearseInChatCommand.ROOM) || given.has(RehearseInChatCommand.CONFIG)) {
+            if (given.has(SOCKET)) {
+                throw given.usageError("--socket rehearses in the terminal, so it takes neither --room nor --config.");
+            }
+            return new RehearseInChatCommand(given, clock, commandOutput);
+        }
         return given.get(SOCKET)
                 .<Command>map(socket -> new RehearseCommand(socket, clock, commandOutput))
                 .orElse(() -> playScriptedRepair(clock, commandOutput));
@@ -82,7 +88,7 @@ record RehearseCommand(Path socket, Clock clock, CommandOutput streams) implemen
     }
 
     private int playRepair(RehearsalBot bot, AuditRecord auditRecord, Path config) throws InterruptedException {
-        if (sendAs("alice", "replace member 10.0.1.2 because its disk was wiped", "--no-wait") != ExitCode.GOOD) {
+        if (sendAs("alice", RehearsalBot.REQUEST, "--no-wait") != ExitCode.GOOD) {
             return ExitCode.BAD;
         }
         var run = RunProgress.of(auditRecord.entries(auditRecord.runs().getFirst()));

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -62,6 +63,32 @@ public final class ConfigurationFile {
     public static ChatSettings.Console readConsole(Path file) {
         return readPart(
                 file, root -> ChatsSection.readConsole(root.asSection(KEYS).require("chats", CHATS_EXAMPLE)));
+    }
+
+    /// Reads only `chats`. The other sections may be missing, and no file that they name is opened.
+    public static ChatSettings readChats(Path file) {
+        return readPart(
+                file,
+                root -> root.asSection(KEYS)
+                        .find("chats")
+                        .map(ChatsSection::read)
+                        .orElse(new ChatSettings(List.of(), Optional.empty())));
+    }
+
+    /// Reads only the rooms of the clusters, as they are written.
+    public static List<String> readRooms(Path file) {
+        return readPart(file, root -> {
+            if (root.find("clusters").isEmpty()) {
+                return List.of();
+            }
+            var clusters =
+                    DefaultsSection.mergeIntoClusters(root.asSection(KEYS)).asSection("one key for each cluster");
+            return clusters.values().values().stream()
+                    .flatMap(cluster -> cluster.find("rooms").stream())
+                    .flatMap(rooms -> rooms.asTexts("[\"console:ops\"]").stream())
+                    .distinct()
+                    .toList();
+        });
     }
 
     /// True if the bot's own folder is closed to this user. Its secrets are then closed too, which is no mistake.

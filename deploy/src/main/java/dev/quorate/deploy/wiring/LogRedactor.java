@@ -14,7 +14,7 @@ public final class LogRedactor extends CompositeConverter<ILoggingEvent> {
     private final Redactor defaultRedactor = new Redactor();
 
     /// Makes the log of this process hide what this redaction hides, our own secrets included.
-    static void install(Redactor redaction) {
+    public static void install(Redactor redaction) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.putObject(CONTEXT_KEY, redaction);
         }

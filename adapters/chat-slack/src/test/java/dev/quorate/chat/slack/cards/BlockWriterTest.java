@@ -45,4 +45,11 @@ final class BlockWriterTest {
                             Result.Refused.class, no -> assertThat(no.error()).isEqualTo("msg_too_long"));
         }
     }
+
+    @Test
+    void a_label_gives_no_blocks_to_a_plain_message() {
+        var labeled = new SlackRenderer(Optional.empty()).addLabel("Rehearsal", new SlackMessage("text", List.of()));
+
+        assertThat(labeled).isEqualTo(new SlackMessage("Rehearsal\ntext", List.of()));
+    }
 }

@@ -1,0 +1,57 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunProgress;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// The person who asks for the repair in a rehearsal. They speak from a chat of their own, so the real chat is never
+/// asked about an account that it does not have. The votes that they see are printed.
+final class SimulatedColleague implements ChatPort.Live {
+    static final People.Account ACCOUNT = new People.Account("simulated", "simulated-colleague");
+    static final Place PLACE = new Place("simulated:desk", "rehearsal");
+
+    private final MessageHandler engine;
+    private final Consumer<String> printer;
+    private final Set<String> sentCommands = new HashSet<>();
+
+    SimulatedColleague(MessageHandler engine, Consumer<String> printer) {
+        this.engine = engine;
+        this.printer = printer;
+    }
+
+    void sendOnce(String command) {
+        if (sentCommands.add(command)) {
+            engine.handle(new IncomingMessage(ACCOUNT, PLACE, command));
+        }
+    }
+
+    /// Ends a run that would otherwise wait for a person.
+    void cancelRun(RunProgress run) {
+        var plan = run.digest().brief();
+        var isOwn = run.place().equals(PLACE);
+        switch (run.state()) {
+            case WAITING -> sendOnce(isOwn ? "withdraw " + plan : "deny " + plan + " because the rehearsal is over");
+            case STOPPED, NEEDS_PERSON -> sendOnce("abort " + plan);
+            case RUNNING, PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID -> {}
+        }
+    }
+
+    @Override
+    public String chat() {
+        return PLACE.chat();
+    }
+
+    @Override
+    public void showNotice(Place place, Notice notice) {
+        if (notice instanceof Notice.VoteCast || notice instanceof Notice.Refused) {
+            notice.text().lines().forEach(printer);
+        }
+    }
+}
