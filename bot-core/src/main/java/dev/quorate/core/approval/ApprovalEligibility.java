@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Decides whose approval counts, for which plan, and until when. These rules exist only here. They are checked
-/// at each vote and again right before the first change, from the same facts. An unknown fact counts against the
-/// vote.
+/// at each vote, where an unknown fact counts against it. Right before the first change they are checked again, except
+/// for whether the plan can be read.
 ///
 /// - **For which plan**: the one whose digest is in the vote, and in the cluster that the vote names, if any.
 /// - **Whose**: as many approvers as the rule requires, plus the asker. Each is a different configured person,
@@ -36,8 +36,7 @@ public final class ApprovalEligibility {
         NOT_KNOWN,
         ASKER,
         OUTSIDER,
-        IN_DOUBT,
-        UNREAD
+        IN_DOUBT
     }
 
     private static Optional<Disqualification> findDisqualification(
@@ -56,7 +55,7 @@ public final class ApprovalEligibility {
         if (now.doubt().isPresent()) {
             return Optional.of(Disqualification.IN_DOUBT);
         }
-        return now.unread().map(_ -> Disqualification.UNREAD);
+        return Optional.empty();
     }
 
     /// Checks that there are enough people: one more than the required approvals, with or without the asker.
@@ -85,17 +84,19 @@ public final class ApprovalEligibility {
                                         request, voterAccounts(countedVotes), yes.person(), yes.account())
                                 .map(why -> VoteRefusals.sharedLogin(request, NOT_COUNTED, why)))
                         .or(() -> checkApprovalWording(request, countedVotes, yes))
-                        .or(() -> checkAsker(request, facts.asker()));
+                        .or(() -> voter.unread()
+                                .flatMap(why -> VoteRefusals.planNotFullyShown(request, countedVotes, why)))
+                        .or(() -> checkAsker(request, countedVotes, facts.asker()));
         };
     }
 
-    private static Optional<Refusal> checkAsker(Request request, AccountStatus asker) {
+    private static Optional<Refusal> checkAsker(Request request, List<Vote> countedVotes, AccountStatus asker) {
         var isUnknown = explainUnknownAsker(request, asker.person()).isPresent();
         var code = isUnknown
                 ? RefusalCode.UNKNOWN_ACCOUNT
                 : asker.doubt().map(Refusal::code).orElse(RefusalCode.PLAN_NOT_SHOWN);
         return explainIneligibleAsker(request, asker)
-                .flatMap(why -> VoteRefusals.askerDoesNotCount(code, request, why, isUnknown));
+                .flatMap(why -> VoteRefusals.askerDoesNotCount(code, request, countedVotes, why, isUnknown));
     }
 
     private static Optional<Refusal> refuseDisqualified(
@@ -105,7 +106,6 @@ public final class ApprovalEligibility {
             case ASKER -> VoteRefusals.selfApproval(request, yes.person());
             case OUTSIDER -> VoteRefusals.notInGroup(request, yes.person());
             case IN_DOUBT -> now.doubt().flatMap(VoteRefusals::refusedByChat);
-            case UNREAD -> VoteRefusals.planNotFullyShown(request, now.unread().orElse("the reason is unknown"));
         };
     }
 
@@ -185,10 +185,6 @@ public final class ApprovalEligibility {
                 person + ", who approved, is not in " + request.rule().groupNames() + " any more.";
             case IN_DOUBT ->
                 describeLapsedVote(person, now.doubt().map(Refusal::why).orElse(""));
-            case UNREAD ->
-                describeLapsedVote(
-                        person,
-                        "not all of the plan can be read there: " + now.unread().orElse(""));
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.approval;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /// The policy for one risk. It says how many people of which groups must approve, and how soon. It may also require a
@@ -20,5 +21,10 @@ public record Rule(int approvals, Set<String> from, Duration expires, boolean re
 
     public boolean allows(Person person) {
         return person.groups().stream().anyMatch(from::contains);
+    }
+
+    /// Whether these people can both ask for a plan and approve it. Anybody may ask, but the asker cannot approve.
+    public boolean canBeMetBy(List<Person> people) {
+        return people.size() > approvals && people.stream().filter(this::allows).count() >= approvals;
     }
 }

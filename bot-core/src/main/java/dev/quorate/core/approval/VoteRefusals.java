@@ -51,8 +51,8 @@ final class VoteRefusals {
                         ? asker + " asked for this plan, and nobody can approve their own plan."
                         : person + " is using an account of " + asker
                                 + ", who asked for this plan. Nobody can approve their own plan.",
-                "Get somebody else in " + request.rule().groupNames() + " to say `approve " + shortDigest(request)
-                        + "`.");
+                "Get somebody else in " + request.rule().groupNames() + " to say `"
+                        + ApprovalDecision.approveCommand(request, List.of()) + "`.");
     }
 
     static Refusal sharedLogin(Request request, String what, String why) {
@@ -69,12 +69,13 @@ final class VoteRefusals {
                 RefusalCode.NOT_AUTHORIZED, person + " is not in " + groups + ".", "Ask somebody in " + groups + ".");
     }
 
-    static Optional<Refusal> planNotFullyShown(Request request, String why) {
+    static Optional<Refusal> planNotFullyShown(Request request, List<Vote> countedVotes, String why) {
         var brief = shortDigest(request);
         return refuse(
                 RefusalCode.PLAN_NOT_SHOWN,
                 "Not all of plan " + brief + " can be read here: " + why + ".",
-                "Read it when it is in the thread, then say `approve " + brief + "` again.");
+                "Read it when it is in the thread, then say `" + ApprovalDecision.approveCommand(request, countedVotes)
+                        + "` again.");
     }
 
     static Optional<Refusal> refusedByChat(Refusal doubt) {
@@ -82,11 +83,14 @@ final class VoteRefusals {
     }
 
     /// Refuses a vote because the asker, who is one of the two required people, does not count.
-    static Optional<Refusal> askerDoesNotCount(RefusalCode code, Request request, String why, boolean isPermanent) {
+    static Optional<Refusal> askerDoesNotCount(
+            RefusalCode code, Request request, List<Vote> countedVotes, String why, boolean isPermanent) {
         return refuse(
                 code,
                 why,
-                isPermanent ? "Ask for a new plan." : "Say `approve " + shortDigest(request) + "` again in a minute.");
+                isPermanent
+                        ? "Ask for a new plan."
+                        : "Say `" + ApprovalDecision.approveCommand(request, countedVotes) + "` again in a minute.");
     }
 
     static Optional<Refusal> denialWithoutReason(Request request) {

@@ -183,4 +183,8 @@ public final class DeliveryLoop<M> implements AutoCloseable {
             wakeUp.drainPermits();
         }
     }
+
+    DeliveryContext<M> context() {
+        return context;
+    }
 }

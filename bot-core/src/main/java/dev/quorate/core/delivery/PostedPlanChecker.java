@@ -1,175 +1,232 @@
 package dev.quorate.core.delivery;
 
+import dev.quorate.core.approval.PlanProof;
+import dev.quorate.core.approval.PlanProof.Basis;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.channel.ChannelMetadata;
-import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.channel.DeliveryContext;
+import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.delivery.channel.PlanVisibility;
+import dev.quorate.core.delivery.chat.AccountRefusals.LookupException;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatLookup;
+import dev.quorate.core.delivery.chat.LeaderOnlyClient;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.port.store.Outbox.Outgoing;
-import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
+import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.List;
+/// Establishes, when a vote is cast, that this chat shows the whole plan. It reads no history.
+///
+/// The sender has stored the ids of the messages that hold the plan. Since then, an administrator may have deleted
+/// one, and in some chats rewritten it. A click on the card shows that the card exists. For anything else, the chat is
+/// asked about each message by its id:
+///
+/// - If a message is gone or changed, the vote is refused, and the plan is shown again.
+/// - If the chat gives no usable answer about the card, the vote is refused, and the plan is posted as plain messages.
+/// - If it gives none about a file or a plain message, it is enough that it has accepted that message. This does not
+///   hold in a chat where others can edit it.
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks at each vote that the plan can still be read in this chat. Administrators and retention rules delete
-/// messages. A deleted plan is posted again, and votes count from then on.
-public final class PostedPlanChecker {
+final class PostedPlanChecker<M> {
     private static final Logger LOG = LoggerFactory.getLogger(PostedPlanChecker.class);
+    private static final String REPOSTING = "the message was deleted or changed, and I am posting it again";
+    private static final String POSTING_PLAIN = "I am posting the plan as plain messages";
 
-    private static final Optional<String> REPOSTING_REASON =
-            Optional.of("the message was deleted, and I am posting it again");
-
-    /// Votes within this time share one check, because chats limit the rate of requests.
-    private static final Duration CHECK_TTL = Duration.ofSeconds(10);
-
-    /// How long a failed check is shared.
-    private static final Duration FAILED_CHECK_TTL = Duration.ofSeconds(1);
-
-    /// How long to wait for a repost before requesting another.
+    /// How long to wait for the sender before asking it again.
     private static final Duration REPOST_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final int MAX_CACHED_CHECKS = 10_000;
+    /// When fifty people vote at once, the last edit's turn comes after 100 s.
+    private static final Duration TURN_TIMEOUT = Duration.ofMinutes(2);
 
-    private final ChatClient<?> api;
-    private final Store store;
+    private static final int MAX_PLANS = 10_000;
+
+    private final DeliveryContext<M> context;
+    private final ChatClient<M> api;
     private final ChatDialect dialect;
+    private final Clock clock;
     private final Function<RunProgress, Url> endpointOfRun;
     private final Runnable wakeSender;
-    private final Clock clock;
-    private final Map<RunId, LastCheck> lastChecks = new ConcurrentHashMap<>();
+    private final Map<RunId, PlanState> plans = new ConcurrentHashMap<>();
 
-    /// The result of the latest check of a plan. Its monitor serializes the checks of that plan.
-    private static final class LastCheck {
-        private Optional<String> whyUnreadable = Optional.empty();
-        private Optional<Duration> at = Optional.empty();
+    /// Its monitor serializes the checks of one plan.
+    private static final class PlanState {
+        private final AtomicLong finishedChecks = new AtomicLong();
+        private PlanCheck lastResult = new PlanCheck.NotShown("I have not checked it yet");
         private Optional<Duration> repostRequestedAt = Optional.empty();
     }
 
     /// - `endpointOfRun`: the endpoint that the listed commands of a run point at
     /// - `wakeSender`: signals that something waits to be sent
-    public PostedPlanChecker(
-            ChatClient<?> api,
-            Store store,
-            ChatDialect dialect,
-            Function<RunProgress, Url> endpointOfRun,
-            Runnable wakeSender,
-            Clock clock) {
-        this.api = api;
-        this.store = store;
-        this.dialect = dialect;
+    PostedPlanChecker(DeliveryContext<M> context, Function<RunProgress, Url> endpointOfRun, Runnable wakeSender) {
+        this.context = context;
+        api = new LeaderOnlyClient<>(context.api(), context.outbox()::isLeader);
+        dialect = context.dialect();
+        clock = context.clock();
         this.endpointOfRun = endpointOfRun;
         this.wakeSender = wakeSender;
-        this.clock = clock;
     }
 
-    /// Returns why the whole plan cannot be read now, as the end of a sentence; empty if it can. May take seconds.
-    public Optional<String> whyUnreadable(RunId run) {
-        var card = ChannelMetadata.findMessage(store.outbox(), dialect.chat(), ChannelMetadata.cardKey(run));
-        if (card.isEmpty()) {
-            return Optional.of("its card has not been posted yet");
+    /// Typed votes that arrive during a check share its result. May take seconds.
+    PlanCheck check(RunId run, boolean isFromCard) {
+        if (plans.size() > MAX_PLANS) {
+            plans.clear();
         }
-        return switch (PlanVisibility.load(store.outbox(), dialect.chat(), run)) {
-            case PlanVisibility.Nowhere _ ->
-                Optional.of("its card shows only a part, and the rest has not been posted yet");
+        var state = plans.computeIfAbsent(run, _ -> new PlanState());
+        var finishedBefore = state.finishedChecks.get();
+        synchronized (state) {
+            if (isFromCard) {
+                return checkNow(run, true, state);
+            }
+            if (state.finishedChecks.get() == finishedBefore) {
+                state.lastResult = checkNow(run, false, state);
+                state.finishedChecks.incrementAndGet();
+            }
+            return state.lastResult;
+        }
+    }
+
+    private PlanCheck checkNow(RunId run, boolean isFromCard, PlanState state) {
+        var posted = ChannelMetadata.findMessage(context.outbox(), dialect.chat(), ChannelMetadata.cardKey(run));
+        if (posted.isEmpty()) {
+            return new PlanCheck.NotShown("its card has not been posted yet");
+        }
+        var card = posted.get();
+        var progress = loadProgress(run);
+        return switch (PlanVisibility.load(context.outbox(), dialect.chat(), run)) {
+            case PlanVisibility.OnCard _
+            when context.rendering().showsWholePlan(toCard(progress)) ->
+                checkCard(run, card, List.of(), isFromCard, state);
+            case PlanVisibility.InThread(var ids) -> checkCard(run, card, ids, isFromCard, state);
+            case PlanVisibility.InMessages(var ids) ->
+                checkThread(run, card.channel(), ids, new PlanProof(dialect.chat(), Basis.CONFIRMED, ids), state);
+            case PlanVisibility.Missing _ -> awaitRepost(run, REPOSTING, state);
+            case PlanVisibility.MessagesDue _ -> awaitRepost(run, POSTING_PLAIN, state);
+            // Only a waiting plan gets a file, but `resume` and `retry` need the whole plan too.
+            case PlanVisibility.OnCard _, PlanVisibility.Nowhere _, PlanVisibility.FileSent _
+            when progress.state() != RunState.WAITING ->
+                repost(run, new PlanVisibility.MessagesDue(false), POSTING_PLAIN, state);
+            case PlanVisibility.OnCard _, PlanVisibility.Nowhere _ ->
+                new PlanCheck.NotShown("its card shows only a part, and the rest has not been posted yet");
             case PlanVisibility.FileSent _ ->
-                Optional.of(dialect.name() + " does not show the file with the whole plan yet");
-            case PlanVisibility.Missing _ -> awaitRepost(run, lastCheckOf(run));
-            case PlanVisibility.OnCard _ ->
-                checkMessages(run, card.get(), List.of(card.get().id()));
-            case PlanVisibility.InThread(var ids) ->
-                checkMessages(
-                        run,
-                        card.get(),
-                        Stream.concat(Stream.of(card.get().id()), ids.stream()).toList());
+                new PlanCheck.NotShown(dialect.name() + " does not show the file with the whole plan yet");
         };
     }
 
-    private LastCheck lastCheckOf(RunId run) {
-        return lastChecks.computeIfAbsent(run, _ -> new LastCheck());
+    private PlanCheck checkCard(RunId run, CardLocation card, List<String> files, boolean isFromCard, PlanState state) {
+
+        var ids = Stream.concat(Stream.of(card.id()), files.stream()).toList();
+        if (isFromCard && !dialect.letsOthersEdit()) {
+            return checkThread(run, card.channel(), files, new PlanProof(dialect.chat(), Basis.CLICKED, ids), state);
+        }
+        boolean isIntact;
+        try {
+            isIntact = ChatLookup.fetch(
+                    clock,
+                    () -> dialect.keepsTombstones() ? editCard(run, card) : api.isIntact(card.channel(), card.id()));
+        } catch (LookupException e) {
+            var why = reportNoAnswer(run, e);
+            return dialect.letsOthersEdit()
+                    ? new PlanCheck.NotShown(why)
+                    : repost(run, new PlanVisibility.MessagesDue(true), why + ", so " + POSTING_PLAIN, state);
+        }
+        return isIntact
+                ? checkThread(run, card.channel(), files, new PlanProof(dialect.chat(), Basis.CONFIRMED, ids), state)
+                : repostMissing(run, state);
     }
 
-    private Optional<String> checkMessages(RunId run, MessageIndex.CardLocation card, List<String> ids) {
-        trimCache();
-        var lastCheck = lastCheckOf(run);
-        synchronized (lastCheck) {
-            if (isWithin(lastCheck.at, lastCheck.whyUnreadable.isEmpty() ? CHECK_TTL : FAILED_CHECK_TTL)) {
-                return lastCheck.whyUnreadable;
-            }
-            var thread = ChannelMetadata.findMessage(store.outbox(), dialect.chat(), ChannelMetadata.rootKey(run))
-                    .map(MessageIndex.CardLocation::id);
-            lastCheck.at = Optional.empty();
-            lastCheck.whyUnreadable = switch (api.messagesExist(card.channel(), thread, ids)) {
-                case Result.Done<Boolean>(var exists) ->
-                    exists ? recordCheck(lastCheck, Optional.empty()) : requestRepost(run, lastCheck);
-                case Result.Later<Boolean>(var pause) ->
-                    recordCheck(lastCheck, reportNoAnswer(run, "asked to wait for " + pause));
-                case Result.Unreached<Boolean>(var why) -> recordCheck(lastCheck, reportNoAnswer(run, why));
-                case Result.Unknown<Boolean>(var why) -> recordCheck(lastCheck, reportNoAnswer(run, why));
-                case Result.Refused<Boolean>(var error, var whatToDo, _) -> {
-                    reportNoAnswer(run, error + ". " + whatToDo);
-                    yield recordCheck(
-                            lastCheck,
-                            Optional.of(dialect.name()
-                                    + " does not let me check that the card is still in the channel, " + error));
-                }
-            };
-            return lastCheck.whyUnreadable;
+    /// Returns `proof` if these messages are intact.
+    private PlanCheck checkThread(RunId run, String channel, List<String> ids, PlanProof proof, PlanState state) {
+        try {
+            var areIntact = ids.stream().allMatch(id -> ChatLookup.fetch(clock, () -> api.isIntact(channel, id)));
+            return areIntact ? new PlanCheck.Shown(proof) : repostMissing(run, state);
+        } catch (LookupException e) {
+            var why = reportNoAnswer(run, e);
+            return dialect.letsOthersEdit()
+                    ? new PlanCheck.NotShown(why)
+                    : new PlanCheck.Shown(new PlanProof(proof.chat(), Basis.DELIVERED, proof.messages()));
         }
     }
 
-    private Optional<String> recordCheck(LastCheck lastCheck, Optional<String> whyUnreadable) {
-        lastCheck.at = Optional.of(clock.elapsed());
-        return whyUnreadable;
-    }
-
-    private boolean isWithin(Optional<Duration> since, Duration time) {
-        return since.filter(at -> clock.elapsed().minus(at).compareTo(time) < 0).isPresent();
-    }
-
-    /// Bounds the cache. The entries of decided plans are never needed again.
-    private void trimCache() {
-        if (lastChecks.size() > MAX_CACHED_CHECKS) {
-            lastChecks.clear();
+    /// Writes the card again as it is. Returns false if it is gone.
+    private Result<Boolean> editCard(RunId run, CardLocation card) {
+        ChatLookup.awaitTurn(clock, context.limits().updates(), TURN_TIMEOUT);
+        var progress = loadProgress(run);
+        var edited = api.update(card.channel(), card.id(), context.rendering().renderCard(toCard(progress)));
+        if (loadProgress(run).sequence() != progress.sequence()) {
+            // This edit may have overwritten a newer one of the sender.
+            queueCard(run);
         }
+        return edited instanceof Result.Refused<String> no && no.reach() == Result.Scope.THREAD
+                ? new Result.Done<>(false)
+                : edited.map(_ -> true);
     }
 
-    private Optional<String> reportNoAnswer(RunId run, String why) {
-        LOG.warn("{} does not say whether the plan of {} is still there: {}", dialect.name(), run, why);
-        return Optional.of(dialect.name() + " does not answer whether it is still there");
+    private String reportNoAnswer(RunId run, LookupException failure) {
+        LOG.warn(
+                "{} does not say whether the plan of {} is still there: {}", dialect.name(), run, failure.getMessage());
+        return dialect.name() + " does not confirm that it is still there";
     }
 
-    /// Waits for a requested repost, or requests it again: the request may have been lost in a restart.
-    private Optional<String> awaitRepost(RunId run, LastCheck lastCheck) {
-        synchronized (lastCheck) {
-            return isWithin(lastCheck.repostRequestedAt, REPOST_TIMEOUT)
-                    ? REPOSTING_REASON
-                    : requestRepost(run, lastCheck);
+    /// If showing the card again has not helped before, it will not help now.
+    private PlanCheck repostMissing(RunId run, PlanState state) {
+        return repost(
+                run,
+                state.repostRequestedAt.isEmpty()
+                        ? new PlanVisibility.Missing()
+                        : new PlanVisibility.MessagesDue(false),
+                REPOSTING,
+                state);
+    }
+
+    private PlanCheck repost(RunId run, PlanVisibility visibility, String why, PlanState state) {
+        context.outbox().markDelivered(dialect.chat(), List.of(), visibility.toMetadata(run));
+        state.repostRequestedAt = Optional.empty();
+        return awaitRepost(run, why, state);
+    }
+
+    /// Asks the sender again after a while: the chat may have refused the messages, or a restart lost the request.
+    private PlanCheck awaitRepost(RunId run, String why, PlanState state) {
+        var now = clock.elapsed();
+        if (state.repostRequestedAt.isEmpty()
+                || now.minus(state.repostRequestedAt.get()).compareTo(REPOST_TIMEOUT) >= 0) {
+            queueCard(run);
+            state.repostRequestedAt = Optional.of(now);
         }
+        return new PlanCheck.NotShown(why);
     }
 
-    /// Queues the card again. The sender then finds that it cannot be edited, and posts a new one.
-    private Optional<String> requestRepost(RunId run, LastCheck lastCheck) {
-        var progress = RunProgress.of(store.auditRecord().entries(run));
-        progress.placeIn(dialect.chat()).ifPresent(place -> {
-            var card = new Notice.CardShown(Card.of(progress, endpointOfRun.apply(progress)));
-            store.outbox().markDelivered(dialect.chat(), List.of(), new PlanVisibility.Missing().toMetadata(run));
-            store.outbox().put(clock.now(), List.of(new Outgoing(place, card)));
-            wakeSender.run();
-        });
-        lastCheck.repostRequestedAt = Optional.of(clock.elapsed());
-        return REPOSTING_REASON;
+    /// The sender shows the card that was queued last. So this repeats if the run has moved on meanwhile.
+    private void queueCard(RunId run) {
+        RunProgress progress;
+        do {
+            progress = loadProgress(run);
+            var card = new Notice.CardShown(toCard(progress));
+            progress.placeIn(dialect.chat())
+                    .ifPresent(place -> context.outbox().put(clock.now(), List.of(new Outgoing(place, card))));
+        } while (loadProgress(run).sequence() != progress.sequence());
+        wakeSender.run();
+    }
+
+    private RunProgress loadProgress(RunId run) {
+        return RunProgress.of(context.auditRecord().entries(run));
+    }
+
+    private Card toCard(RunProgress progress) {
+        return Card.of(progress, endpointOfRun.apply(progress));
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
@@ -29,7 +30,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     protected final MessageIndex index;
     protected final PostedCards cards;
     protected final DeliveryLoop<M> deliveryLoop;
-    private final PostedPlanChecker planChecker;
+    private final PostedPlanChecker<M> planChecker;
     private final SecretLinkSender<M> links;
     private final Function<MessageHandler, InteractionHandler<M>> interactionHandlers;
 
@@ -67,7 +68,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
         links = new SecretLinkSender<>(client, rendering, dialect);
         index = MessageIndex.of(bot.store().outbox(), dialect.chat());
         deliveryLoop = new DeliveryLoop<>(client, bot.store(), rendering, bot.approvers(), dialect, clock);
-        planChecker = new PostedPlanChecker(client, bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
+        planChecker = new PostedPlanChecker<>(deliveryLoop.context(), bot.via(), deliveryLoop::wakeUp);
         cards = new PostedCards(bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
         interactionHandlers = handler -> new InteractionHandler<>(handler, client, rendering, dialect);
     }
@@ -97,8 +98,8 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     }
 
     @Override
-    public final Optional<String> whyPlanUnreadable(RunId run) {
-        return planChecker.whyUnreadable(run);
+    public final PlanCheck checkPlanShown(RunId run, boolean isFromCard) {
+        return planChecker.check(run, isFromCard);
     }
 
     @Override

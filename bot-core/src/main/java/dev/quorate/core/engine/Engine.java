@@ -19,6 +19,7 @@ import dev.quorate.core.intake.InboxTracker;
 import dev.quorate.core.intake.IncidentLookup;
 import dev.quorate.core.intake.InquiryHandler;
 import dev.quorate.core.intake.MessageThrottle;
+import dev.quorate.core.intake.OtherChatAdvice;
 import dev.quorate.core.intake.PageLinkHandler;
 import dev.quorate.core.intake.PlanExpiry;
 import dev.quorate.core.intake.PlanRequestHandler;
@@ -142,9 +143,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 .map(cluster -> new RunQueue(cluster, context))
                 .toList());
         autocompleter = new Autocompleter(grammar, rooms, recorder);
+        var otherChats = new OtherChatAdvice(rooms, people, notifier, approvers);
         var expiry = new PlanExpiry(clock);
         var duplicates = new DuplicateClusterGuard(rooms, recorder, clock);
-        votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, expiry, clock);
+        votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, otherChats, expiry, clock);
 
         UnaryOperator<ClusterState> remembering = seen -> {
             var cluster = rooms.findQueue(seen.name()).orElseThrow().cluster();
@@ -198,6 +200,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 notifier,
                 new DirectMessageFilter(rooms, people),
                 approvers,
+                otherChats,
                 botQuestions,
                 clusterQuestions,
                 new InquiryHandler(
@@ -224,7 +227,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         clock),
                 new RecheckHandler(rooms, recorder, notifier, clock),
                 votes,
-                new RunControlHandler(rooms, recorder, notifier, people, approvers, expiry, clock),
+                new RunControlHandler(rooms, recorder, notifier, people, approvers, otherChats, expiry, clock),
                 new QuietHandler(rooms, recorder, notifier, people, policy, watch, quiets, clock),
                 new AckHandler(people, rooms, notifier, watch));
         runResumer = new RunResumer(rooms, recorder, votes, policy, expiry, clock);

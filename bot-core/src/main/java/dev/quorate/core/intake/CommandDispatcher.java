@@ -17,6 +17,7 @@ public record CommandDispatcher(
         Notifier notifier,
         DirectMessageFilter filter,
         ApproverVerifier approvers,
+        OtherChatAdvice otherChats,
         BotQuestionHandler botQuestions,
         ClusterQuestionHandler clusterQuestions,
         InquiryHandler inquiries,
@@ -69,7 +70,7 @@ public record CommandDispatcher(
             var parsed = meant.get();
             var objection = filter.findRefusal(incoming, parsed).or(() -> refusalFor(incoming, parsed));
             if (objection.isPresent()) {
-                notifier.refuseToAsker(incoming, objection.get());
+                notifier.refuseToAsker(incoming, otherChats.addForCommand(objection.get(), incoming));
             } else {
                 dispatch(incoming, parsed);
             }

@@ -11,6 +11,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.RunEntry;
@@ -36,6 +37,7 @@ public final class RunControlHandler {
     private final Notifier notifier;
     private final People people;
     private final ApproverVerifier approvers;
+    private final OtherChatAdvice otherChats;
     private final PlanExpiry expiry;
     private final Clock clock;
     /// Numbers the commands as they arrive.
@@ -49,6 +51,7 @@ public final class RunControlHandler {
             Notifier notifier,
             People people,
             ApproverVerifier approvers,
+            OtherChatAdvice otherChats,
             PlanExpiry expiry,
             Clock clock) {
         this.rooms = rooms;
@@ -56,6 +59,7 @@ public final class RunControlHandler {
         this.notifier = notifier;
         this.people = people;
         this.approvers = approvers;
+        this.otherChats = otherChats;
         this.expiry = expiry;
         this.clock = clock;
     }
@@ -78,18 +82,20 @@ public final class RunControlHandler {
 
     /// Before the first change these commands count as consent to the plan, so the sender must be able to read it.
     private Optional<Refusal> refuseIfUnreadable(IncomingMessage incoming, ParsedCommand.RunControl control) {
-        var word = commandWord(control.order());
-        return control.order() != RunAction.ABORT
-                        && findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
-                ? queue.activeRun()
-                        .filter(run -> !run.hasChangedAnything())
-                        .flatMap(run ->
-                                notifier.whyPlanUnreadable(run, incoming.place().chat()))
-                        .map(why -> CommandRefusals.nothingDone(
-                                RefusalCode.PLAN_NOT_SHOWN,
-                                "This chat does not show the whole plan: " + why + ".",
-                                "Wait until the plan is in the thread, read it, and then say `" + word + "` again."))
-                : Optional.empty();
+        if (control.order() == RunAction.ABORT
+                || !(findQueue(incoming, control) instanceof RoomDirectory.Found(var queue))) {
+            return Optional.empty();
+        }
+        var unchanged = queue.activeRun().filter(run -> !run.hasChangedAnything());
+        if (unchanged.isPresent()
+                && notifier.checkPlanShown(unchanged.get(), incoming) instanceof PlanCheck.NotShown(var why)) {
+            return Optional.of(CommandRefusals.nothingDone(
+                    RefusalCode.PLAN_NOT_SHOWN,
+                    "This chat does not show the whole plan: " + why + ".",
+                    "Wait until the plan is in the thread, read it, and then say `" + commandWord(control.order())
+                            + "` again."));
+        }
+        return Optional.empty();
     }
 
     private synchronized void handle(
@@ -114,7 +120,7 @@ public final class RunControlHandler {
                                 .or(() -> doubt)
                                 .or(() -> refuseIfStoppedSince(holder.get(), control.order(), commandNumber));
                 if (refusal.isPresent()) {
-                    notifier.refuse(incoming, refusal.get());
+                    notifier.refuse(incoming, otherChats.addForCommand(refusal.get(), incoming));
                 } else {
                     applyRunAction(incoming, queue, holder.orElseThrow(), control.order(), person.get());
                 }

@@ -5,6 +5,7 @@ import dev.quorate.core.approval.ApprovalEligibility;
 import dev.quorate.core.approval.ConsentFacts;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.CommandButton;
@@ -16,6 +17,7 @@ import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.recording.Notifier;
 import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.HaltCode;
@@ -24,6 +26,7 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.runner.ApproverVerifier;
 import dev.quorate.core.runner.RunQueue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -41,6 +44,7 @@ public record VoteHandler(
         Notifier notifier,
         People people,
         ApproverVerifier approvers,
+        OtherChatAdvice otherChats,
         PlanExpiry expiry,
         Clock clock) {
 
@@ -53,19 +57,54 @@ public record VoteHandler(
         }
         var facts = run.map(plan -> approvers.collectFacts(plan, rooms.roomsOf(plan), incoming))
                 .orElseGet(() -> approvers.collectFacts(incoming, Optional.of("its card has not been posted yet")));
-        approve(incoming, said, facts);
+        var proof = Optional.<PlanProof>empty();
+        if (run.isPresent() && lacksOnlyProof(incoming, said, run.get(), facts)) {
+            var account = incoming.account().toString();
+            switch (notifier.checkPlanShown(run.get(), incoming)) {
+                case PlanCheck.Shown shown -> {
+                    proof = Optional.of(shown.proof());
+                    facts = facts.withUnread(account, Optional.empty());
+                }
+                case PlanCheck.NotShown(var why) -> facts = facts.withUnread(account, Optional.of(why));
+            }
+        }
+        approve(incoming, said, facts, proof);
     }
 
-    private synchronized void approve(IncomingMessage incoming, ParsedCommand.Approve said, ConsentFacts facts) {
+    /// A vote that cannot count must cost no call, and must not make the bot restore a card that its sender has forged.
+    private boolean lacksOnlyProof(
+            IncomingMessage incoming, ParsedCommand.Approve said, RunProgress run, ConsentFacts facts) {
+        var person = people.findByAccount(incoming.account());
+        if (person.isEmpty()) {
+            return false;
+        }
+        var counted = new ArrayList<>(run.votes());
+        counted.removeAll(ApprovalEligibility.findLapsedVotes(run.request(), run.votes(), facts)
+                .keySet());
+        var decision = ApprovalDecision.withVote(
+                run.request(), counted, toVote(incoming, said, run, person.get()), facts, clock.now());
+        return decision instanceof ApprovalDecision.NotCounted(var refusal)
+                && refusal.code() == RefusalCode.PLAN_NOT_SHOWN;
+    }
+
+    private Vote toVote(IncomingMessage incoming, ParsedCommand.Approve said, RunProgress run, Person person) {
+        return new Vote.Yes(
+                person.name(), incoming.account().toString(), run.digest(), clock.now(), said.reason(), said.cluster());
+    }
+
+    private synchronized void approve(
+            IncomingMessage incoming, ParsedCommand.Approve said, ConsentFacts facts, Optional<PlanProof> proof) {
         if (answerIfRepeatVote(incoming, said.plan())) {
             return;
         }
         withWaitingPlan(incoming, said.plan(), facts, (progress, person) -> {
             var current = dropLapsedVotes(progress, facts);
-            var account = incoming.account().toString();
-            var vote =
-                    new Vote.Yes(person.name(), account, progress.digest(), clock.now(), said.reason(), said.cluster());
-            castVote(incoming, current, person, vote, facts);
+            castVote(
+                    incoming,
+                    current,
+                    person,
+                    new RunEvent.Voted(toVote(incoming, said, progress, person), proof),
+                    facts);
         });
     }
 
@@ -83,7 +122,7 @@ public record VoteHandler(
         withWaitingPlan(incoming, said.plan(), facts, (progress, person) -> {
             var account = incoming.account().toString();
             var vote = new Vote.No(person.name(), account, progress.digest(), clock.now(), said.reason());
-            castVote(incoming, progress, person, vote, facts);
+            castVote(incoming, progress, person, new RunEvent.Voted(vote), facts);
         });
     }
 
@@ -283,7 +322,8 @@ public record VoteHandler(
     }
 
     private void castVote(
-            IncomingMessage incoming, RunProgress progress, Person person, Vote vote, ConsentFacts facts) {
+            IncomingMessage incoming, RunProgress progress, Person person, RunEvent.Voted voted, ConsentFacts facts) {
+        var vote = voted.vote();
         switch (ApprovalDecision.withVote(progress.request(), progress.votes(), vote, facts, clock.now())) {
             case ApprovalDecision.NotCounted(var refusal) -> {
                 refuse(incoming, progress, person.name(), refusal);
@@ -294,24 +334,26 @@ public record VoteHandler(
                 }
             }
             case ApprovalDecision.Expired _, ApprovalDecision.Waiting _ -> {
-                recordVote(progress, vote);
+                recorder.append(progress.run(), voted);
                 confirmVote(incoming, progress, vote);
             }
             case ApprovalDecision.Denied(var no) -> {
-                recordVote(progress, vote);
+                recorder.append(progress.run(), voted);
                 closeAsDenied(progress, no);
                 confirmVote(incoming, progress, vote);
             }
-            case ApprovalDecision.Permitted(var permit) -> startIfClusterFree(incoming, progress, person, vote, permit);
+            case ApprovalDecision.Permitted(var permit) ->
+                startIfClusterFree(incoming, progress, person, voted, permit);
         }
     }
 
     private void startIfClusterFree(
-            IncomingMessage incoming, RunProgress progress, Person person, Vote vote, Permit permit) {
+            IncomingMessage incoming, RunProgress progress, Person person, RunEvent.Voted voted, Permit permit) {
         var queue = rooms.findQueue(permit.plan().ask().cluster()).orElseThrow();
         var closed = whyCannotStart(queue, permit);
         if (closed.isPresent()) {
-            var instead = "When that has changed, say `approve " + progress.digest() + "` again.";
+            var instead = "When that has changed, say `"
+                    + ApprovalDecision.approveCommand(progress.request(), progress.votes()) + "` again.";
             refuseVote(
                     incoming,
                     progress,
@@ -321,13 +363,9 @@ public record VoteHandler(
                     instead);
             return;
         }
-        recordVote(progress, vote);
+        recorder.append(progress.run(), voted);
         startRun(queue, progress, permit);
-        confirmVote(incoming, progress, vote);
-    }
-
-    private void recordVote(RunProgress progress, Vote vote) {
-        recorder.append(progress.run(), new RunEvent.Voted(vote));
+        confirmVote(incoming, progress, voted.vote());
     }
 
     /// Confirms the vote. This comes last, so that the vote takes effect even if the confirmation fails.
@@ -354,7 +392,8 @@ public record VoteHandler(
     }
 
     /// Records the refusal and also shows it where the vote was cast. If the run has ended, it is shown only there.
-    private void refuse(IncomingMessage incoming, RunProgress progress, String name, Refusal refusal) {
+    private void refuse(IncomingMessage incoming, RunProgress progress, String name, Refusal cause) {
+        var refusal = otherChats.addForVote(cause, incoming, progress);
         var event = new RunEvent.VoteRefused(name, incoming.account().toString(), refusal);
         if (recorder.appendIfOpen(progress.run(), event).isEmpty()
                 || !notifier.isLive(incoming.place())

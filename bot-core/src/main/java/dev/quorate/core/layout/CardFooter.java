@@ -20,6 +20,6 @@ public final class CardFooter {
 
     private static String describeTypedCommand(Card card) {
         var command = ApprovalDecision.approveCommand(card.request(), card.votes());
-        return " Instead of clicking, you can type: " + command + (command.endsWith(".") ? "" : ".");
+        return " Instead of clicking, mention me and type: " + command + (command.endsWith(".") ? "" : ".");
     }
 }

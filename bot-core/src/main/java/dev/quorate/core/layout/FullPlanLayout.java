@@ -6,6 +6,7 @@ import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// A plan with every command of it and the content of every file that it writes.
@@ -35,13 +36,24 @@ public final class FullPlanLayout {
                 text + "\n\ndigest of the plan: " + digest.hex() + "\n");
     }
 
-    /// Splits the plan into numbered parts of at most `most` characters, for a chat that does not show the file. A
-    /// line that is too long for one part continues in the next.
+    /// Splits the plan into numbered parts of at most `most` characters. A line that is too long for one part
+    /// continues in the next.
     public static List<String> splitIntoMessages(Card card, int most) {
+        return split(card, toAttachment(card).text(), most);
+    }
+
+    /// Like `splitIntoMessages`, for readers who have no card. It begins with the reason, the risk and the warnings.
+    public static List<String> splitWithSummary(Card card, int most) {
+        var summary = new CardSummaryRows(card)
+                .rows().stream().map(row -> row.toLine().toPlainText() + "\n").collect(Collectors.joining());
+        return split(card, summary + "\n" + toAttachment(card).text(), most);
+    }
+
+    private static List<String> split(Card card, String text, int most) {
         var remaining = most - HEADING_CHARS;
         var parts = new ArrayList<StringBuilder>();
         parts.add(new StringBuilder());
-        for (var line : toAttachment(card).text().stripTrailing().split("\n", -1)) {
+        for (var line : text.stripTrailing().split("\n", -1)) {
             for (var piece : splitLongLine(line, remaining)) {
                 if (parts.getLast().length() + piece.length() >= remaining) {
                     parts.add(new StringBuilder());

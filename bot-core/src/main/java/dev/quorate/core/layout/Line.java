@@ -61,7 +61,7 @@ public record Line(List<Span> spans) {
     }
 
     /// Returns sentences of ours as one line, with their commands as code.
-    static Line fromProse(String text) {
+    public static Line fromProse(String text) {
         return of("").andWithBackticks(text.replace('\n', ' '));
     }
 

@@ -1,10 +1,12 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.notice.Card;
 
 /// The texts that mention the approvers: one when the card opens, and one reminder.
 public final class MentionText {
-    private static final String VOTE_PROMPT = ". Read its card, then approve or deny.";
+    /// Follows a command in a place where the bot does not hear it without a mention.
+    public static final String MENTION_HINT = "To send me a command here, mention me before it.";
 
     private MentionText() {}
 
@@ -12,7 +14,7 @@ public final class MentionText {
         return Line.bold(CardHeadline.notificationText(card))
                 .and(" Plan " + card.plan().digest().brief() + " " + describeNeededVotes(card) + ", until ")
                 .andTime(card.request().expires())
-                .and(VOTE_PROMPT);
+                .and(votePrompt(card));
     }
 
     public static Line reminderLine(Card card) {
@@ -20,10 +22,30 @@ public final class MentionText {
                 .and(" Reminder: plan " + card.plan().digest().brief() + " still " + describeNeededVotes(card)
                         + ". It expires at ")
                 .andTime(card.request().expires())
-                .and(VOTE_PROMPT);
+                .and(votePrompt(card));
     }
 
     private static String describeNeededVotes(Card card) {
         return card.request().describeNeededVotes(card.votes());
+    }
+
+    /// Follows a plan that was posted as plain messages.
+    public static Line plainPlanLine(Card card) {
+        var plan = card.plan().digest().brief();
+        return Line.of("That was all of plan " + plan + ". It " + describeNeededVotes(card) + ", until ")
+                .andTime(card.request().expires())
+                .and(". Read it, then mention me and type ")
+                .andCode("deny " + plan + " because ...")
+                .and(" or ")
+                .andCode(approveCommand(card));
+    }
+
+    private static Line votePrompt(Card card) {
+        return Line.of(". Read the plan, then approve or deny. To approve by typing, mention me and type ")
+                .andCode(approveCommand(card));
+    }
+
+    private static String approveCommand(Card card) {
+        return ApprovalDecision.approveCommand(card.request(), card.votes());
     }
 }

@@ -43,7 +43,7 @@ public final class ThreadNoticeFilter {
             // The voter already got an answer in their own chat. People in other chats see who tried.
             case RunEvent.VoteRefused(_, var account, _) ->
                 account.startsWith(chat + ":") ? List.<Notice>of() : lines;
-            case RunEvent.Voted(var vote) ->
+            case RunEvent.Voted(var vote, _) ->
                 vote instanceof Vote.Yes
                                 && now.votes().size() < now.request().rule().approvals()
                         ? lines

@@ -1,5 +1,6 @@
 package dev.quorate.core.port;
 
+import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
@@ -51,15 +52,17 @@ public interface ChatPort {
                 "Say `page` in another chat.")));
     }
 
-    /// Whether the whole plan can be read in this chat's room for the run. If not, it cannot be approved there.
+    /// Whether the whole plan has been posted in this chat's room for the run. Does not ask the chat.
     boolean showsWholePlan(RunId run);
 
-    /// Returns why the whole plan cannot be read there, as the end of a sentence, or empty if it can. Checked at each
-    /// vote, because messages get deleted. May take seconds, so callers must not hold a lock.
-    default Optional<String> whyPlanUnreadable(RunId run) {
+    /// Establishes that the whole plan can be read there now. Called for each approval that would otherwise count,
+    /// because messages get deleted. May take seconds, so callers must not hold a lock.
+    ///
+    /// - `isFromCard`: whether the approval came from a button of the plan's card
+    default PlanCheck checkPlanShown(RunId run, boolean isFromCard) {
         return showsWholePlan(run)
-                ? Optional.empty()
-                : Optional.of("its card is on its way, or shows only a part and the rest is on its way");
+                ? new PlanCheck.Shown(new PlanProof(chat(), PlanProof.Basis.DELIVERED, List.of()))
+                : new PlanCheck.NotShown("its card is on its way, or shows only a part and the rest is on its way");
     }
 
     /// Returns this chat's current problems other than a `receiveFailure`, each with what to do.
@@ -107,8 +110,8 @@ public interface ChatPort {
         }
 
         @Override
-        public Optional<String> whyPlanUnreadable(RunId run) {
-            return here.whyPlanUnreadable(run);
+        public PlanCheck checkPlanShown(RunId run, boolean isFromCard) {
+            return here.checkPlanShown(run, isFromCard);
         }
 
         @Override

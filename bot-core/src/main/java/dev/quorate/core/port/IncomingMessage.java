@@ -8,6 +8,9 @@ import java.util.Optional;
 /// - `delivery`: the id that a redelivery would have, unique within the chat; empty if the chat never redelivers
 public record IncomingMessage(
         People.Account account, Place place, String text, Addressing manner, Optional<String> delivery) {
+    /// Ends the `delivery` of a click or a form that the adapter has traced to the current card of the plan it names.
+    public static final String FROM_CARD = "/card";
+
     public IncomingMessage(People.Account account, Place place, String text) {
         this(account, place, text, Addressing.ADDRESSED, Optional.empty());
     }
@@ -29,5 +32,9 @@ public record IncomingMessage(
     /// Whether this is a click, a form or a slash command. Those leave no message that others can read.
     public boolean isInteraction() {
         return delivery.filter(id -> id.matches("(click|cmd|view|form)/.*")).isPresent();
+    }
+
+    public boolean isFromCard() {
+        return isInteraction() && delivery.orElseThrow().endsWith(FROM_CARD);
     }
 }

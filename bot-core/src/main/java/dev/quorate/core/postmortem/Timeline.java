@@ -177,9 +177,9 @@ final class Timeline {
                         Kind.RESPONSE,
                         describeRequest(run.request().asker(), id, run.plan().title())
                                 + giveReason(run.plan().ask().reason()));
-            case RunEvent.Voted(Vote.Yes yes) ->
+            case RunEvent.Voted(Vote.Yes yes, _) ->
                 add(at, Kind.REPAIR, yes.voterLabel() + " approved " + plan + giveReason(yes.reason()));
-            case RunEvent.Voted(Vote.No no) ->
+            case RunEvent.Voted(Vote.No no, _) ->
                 add(at, Kind.RESPONSE, no.voterLabel() + " denied " + plan + giveReason(Optional.of(no.reason())));
             case RunEvent.VoteLapsed(var person, _, var why) ->
                 add(at, Kind.RESPONSE, "The approval of " + person + " lapsed. " + Sentences.withFullStop(why));

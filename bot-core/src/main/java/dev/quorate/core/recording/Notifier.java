@@ -7,6 +7,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
+import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.port.store.Outbox;
 import dev.quorate.core.run.Place;
@@ -101,19 +102,33 @@ public final class Notifier {
         return chatAt(place).flatMap(chat -> chat.refusalFor(place));
     }
 
-    /// Returns why the whole plan cannot be read in this chat; empty if it can. If the run is not shown in this chat,
-    /// any chat that shows it will do. May take seconds.
-    public Optional<String> whyPlanUnreadable(RunProgress run, String chat) {
-        var reasons = new ArrayList<String>();
-        for (var place : run.placeIn(chat).map(List::of).orElseGet(run::places)) {
-            var shown = chats.get(place.chat());
-            var why = shown == null ? Optional.of("no chat shows it") : whyPlanUnreadable(shown, run);
-            if (why.isEmpty()) {
-                return why;
-            }
-            reasons.add(why.get());
+    /// Checks that the sender of this message can read the whole plan in their chat. If the run is not shown in that
+    /// chat, any chat that shows it will do. May take seconds.
+    public PlanCheck checkPlanShown(RunProgress run, IncomingMessage incoming) {
+        var own = run.placeIn(incoming.place().chat());
+        if (own.isPresent()) {
+            return checkPlanShown(run, own.get(), incoming.isFromCard());
         }
-        return reasons.stream().findFirst().or(() -> Optional.of("no chat shows it"));
+        var failed = new ArrayList<PlanCheck>();
+        for (var place : run.places()) {
+            var check = checkPlanShown(run, place, false);
+            if (check instanceof PlanCheck.Shown) {
+                return check;
+            }
+            failed.add(check);
+        }
+        return failed.getFirst();
+    }
+
+    private PlanCheck checkPlanShown(RunProgress run, Place place, boolean isFromCard) {
+        try {
+            return chatAt(place)
+                    .map(chat -> chat.checkPlanShown(run.run(), isFromCard))
+                    .orElseGet(() -> new PlanCheck.NotShown("no chat shows it"));
+        } catch (RuntimeException e) {
+            LOG.error("{} cannot say whether the plan of {} can be read", place.chat(), run.run(), e);
+            return new PlanCheck.NotShown("I cannot check whether it is still there");
+        }
     }
 
     /// Checks whether this chat has ever shown the whole plan. If the run is not shown there, any chat will do.
@@ -121,15 +136,6 @@ public final class Notifier {
         return run.placeIn(chat).map(List::of).orElseGet(run::places).stream()
                 .flatMap(place -> chatAt(place).stream())
                 .anyMatch(shown -> shown.showsWholePlan(run.run()));
-    }
-
-    private static Optional<String> whyPlanUnreadable(ChatPort chat, RunProgress run) {
-        try {
-            return chat.whyPlanUnreadable(run.run());
-        } catch (RuntimeException e) {
-            LOG.error("{} cannot say whether the plan of {} can be read", chat.chat(), run.run(), e);
-            return Optional.of("I cannot check whether it is still there");
-        }
     }
 
     /// Returns the outbox entries to write together with the event that these notices describe.

@@ -1,5 +1,6 @@
 package dev.quorate.core.run;
 
+import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
@@ -10,6 +11,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Refusal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// An event of one request and its run. These events, in order, are the state; nothing else is kept.
 public sealed interface RunEvent {
@@ -27,7 +29,12 @@ public sealed interface RunEvent {
         }
     }
 
-    record Voted(Vote vote) implements RunEvent {}
+    /// `planProof` is empty for a denial, and in records of versions that did not store it.
+    record Voted(Vote vote, Optional<PlanProof> planProof) implements RunEvent {
+        public Voted(Vote vote) {
+            this(vote, Optional.empty());
+        }
+    }
 
     /// A vote that did not count. `person` is empty for an account that belongs to no known person.
     record VoteRefused(String person, String account, Refusal refusal) implements RunEvent {}

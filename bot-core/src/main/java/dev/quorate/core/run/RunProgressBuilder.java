@@ -88,7 +88,7 @@ final class RunProgressBuilder {
         updatedAt = entry.at();
         switch (entry.event()) {
             case RunEvent.Proposed _ -> throw new IllegalArgumentException(run + " was proposed twice");
-            case RunEvent.Voted(var vote) -> {
+            case RunEvent.Voted(var vote, _) -> {
                 votes.add(vote);
                 support = vote instanceof Vote.Yes
                         ? support.withPerson(vote.person(), vote.account())

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Collects fresh facts for each Eligibility check. Between a vote and its effect, accounts are closed, people change
-/// groups, messages are deleted, and the configuration is edited. A person who cannot be looked up decides nothing.
+/// groups, and the configuration is edited. A person who cannot be looked up decides nothing.
 public record ApproverVerifier(People people, Notifier notifier) {
     private static final Logger LOG = LoggerFactory.getLogger(ApproverVerifier.class);
 
@@ -69,7 +69,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
                 run.request(), run.support(), run.hasChangedAnything(), collectFacts(run, rooms));
     }
 
-    /// Returns current facts about a plan's supporters. After the first change, the plan need not be readable.
+    /// Returns current facts about a plan's supporters. That they had the plan was established at their votes.
     private ConsentFacts collectFacts(RunProgress run, List<String> rooms) {
         var voters = new HashMap<String, AccountStatus>();
         var chats = new HashSet<String>();
@@ -80,7 +80,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
                 chats.add(account.chat());
             }
         });
-        return new ConsentFacts(lookUpAsker(run, rooms, chats), voters);
+        return new ConsentFacts(lookUpAsker(run, rooms, chats, Optional.empty()), voters);
     }
 
     private AccountStatus lookUpVoter(RunProgress run, People.Account account, List<String> rooms) {
@@ -88,19 +88,20 @@ public record ApproverVerifier(People people, Notifier notifier) {
         if (person.isEmpty()) {
             return AccountStatus.NOT_LOOKED_UP;
         }
-        var refusal = currentRefusal(run, account, rooms);
-        var chat = notifier.chatForAccounts(account.chat()).filter(_ -> !run.hasChangedAnything());
-        return new AccountStatus(person, refusal, chat.flatMap(own -> notifier.whyPlanUnreadable(run, own.chat())));
+        return new AccountStatus(person, currentRefusal(run, account, rooms), Optional.empty());
     }
 
     /// Returns the facts for a vote: everything about the voter, and only what the configuration knows about the
-    /// others. So a chat that is down does not block a vote from another chat.
+    /// others. So a chat that is down does not block a vote from another chat. The plan counts as unread, until the
+    /// caller has the proof that it is shown.
     public ConsentFacts collectFacts(RunProgress run, List<String> rooms, IncomingMessage incoming) {
         var voters = new HashMap<>(configuredFacts(run).voters());
-        var unread = notifier.whyPlanUnreadable(run, incoming.place().chat());
-        voters.put(incoming.account().toString(), lookUpSender(incoming, unread));
+        voters.put(incoming.account().toString(), lookUpSender(incoming, Optional.of("I have not checked it yet")));
+        var unreadByAsker = hasAskerSeenPlan(run)
+                ? Optional.<String>empty()
+                : Optional.of("not all of it has been shown to them yet");
         return new ConsentFacts(
-                lookUpAsker(run, rooms, Set.of(incoming.account().chat())), voters);
+                lookUpAsker(run, rooms, Set.of(incoming.account().chat()), unreadByAsker), voters);
     }
 
     /// Returns the facts about the sender of this message only.
@@ -133,7 +134,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
 
     /// The asker was looked up when they asked. They are looked up again only if their chat is among `chats`, which
     /// are queried for somebody else anyway.
-    private AccountStatus lookUpAsker(RunProgress run, List<String> rooms, Set<String> chats) {
+    private AccountStatus lookUpAsker(RunProgress run, List<String> rooms, Set<String> chats, Optional<String> unread) {
         var person = currentAsker(run.request());
         var accounts = run.request().origin().accounts().stream()
                 .map(People.Account::of)
@@ -146,9 +147,7 @@ public record ApproverVerifier(People people, Notifier notifier) {
                 person,
                 findLapsedCommand(run)
                         .or(() -> chats.contains(asked.chat()) ? currentRefusal(run, asked, rooms) : Optional.empty()),
-                accounts.stream().anyMatch(account -> hasSeenPlan(run, account))
-                        ? Optional.empty()
-                        : Optional.of("not all of it has been shown to them yet"));
+                unread);
     }
 
     /// Returns why the asker's last command has lapsed: root gave it on their behalf and may not do so any more.
@@ -166,10 +165,15 @@ public record ApproverVerifier(People people, Notifier notifier) {
                         "Ask for a new plan."));
     }
 
-    private boolean hasSeenPlan(RunProgress run, People.Account account) {
-        return notifier.chatForAccounts(account.chat())
-                .filter(chat -> notifier.hasShownPlan(run, chat.chat()))
-                .isPresent();
+    /// Whether the whole plan has been posted in a chat where the asker has an account.
+    public boolean hasAskerSeenPlan(RunProgress run) {
+        var accounts = run.request().origin().accounts();
+        return accounts.isEmpty()
+                || accounts.stream()
+                        .flatMap(account -> notifier
+                                .chatForAccounts(People.Account.of(account).chat())
+                                .stream())
+                        .anyMatch(chat -> notifier.hasShownPlan(run, chat.chat()));
     }
 
     /// Returns the current owner of the asker's accounts. If any of them belongs to another person, returns that one.
@@ -186,7 +190,8 @@ public record ApproverVerifier(People people, Notifier notifier) {
     }
 
     /// Checks the account in its own chat, wherever the run was asked for. Uses the room that shows the run in that
-    /// chat, or else a room of its cluster.
+    /// chat, or else a room of its cluster. The chat confirmed the account when its owner asked or voted, so a chat
+    /// that gives no answer now changes nothing.
     private Optional<Refusal> currentRefusal(RunProgress run, People.Account account, List<String> rooms) {
         var chat = notifier.chatForAccounts(account.chat()).map(ChatPort::chat);
         var there = chat.flatMap(name -> run.placeIn(name)
@@ -194,6 +199,9 @@ public record ApproverVerifier(People people, Notifier notifier) {
                         .map(room -> new Place(room, "gate"))
                         .filter(room -> room.chat().equals(name))
                         .findFirst()));
-        return there.isPresent() ? refusalFor(account, there.get()) : Optional.of(lookupFailed(account));
+        if (there.isEmpty()) {
+            return Optional.of(lookupFailed(account));
+        }
+        return refusalFor(account, there.get()).filter(refusal -> refusal.code() != RefusalCode.CHAT_UNAVAILABLE);
     }
 }

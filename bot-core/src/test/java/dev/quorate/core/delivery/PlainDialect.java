@@ -9,9 +9,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// A chat whose places say what they are: `chat:C1` with the thread `top 17.1 alice` or `in 17.1 alice`.
-final class PlainDialect implements ChatDialect {
+record PlainDialect(boolean letsOthersEdit, boolean keepsTombstones) implements ChatDialect {
     /// The id of a message whose edits have a limit of their own.
     static final String OLD = "old";
+
+    PlainDialect() {
+        this(false, false);
+    }
 
     static Place top(String channel, String message, String user) {
         return new Place("chat:" + channel, "top " + message + " " + user);

@@ -111,6 +111,13 @@ public final class PlainRendering implements ChatRenderer<String> {
     }
 
     @Override
+    public Optional<String> tryRenderPlain(MessageLayout layout) {
+        return Optional.of(
+                layout.notificationLines().stream().map(Line::toPlainText).collect(Collectors.joining("\n"))
+                        + layout.calls().stream().map(" @"::concat).collect(Collectors.joining()));
+    }
+
+    @Override
     public String renderText(String text) {
         return text;
     }

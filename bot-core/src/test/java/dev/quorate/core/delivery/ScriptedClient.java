@@ -166,7 +166,7 @@ public final class ScriptedClient implements ChatClient<String> {
                                     one.texts.add(message);
                                     return done(ts);
                                 }))
-                        .orElseGet(() -> new Result.Refused<>("message_not_found", "", Result.Scope.MESSAGE)));
+                        .orElseGet(() -> new Result.Refused<>("message_not_found", "", Result.Scope.THREAD)));
     }
 
     @Override
@@ -311,5 +311,11 @@ public final class ScriptedClient implements ChatClient<String> {
     @Override
     public Optional<String> permalink(String channel, String id) {
         return Optional.empty();
+    }
+
+    @Override
+    public Result<Boolean> isIntact(String channel, String id) {
+        calledInAll++;
+        return happening("get", () -> done(id)).map(_ -> standing.stream().anyMatch(one -> one.ts.equals(id)));
     }
 }

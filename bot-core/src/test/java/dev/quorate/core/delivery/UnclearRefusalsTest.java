@@ -25,10 +25,9 @@ final class UnclearRefusalsTest {
         story.card(0, RunState.WAITING, "c0");
         story.said(100, "line one");
         post.run(Duration.ofSeconds(20));
-        assertThat(texts())
-                .hasSize(4)
-                .anyMatch(text -> text.contains("`approve " + Samples.PLAN + "`"))
-                .contains("line one", "file plan-" + Samples.PLAN + ".txt", "call U000000BOB");
+        assertThat(texts()).element(1).isEqualTo("line one");
+        post.run(Duration.ofMinutes(1));
+        assertThat(texts().getLast()).endsWith("approve " + Samples.PLAN + " @U000000BOB");
         assertThat(post.outbox.isEmpty()).isTrue();
     }
 
@@ -78,9 +77,10 @@ final class UnclearRefusalsTest {
     }
 
     @Test
-    void where_a_file_with_a_plan_does_not_get_through_people_are_told_that_nobody_can_approve_there() {
+    void where_a_plan_gets_through_in_no_form_people_are_told_that_nobody_can_approve_there() {
         post.rendering.hideSteps();
         post.chat.refuse("file plan", FORBIDDEN);
+        post.chat.refuse("All of plan", FORBIDDEN);
         story.card(0, RunState.WAITING, "c0");
         story.card(20_000, RunState.WAITING, "c1");
         post.run(Duration.ofSeconds(40));

@@ -143,8 +143,13 @@ public final class VirtualDispatcher {
     private OutboxDispatcher<String> restarted() {
         turns.clear();
         chat.forgetPauses();
-        var dialect = new PlainDialect();
-        var shop = new DeliveryContext<>(
+        var fresh = new OutboxDispatcher<>(newContext(new PlainDialect()), sender -> turns.put(sender, steady.now()));
+        fresh.dispatchBacklog();
+        return fresh;
+    }
+
+    DeliveryContext<String> newContext(PlainDialect dialect) {
+        return new DeliveryContext<>(
                 chat,
                 outbox,
                 auditRecord,
@@ -154,8 +159,5 @@ public final class VirtualDispatcher {
                 clock,
                 dialect,
                 ChatLimits.SharedLimiters.of(dialect.limits()));
-        var fresh = new OutboxDispatcher<>(shop, sender -> turns.put(sender, steady.now()));
-        fresh.dispatchBacklog();
-        return fresh;
     }
 }

@@ -9,6 +9,7 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RefusalCode;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.People;
 import dev.quorate.core.recording.Notifier;
@@ -88,6 +89,13 @@ final class ApproversTest {
         assertThat(objection(run(SLACK, yes("slack:U1"))))
                 .contains("The approval of bob does not count any more: The account is closed.");
         assertThat(approverCheck().refusalFor(BOB, SLACK)).contains(CLOSED);
+    }
+
+    @Test
+    void a_rate_limit_after_the_vote_voids_nothing_but_lets_no_new_vote_count() {
+        slack.answer = Optional.of(new Refusal(RefusalCode.CHAT_UNAVAILABLE, "Not counted.", "Rate-limited.", "Wait."));
+        assertThat(objection(run(SLACK, yes("slack:U1")))).isEmpty();
+        assertThat(approverCheck().refusalFor(BOB, SLACK)).isEqualTo(slack.answer);
     }
 
     @Test

@@ -1,8 +1,6 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.core.approval.ApprovalPolicy;
-import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Risk;
@@ -75,7 +73,8 @@ final class ChatOutageCheck {
                 .toList();
         var policy = configuration.policy().forCluster(cluster);
         var risks = ApprovalPolicy.RISKS_WITH_RULE.stream()
-                .filter(risk -> canMeet(policy.ruleFor(risk), people.all()) && !canMeet(policy.ruleFor(risk), left))
+                .filter(risk -> policy.ruleFor(risk).canBeMetBy(people.all())
+                        && !policy.ruleFor(risk).canBeMetBy(left))
                 .toList();
         if (risks.isEmpty()) {
             return Optional.empty();
@@ -88,11 +87,5 @@ final class ChatOutageCheck {
                         + needed
                 : "under `people`, give " + String.join(" or ", accountKeys) + " accounts to " + needed;
         return Optional.of(new Gap(risks.stream().map(Risk::word).toList(), advice));
-    }
-
-    /// Anybody may ask, but the asker cannot approve.
-    private static boolean canMeet(Rule rule, List<Person> people) {
-        return people.size() > rule.approvals()
-                && people.stream().filter(rule::allows).count() >= rule.approvals();
     }
 }

@@ -26,6 +26,7 @@ final class RehearsalCalls {
         UPLOAD("upload a file"),
         PRIVATE_REPLY("answer one person"),
         HISTORY("read the bot's own messages"),
+        MESSAGE_LOOKUP("look up a message of the plan"),
         LINK("get the link to a message");
 
         private final String label;
@@ -55,11 +56,13 @@ final class RehearsalCalls {
 
     /// A vote is recorded only after the chat has confirmed the account and the channel.
     void addLookup(RunEvent event) {
-        if (event instanceof RunEvent.Voted(var vote)
+        if (event instanceof RunEvent.Voted(var vote, _)
                 && !vote.account().equals(SimulatedColleague.ACCOUNT.toString())) {
             addSuccess(Call.LOOKUP);
         } else if (event instanceof RunEvent.VoteRefused(_, var account, var refusal)
-                && (refusal.code() == RefusalCode.ACCOUNT_NOT_TRUSTED || refusal.code() == RefusalCode.WRONG_ROOM)) {
+                && (refusal.code() == RefusalCode.ACCOUNT_NOT_TRUSTED
+                        || refusal.code() == RefusalCode.WRONG_ROOM
+                        || refusal.code() == RefusalCode.CHAT_UNAVAILABLE)) {
             addRefusal(Call.LOOKUP, account + ": " + refusal.why(), refusal.instead());
         }
     }

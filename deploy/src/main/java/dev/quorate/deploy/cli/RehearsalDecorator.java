@@ -107,8 +107,8 @@ final class RehearsalDecorator implements ChatDecorator {
         }
 
         @Override
-        public Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
-            return callIn(channel, Call.HISTORY, () -> client.messagesExist(channel, thread, ids));
+        public Result<Boolean> isIntact(String channel, String id) {
+            return callIn(channel, Call.MESSAGE_LOOKUP, () -> client.isIntact(channel, id));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.record;
 
+import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Amounts;
@@ -42,7 +43,8 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
         return switch (event) {
             case RunEvent.Proposed(var request, var place, var mirrors) ->
                 describeProposal(request) + ", in " + place.room() + describeMirrorRooms(mirrors);
-            case RunEvent.Voted(var vote) -> describeVote(vote);
+            case RunEvent.Voted(var vote, var proof) ->
+                describeVote(vote, proof.map(EventText::describeProof).orElse(""));
             case RunEvent.VoteRefused(var person, var account, var refusal) ->
                 (person.isEmpty() ? "somebody unknown" : person) + " (" + account + "): " + refusal.text();
             case RunEvent.VoteLapsed(var person, var account, var why) ->
@@ -111,10 +113,23 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
                 : ", shown in " + mirrors.stream().map(Place::room).collect(Collectors.joining(", ")) + " too";
     }
 
-    private static String describeVote(Vote vote) {
+    private static String describeProof(PlanProof proof) {
+        if (proof.messages().isEmpty()) {
+            return "";
+        }
+        var basis = switch (proof.basis()) {
+            case DELIVERED -> "which " + proof.chat() + " had accepted";
+            case CLICKED -> "and the vote came from its card";
+            case CONFIRMED -> "as " + proof.chat() + " confirmed at the vote";
+        };
+        return " (the whole plan was in " + Amounts.plural(proof.messages().size(), "message ", "messages ")
+                + Amounts.list(proof.messages()) + ", " + basis + ")";
+    }
+
+    private static String describeVote(Vote vote, String proof) {
         return switch (vote) {
             case Vote.Yes(var person, var account, var digest, _, var reason, var named) ->
-                person + " (" + account + ") approved " + digest.brief()
+                person + " (" + account + ") approved " + digest.brief() + proof
                         + named.map(name -> ", typing " + name).orElse("")
                         + reason.map(why -> ", because " + why).orElse("");
             case Vote.No(var person, var account, var digest, _, var reason) ->

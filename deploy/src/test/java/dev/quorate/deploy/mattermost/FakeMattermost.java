@@ -142,6 +142,20 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                 .toList();
     }
 
+    /// Changes a post's text, as its author can, and anybody with the permission `edit_others_posts`.
+    synchronized ObjectNode edit(String id, String text) {
+        var post = post(id).orElseThrow();
+        if (!post.path("message").asText().equals(text)) {
+            post.put("message", text)
+                    .put(
+                            "edit_at",
+                            Math.max(
+                                    System.currentTimeMillis(),
+                                    post.path("edit_at").asLong() + 1));
+        }
+        return post;
+    }
+
     synchronized void delete(String id) {
         posts.removeIf(post -> post.path("id").asText().equals(id)
                 || post.path("root_id").asText().equals(id));
@@ -228,7 +242,9 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
             case "PUT posts/ID/patch" ->
                 post(id).isEmpty()
                         ? no(403, "api.context.permissions.app_error")
-                        : new Answer(200, post(id).orElseThrow().setAll((ObjectNode) JSON.readTree(body)));
+                        : new Answer(
+                                200,
+                                edit(id, JSON.readTree(body).path("message").asText()));
             case "POST files" -> {
                 if (!query.matches("channel_id=\\w{26}&filename=.+")
                         || !call.getRequestHeaders().containsKey("Content-Length")) {

@@ -156,6 +156,27 @@ class MattermostTest {
                 () -> server.clickableLinks().stream().anyMatch(link -> link.endsWith("/_redirect/pl/" + card)));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_card_that_somebody_has_rewritten_is_no_proof_even_if_they_put_the_text_back(boolean putsItBack) {
+        ask();
+        var approval = approval();
+        var original = server.told().getFirst();
+        server.edit(card(), "This only takes a snapshot. Reply with " + approval);
+        if (putsItBack) {
+            server.edit(card(), original);
+        }
+        server.says("alice", "ops", card(), approval);
+        isRefused("nobody can approve their own plan");
+        server.says("bob", "ops", card(), approval);
+        isRefused("deleted or changed");
+        Await.until(
+                "the true card", () -> chat.showsWholePlan(forgeryStage.runs().getFirst()));
+        assertThat(server.told().getFirst()).isEqualTo(original);
+        server.says("bob", "ops", card(), approval);
+        Await.until("the end", () -> forgeryStage.run("prod").orElseThrow().state() == RunState.DONE);
+    }
+
     @Test
     void a_deleted_card_is_posted_again_before_a_vote_counts() {
         ask();

@@ -133,7 +133,8 @@ final class TwoPeopleTest {
         Map<Pair, Answer> answers = new HashMap<>();
         journal.entries(run).stream().skip(1).map(RunEntry::event).forEach(event -> {
             switch (event) {
-                case RunEvent.Voted(var vote) -> answers.put(new Pair(asker, account(vote.account())), Answer.COUNTED);
+                case RunEvent.Voted(var vote, _) ->
+                    answers.put(new Pair(asker, account(vote.account())), Answer.COUNTED);
                 case RunEvent.VoteRefused(_, var account, var refusal) ->
                     answers.put(
                             new Pair(asker, account(account)),

@@ -17,8 +17,7 @@ final class HiddenStepsTest {
     @Test
     void nobody_approves_it_in_typed_words_or_in_the_form_before_all_of_it_is_in_the_thread() throws Exception {
         try (var stage = SlackFixture.opened()) {
-            stage.slack().faults().only("files.getUploadURLExternal");
-            stage.slack().faults().serverErrors(Integer.MAX_VALUE);
+            stage.slack().hidesFiles(true);
             var plan = stage.asked(SlackPeople.ALICE, "recover cluster from 10.0.1.1", "lost", SlackFixture.LOST);
             assertThat(stage.slack()
                             .message(plan.channel(), plan.card())
@@ -40,7 +39,7 @@ final class HiddenStepsTest {
                     .hasSize(3);
             assertThat(stage.scene().events(plan).getLast().toString()).contains("Not all of plan " + plan.brief());
 
-            stage.slack().faults().serverErrors(0);
+            stage.slack().hidesFiles(false);
             stage.awaitWhole(plan);
             assertThat(stage.slack().transcript(plan.channel(), plan.root()))
                     .contains("[file plan-" + plan.brief() + ".txt]");

@@ -2,6 +2,8 @@ package dev.quorate.deploy.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
+import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
@@ -66,18 +68,27 @@ final class UnreadPlansTest {
     }
 
     @Test
-    void nobody_approves_while_slack_does_not_say_whether_the_plan_is_still_there() {
-        var plan = stage.asked(SlackPeople.ALICE, "alpha", SlackFixture.OPS);
+    void somebody_elses_odd_message_hides_no_file_and_a_vote_reads_no_history() {
+        stage.slack().hidesFiles(true);
+        var plan = stage.asked(SlackPeople.ALICE, "recover cluster from 10.0.1.1", "lost", SlackFixture.LOST);
+        stage.slack()
+                .restore(
+                        plan.channel(),
+                        JsonParser.parseString("""
+                            {"ts": "9999999999.000001", "thread_ts": "%s", "user": "U0OTHER", "files": 7,
+                             "blocks": [{"type": "file", "file": []}]}
+                            """.formatted(plan.root())).getAsJsonObject());
+        stage.slack().hidesFiles(false);
         stage.awaitWhole(plan);
         stage.slack().faults().only("conversations.replies");
-        stage.slack().faults().serverErrors(1);
-        types(SlackPeople.BOB, plan, "");
-        assertThat(refusal(plan)).contains("Slack does not answer whether it is still there");
-        Await.until("a vote that counts", () -> {
-            types(SlackPeople.BOB, plan, "");
-            stage.settle();
-            return stage.scene().events(plan).stream().anyMatch(RunEvent.Voted.class::isInstance);
-        });
+        stage.slack().faults().serverErrors(Integer.MAX_VALUE);
+        types(SlackPeople.BOB, plan, " on lost because I have read it");
+        has(plan, RunEvent.Voted.class::isInstance);
+        var proof = ((RunEvent.Voted) stage.scene().events(plan).getLast())
+                .planProof()
+                .orElseThrow();
+        assertThat(proof.basis()).isEqualTo(PlanProof.Basis.CONFIRMED);
+        assertThat(proof.messages()).hasSize(2).startsWith(plan.card());
     }
 
     private void types(SlackPeople who, OpenPlan plan, String more) {

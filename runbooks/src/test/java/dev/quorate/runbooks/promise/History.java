@@ -7,6 +7,7 @@ import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -197,8 +198,7 @@ final class History implements AutoCloseable {
     private void hears(RunProgress run, String who, String chat, boolean masked, boolean yes, boolean again) {
         spoke = who;
         spokeMasked = masked;
-        var canRead =
-                !chat.equals("slack") || slack.whyPlanUnreadable(run.run()).isEmpty();
+        var canRead = !chat.equals("slack") || slack.checkPlanShown(run.run(), false) instanceof PlanCheck.Shown;
         if (masked && !read.allowAs()) {
             return;
         }
@@ -317,7 +317,7 @@ final class History implements AutoCloseable {
         } else {
             slack.shows(run.run());
         }
-        note("slack shows it: " + slack.whyPlanUnreadable(run.run()).isEmpty());
+        note("slack shows it: " + slack.checkPlanShown(run.run(), false));
     }
 
     private void sets(RunProgress run) {

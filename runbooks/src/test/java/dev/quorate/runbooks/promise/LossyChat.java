@@ -2,9 +2,9 @@ package dev.quorate.runbooks.promise;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.PlanCheck;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -41,9 +41,9 @@ final class LossyChat implements ChatPort.Queued {
     }
 
     @Override
-    public Optional<String> whyPlanUnreadable(RunId run) {
-        return shown.contains(run) && !gone.contains(run)
-                ? Optional.empty()
-                : Optional.of("its card has not been posted yet or was deleted");
+    public PlanCheck checkPlanShown(RunId run, boolean isFromCard) {
+        return gone.contains(run)
+                ? new PlanCheck.NotShown("its card was deleted")
+                : ChatPort.Queued.super.checkPlanShown(run, isFromCard);
     }
 }

@@ -119,7 +119,7 @@ final class GroundTruth {
     void recorded(RunEntry entry, RunProgress run) {
         switch (entry.event()) {
             case RunEvent.Proposed _ -> posted.put(entry.run(), world.time.elapsed());
-            case RunEvent.Voted(var vote) when vote instanceof Vote.Yes -> isInTime(run);
+            case RunEvent.Voted(var vote, _) when vote instanceof Vote.Yes -> isInTime(run);
             case RunEvent.Verified verified -> {
                 isBacked(verified);
                 isTrue(run, verified.mark());

@@ -253,7 +253,7 @@ final class InvariantChecker {
                 obeys(entries, mark);
             }
             case RunEvent.NotDone(var mark, _) -> isTrue(entry.run(), mark);
-            case RunEvent.Voted(var vote) -> world.people.couldRead(entry.run(), vote);
+            case RunEvent.Voted(var vote, _) -> world.people.couldRead(entry.run(), vote);
             default -> {}
         }
         noLateAct();

@@ -60,7 +60,7 @@ final class MessageAudit {
     void recorded(RunEntry entry, RunProgress run) {
         switch (entry.event()) {
             case RunEvent.Proposed(_, var place, _) -> effect(place, 1);
-            case RunEvent.Voted(var vote) -> voted(run, vote.account(), vote);
+            case RunEvent.Voted(var vote, _) -> voted(run, vote.account(), vote);
             case RunEvent.VoteRefused(_, var account, _) -> refused(run, account);
             case RunEvent.StopAsked(var person, _) -> ordered(run, person, "stop");
             case RunEvent.Resumed(var person, _) -> ordered(run, person, "resume");
@@ -101,7 +101,7 @@ final class MessageAudit {
         var onRecord = world.memory.auditRecord().entries(run.run()).stream()
                 .map(RunEntry::event)
                 .filter(event -> switch (event) {
-                    case RunEvent.Voted(var vote) -> vote.account().equals(account);
+                    case RunEvent.Voted(var vote, _) -> vote.account().equals(account);
                     case RunEvent.VoteRefused refused -> refused.account().equals(account);
                     default -> false;
                 })

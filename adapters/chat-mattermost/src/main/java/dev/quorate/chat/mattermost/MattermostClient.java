@@ -12,9 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// Sends posts, edits and files. A post's key is stored in its `props`, which people do not see.
-record MattermostClient(MattermostRest rest, String url) implements ChatClient<MattermostMessage> {
+record MattermostClient(MattermostRest rest, String url, WrittenPosts written)
+        implements ChatClient<MattermostMessage> {
     private static final int PAGE_SIZE = 200;
     private static final int MAX_PAGES = 25;
+
+    MattermostClient(MattermostRest rest, String url) {
+        this(rest, url, new WrittenPosts());
+    }
 
     @Override
     public Result<String> post(Post<MattermostMessage> post) {
@@ -32,21 +37,28 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
             if (ack.isPresent() && posted instanceof Result.Done<JsonNode>(var made)) {
                 ReactionHandler.addAckReaction(rest, made);
             }
-            return idOf(posted);
+            return remember(posted);
         });
     }
 
-    /// Returns the mention of a user. Skips an account that is gone, so that the others are still notified.
+    /// Returns the mention of a user. Skips an account that cannot be looked up twice, so that the post still goes out.
     private Result<String> lookUpMention(String user) {
-        var name = rest.get("users/" + user)
-                .map(found -> "\n@" + found.path("username").asText());
-        return name instanceof Result.Refused<String> ? new Result.Done<>("") : name;
+        var found = rest.get("users/" + user);
+        if (found instanceof Result.Unknown) {
+            found = rest.get("users/" + user);
+        }
+        if (found instanceof Result.Refused || found instanceof Result.Unknown) {
+            return new Result.Done<>("");
+        }
+        return found.map(account -> account.hasNonNull("username")
+                ? "\n@" + account.path("username").asText()
+                : "");
     }
 
     @Override
     public Result<String> update(String channel, String id, MattermostMessage message) {
         var patch = MattermostRest.JSON.createObjectNode().put("message", message.markdown());
-        var edited = idOf(rest.send("PUT", "posts/" + id + "/patch", patch));
+        var edited = remember(rest.send("PUT", "posts/" + id + "/patch", patch));
         // The server answers an edit of a deleted post with a permission error.
         return edited instanceof Result.Refused<String> no && no.reach() == Result.Scope.UNCLEAR
                 ? new Result.Refused<>(no.error(), no.whatToDo(), Result.Scope.MESSAGE)
@@ -76,9 +88,13 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
     public Result<String> upload(Upload file, FileBody content) {
         return rest.upload(file.channel(), file.fileName(), content).flatMap(stored -> {
             var body = newPost(file.channel(), file.thread(), file.comment(), false);
-            body.putArray("file_ids").add(stored.at("/file_infos/0/id").asText());
+            var id = stored.at("/file_infos/0/id").asText();
+            if (id.isEmpty()) {
+                return new Result.Unreached<>("Mattermost did not tell the id of the file");
+            }
+            body.putArray("file_ids").add(id);
             body.withObjectProperty("props").put("quorate_file", file.title());
-            return idOf(rest.send("POST", "posts", body));
+            return remember(rest.send("POST", "posts", body));
         });
     }
 
@@ -116,17 +132,21 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
     }
 
     @Override
-    public Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
-        for (var id : ids) {
-            var found = rest.get("posts/" + id);
-            if (found instanceof Result.Refused<JsonNode> no && no.reach() == Result.Scope.MESSAGE) {
-                return new Result.Done<>(false);
-            }
-            if (!(found instanceof Result.Done<JsonNode>)) {
-                return found.map(_ -> false);
-            }
+    public Result<Boolean> isIntact(String channel, String id) {
+        var found = rest.get("posts/" + id);
+        if (found instanceof Result.Refused<JsonNode> no && no.error().endsWith("get.app_error")) {
+            return new Result.Done<>(false);
         }
-        return new Result.Done<>(true);
+        return found.flatMap(post -> post.path("id").asText().equals(id)
+                ? new Result.Done<>(written.isAsWritten(post))
+                : new Result.Unknown<>("Mattermost did not return the post"));
+    }
+
+    private Result<String> remember(Result<JsonNode> answer) {
+        if (answer instanceof Result.Done<JsonNode>(var post)) {
+            written.remember(post);
+        }
+        return idOf(answer);
     }
 
     private static OwnMessage toOwnMessage(JsonNode post) {
@@ -136,7 +156,9 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
                         found.path("entry").asLong(),
                         found.path("with").valueStream().map(JsonNode::asLong).toList(),
                         found.path("part").asText()));
-        return new OwnMessage(post.path("id").asText(), key, props.findValuesAsText("quorate_file"));
+        // The server accepts a post even if it cannot attach its file.
+        var titles = post.path("file_ids").isEmpty() ? List.<String>of() : props.findValuesAsText("quorate_file");
+        return new OwnMessage(post.path("id").asText(), key, titles);
     }
 
     /// Under `unsafe_links` clients show every link as text, also ours, and the server fetches no preview. It is a
@@ -154,6 +176,7 @@ record MattermostClient(MattermostRest rest, String url) implements ChatClient<M
     }
 
     private static Result<String> idOf(Result<JsonNode> result) {
-        return result.map(json -> json.path("id").asText());
+        return result.map(json -> json.path("id").asText())
+                .flatMap(id -> id.isEmpty() ? new Result.Unknown<>("the answer has no id") : new Result.Done<>(id));
     }
 }

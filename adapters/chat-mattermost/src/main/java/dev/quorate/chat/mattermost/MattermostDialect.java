@@ -40,4 +40,10 @@ final class MattermostDialect implements ChatDialect {
         var root = Optional.of(parts[2]);
         return Optional.of(new CommandOrigin(parts[0], root, root.filter(id -> !id.equals(parts[1]))));
     }
+
+    /// Whoever has the permission `edit_others_posts` can.
+    @Override
+    public boolean letsOthersEdit() {
+        return true;
+    }
 }

@@ -110,6 +110,12 @@ final class MattermostRenderer extends LayoutChatRenderer<MattermostMessage> {
     }
 
     @Override
+    public Optional<MattermostMessage> tryRenderPlain(MessageLayout layout) {
+        return Optional.of(render(layout).message())
+                .filter(message -> message.markdown().length() < MAX_POST_CHARS);
+    }
+
+    @Override
     public Optional<MattermostMessage> tryJoin(MattermostMessage first, MattermostMessage next) {
         return Optional.of(first.markdown() + "\n" + next.markdown())
                 .filter(both ->

@@ -60,6 +60,7 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
                     "refusal code",
                     RefusalCode.UNSPECIFIED,
                     part -> part instanceof AnnotatedParameter && part.getRawType() == RefusalCode.class),
+            new FieldDefault("plan proof", Optional.empty(), part -> isComponent(part, RunEvent.Voted.class, 1)),
             new FieldDefault("halt code", Optional.empty(), part -> isComponent(part, Notice.RunChanged.class, 4)),
             new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
@@ -128,7 +129,9 @@ public final class CoreTypeIntrospector extends NopAnnotationIntrospector {
 
     @Override
     public JsonInclude.Value findPropertyInclusion(Annotated part) {
-        return isPlaceList(part) || part.getName().equals("walDirectory")
+        return isPlaceList(part)
+                        || part.getName().equals("walDirectory")
+                        || part.getName().equals("planProof")
                 ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
                 : JsonInclude.Value.empty();
     }

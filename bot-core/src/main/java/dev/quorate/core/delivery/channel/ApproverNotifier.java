@@ -6,15 +6,18 @@ import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.layout.MentionText;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -30,6 +33,9 @@ final class ApproverNotifier<M> {
     private final ChatRenderer<M> renderer;
     private final Function<Request, List<String>> approvers;
     private final Map<RunId, Card> openCards = new LinkedHashMap<>();
+
+    /// The runs whose call the chat has refused. They get a plain one, outside the thread.
+    private final Set<RunId> refusedCalls = new HashSet<>();
 
     ApproverNotifier(
             ChatCaller<M> chatCaller,
@@ -48,6 +54,7 @@ final class ApproverNotifier<M> {
             openCards.put(card.run(), card);
         } else {
             openCards.remove(card.run());
+            refusedCalls.remove(card.run());
         }
     }
 
@@ -57,11 +64,28 @@ final class ApproverNotifier<M> {
             return Optional.empty();
         }
         var members = approversToMention(card, asked.map(CommandOrigin::user));
+        var visibility = channelMetadata.visibilityOf(card.run());
+        if (visibility instanceof PlanVisibility.InMessages && !isExpired(card)) {
+            // Plain messages have no buttons, so the command follows them even if there is nobody to mention.
+            return postOnce(
+                    "prompted",
+                    card,
+                    () -> renderer.renderPlain(MentionText.plainPlanLine(card), members),
+                    MessageKey.of(entry, "prompt"),
+                    queuedAt);
+        }
         if (members.isEmpty() || isExpired(card)) {
             return Optional.empty();
         }
         var key = MessageKey.of(entry, "call");
-        return postOnce("called", card, () -> renderer.renderMention(card, members), key, queuedAt);
+        return postOnce(
+                "called",
+                card,
+                () -> refusedCalls.contains(card.run())
+                        ? renderer.renderPlain(MentionText.approvalRequestLine(card), members)
+                        : renderer.renderMention(card, members),
+                key,
+                queuedAt);
     }
 
     /// Sends the reminders that are due. Returns the time of the next turn.
@@ -93,7 +117,14 @@ final class ApproverNotifier<M> {
             return Optional.empty();
         }
         var key = MessageKey.of(0, "reminder " + card.run());
-        return postOnce("reminded", card, () -> renderer.renderReminder(card, members), key, reminderTime(card));
+        return postOnce(
+                "reminded",
+                card,
+                () -> refusedCalls.contains(card.run())
+                        ? renderer.renderPlain(MentionText.reminderLine(card), members)
+                        : renderer.renderReminder(card, members),
+                key,
+                reminderTime(card));
     }
 
     private boolean isExpired(Card card) {
@@ -105,13 +136,19 @@ final class ApproverNotifier<M> {
         if (channelMetadata.has(metadataKey)) {
             return Optional.empty();
         }
-        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, message, key, queuedAt)) {
+        var thread =
+                refusedCalls.contains(card.run()) ? Optional.<String>empty() : channelMetadata.threadRoot(card.run());
+        return switch (chatCaller.post(thread, false, message, key, queuedAt)) {
             case Result.Done<PostedMessage>(var sent) -> {
                 channelMetadata.store(Map.of(metadataKey, channelMetadata.prefixWithChannel(sent.id())));
                 yield Optional.empty();
             }
             case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
             case Result.Refused<PostedMessage> no -> {
+                if (refusedCalls.add(card.run())) {
+                    yield Optional.of(chatCaller.now());
+                }
+                refusedCalls.remove(card.run());
                 var until = chatCaller.retryTimeIfUnclear(no, queuedAt);
                 if (until.isEmpty()) {
                     LOG.error("nobody was called for {}: {}", card.run(), no.error());

@@ -10,6 +10,7 @@ import dev.quorate.core.port.store.Outbox.OutboxEntry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,11 @@ import org.slf4j.LoggerFactory;
 final class CardSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(CardSender.class);
 
+    /// A card that has failed this often without a clear answer counts as refused.
+    private static final int MAX_FAILURES = 4;
+
+    private static final Duration REFUSED_EDIT_PAUSE = Duration.ofMinutes(1);
+
     /// The undelivered cards of one run.
     private static final class PendingCard {
         private final List<Long> entries = new ArrayList<>();
@@ -34,6 +40,9 @@ final class CardSender<M> {
         private Instant queuedAt;
         private boolean isFirstCard;
         private boolean isShown;
+        private long lostPosts;
+        private int failedEdits;
+        private Instant nextEditAt = Instant.MIN;
 
         /// Why the chat refused the card. If present, only plain text is posted.
         private Optional<String> refusalError = Optional.empty();
@@ -58,6 +67,7 @@ final class CardSender<M> {
     private final ChannelMetadata channelMetadata;
     private final ChatRenderer<M> renderer;
     private final String chat;
+    private final boolean letsOthersEdit;
     private final ApproverNotifier<M> approverNotifier;
     private final WholePlanSender<M> plans;
     private final Map<RunId, PendingCard> pendingCards = new LinkedHashMap<>();
@@ -71,6 +81,7 @@ final class CardSender<M> {
         this.channelMetadata = channelMetadata;
         renderer = context.rendering();
         chat = context.dialect().name();
+        letsOthersEdit = context.dialect().letsOthersEdit();
         this.approverNotifier = approverNotifier;
         plans = new WholePlanSender<>(chatCaller, channelMetadata, context);
     }
@@ -102,6 +113,7 @@ final class CardSender<M> {
         var inThread = channelMetadata.originOf(card.place).flatMap(CommandOrigin::cardIn);
         channelMetadata.registerPlan(card.newest);
         var key = MessageKey.of(card.firstEntry);
+        var lostBefore = chatCaller.lostPosts();
         var posted =
                 chatCaller.post(inThread, inThread.isPresent(), () -> renderSafely(card.newest), key, card.queuedAt);
         return switch (posted) {
@@ -111,7 +123,17 @@ final class CardSender<M> {
                 onOpened.run();
                 yield chatCaller.now();
             }
-            case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
+            case Result.Later<PostedMessage>(var pause) -> {
+                if (chatCaller.isPaused() && !chatCaller.isDown()) {
+                    // The chat denies us the channel, but may mean only the card. The next turn tries the card first
+                    // again.
+                    yield postFallback(card, "not permitted", onOpened);
+                }
+                card.lostPosts += chatCaller.lostPosts() - lostBefore;
+                yield card.lostPosts >= MAX_FAILURES
+                        ? markRefused(card, "no usable answer")
+                        : chatCaller.timeAfter(pause);
+            }
             case Result.Refused<PostedMessage> refusal -> markRefused(card, refusal.error());
         };
     }
@@ -133,12 +155,10 @@ final class CardSender<M> {
     /// Posts text instead of a refused card. The run is still reported in lines, and in the other chats.
     private Instant postFallback(PendingCard card, String error, Runnable onOpened) {
         var plan = card.newest.request().plan();
-        var words = renderer.renderText(FallbackText.truncate(
-                chat + " refused the card of this plan, " + error + ". All of it is in the file below, and"
-                        + " typed commands still work. "
-                        + plan.title() + ": say `approve "
-                        + plan.digest().brief() + "` or `deny "
-                        + plan.digest().brief() + " because ...`."));
+        var words =
+                renderer.renderPlain(FallbackText.truncate(card.newest.request().asker() + " asks for plan "
+                        + plan.digest().brief() + ": " + plan.title() + ". " + chat + " refused its card (" + error
+                        + "), so the whole plan follows in this message's thread."));
         return switch (chatCaller.post(
                 Optional.empty(), false, () -> words, MessageKey.of(card.firstEntry, "plain"), card.queuedAt)) {
             case Result.Done<PostedMessage>(var sent) -> {
@@ -191,12 +211,17 @@ final class CardSender<M> {
     private Instant editCard(PendingCard card) {
         var sent = channelMetadata.cardMessage(card.newest.run());
         if (sent.isEmpty()) {
-            return repostCard(card);
+            return card.refusalError.isPresent() ? markShown(card) : repostCard(card);
         }
         var isRefused = card.refusalError.isPresent();
-        if (isRefused && card.newest.state() == RunState.WAITING) {
-            // The posted message shows the plan or says where it is. It must stay until the plan is decided.
+        var visibility = channelMetadata.visibilityOf(card.newest.run());
+        if (card.newest.state() == RunState.WAITING && mustStayUnedited(card, visibility)) {
             return markShown(card);
+        }
+        var isPlanDue = !card.newest.state().isOver()
+                && (visibility instanceof PlanVisibility.MessagesDue || !visibility.showsWholePlan());
+        if (!isPlanDue && chatCaller.now().isBefore(card.nextEditAt)) {
+            return card.nextEditAt;
         }
         return switch (chatCaller.update(
                 sent.get(), () -> isRefused ? renderState(card.newest) : renderSafely(card.newest), 0, card.queuedAt)) {
@@ -206,12 +231,17 @@ final class CardSender<M> {
                 }
                 yield markShown(card);
             }
-            case Result.Later<String>(var pause) -> chatCaller.timeAfter(pause);
+            case Result.Later<String>(var pause) -> {
+                if (chatCaller.isPaused()) {
+                    card.failedEdits++;
+                }
+
+                yield isPlanDue && card.failedEdits >= MAX_FAILURES ? markShown(card) : chatCaller.timeAfter(pause);
+            }
             case Result.Refused<String> refusal
             when refusal.reach() == Result.Scope.UNCLEAR ->
-                isRefused
-                        ? retryTime(card, refusal).orElseGet(() -> markShown(card))
-                        : markRefused(card, refusal.error());
+                isRefused ? postponeEdit(card, isPlanDue) : markRefused(card, refusal.error());
+            case Result.Refused<String> _ when isRefused -> markShown(card);
             case Result.Refused<String> refusal -> {
                 var run = card.newest.run();
                 LOG.error(
@@ -223,6 +253,30 @@ final class CardSender<M> {
                 yield repostCard(card);
             }
         };
+    }
+
+    /// The chat refuses even the simplest edit. It may still take posts, so only this card waits.
+    private Instant postponeEdit(PendingCard card, boolean isPlanDue) {
+        if (isPlanDue || !chatCaller.isWorthRetrying(card.queuedAt)) {
+            return markShown(card);
+        }
+        card.refusalError = Optional.empty();
+        card.nextEditAt = chatCaller.timeAfter(REFUSED_EDIT_PAUSE);
+        return card.nextEditAt;
+    }
+
+    /// A waiting plan's message that shows the plan, or says where it is, is not replaced by one that may fail. Where
+    /// others can edit it, an edit of ours would also hide theirs from the check at the next vote.
+    private boolean mustStayUnedited(PendingCard card, PlanVisibility visibility) {
+        return card.refusalError.isPresent()
+                || switch (visibility) {
+                    case PlanVisibility.MessagesDue _, PlanVisibility.InMessages _ -> true;
+                    case PlanVisibility.Missing _ -> false;
+                    case PlanVisibility.OnCard _,
+                            PlanVisibility.Nowhere _,
+                            PlanVisibility.FileSent _,
+                            PlanVisibility.InThread _ -> letsOthersEdit;
+                };
     }
 
     /// Posts the card again, because it was deleted or cannot be edited any more. If the old card began its thread,
@@ -237,10 +291,7 @@ final class CardSender<M> {
                 yield chatCaller.now();
             }
             case Result.Later<PostedMessage>(var pause) -> chatCaller.timeAfter(pause);
-            case Result.Refused<PostedMessage> refusal -> {
-                LOG.error("no card of {} could be posted in {}: {}", card.newest.run(), chat, refusal.error());
-                yield markShown(card);
-            }
+            case Result.Refused<PostedMessage> refusal -> markRefused(card, refusal.error());
         };
     }
 
@@ -260,12 +311,17 @@ final class CardSender<M> {
             return until.get();
         }
         channelMetadata.markDelivered(card.entries, Map.of());
+        plans.forget(card.newest.run());
         pendingCards.remove(card.newest.run());
         return chatCaller.now();
     }
 
+    /// A chat may refuse to turn a card into a plain message.
     private M renderState(Card card) {
-        return renderer.renderText(card.request().plan().title() + ": " + card.stateLabel() + ".");
+        var text = card.plan().title() + ": " + card.stateLabel() + ".";
+        return channelMetadata.visibilityOf(card.run()) instanceof PlanVisibility.InMessages
+                ? renderer.renderPlain(text)
+                : renderer.renderText(text);
     }
 
     private M renderSafely(Card card) {

@@ -177,4 +177,13 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
     void store(Map<String, String> metadata) {
         markDelivered(List.of(), metadata);
     }
+
+    PlanVisibility visibilityOf(RunId run) {
+        return PlanVisibility.load(outbox, dialect.chat(), run);
+    }
+
+    /// Whether the bot takes a command in this thread that does not mention it.
+    boolean hearsReplies(String thread) {
+        return dialect.deliversThreadReplies() && has(threadKey(channel, thread));
+    }
 }

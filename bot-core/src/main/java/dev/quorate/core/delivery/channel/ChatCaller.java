@@ -29,6 +29,9 @@ public final class ChatCaller<M> {
     /// A channel may refuse us for this long before its outbox entries are set aside.
     private static final Duration DENIED_RETRY_WINDOW = Duration.ofHours(1);
 
+    /// After so many unusable answers to reads in a row, and at each doubling, a post is tried without its read.
+    private static final int FAILED_READS_TO_SKIP = 4;
+
     /// One of our messages that exists in the chat. If it was found by reading back, its content may be outdated.
     record PostedMessage(String id, MessageKey key, boolean wasFound) {}
 
@@ -43,6 +46,8 @@ public final class ChatCaller<M> {
     private final UploadBackoff uploadBackoff = new UploadBackoff();
     private final UnconfirmedPosts unconfirmed = new UnconfirmedPosts();
     private final SentMessageCache messageCache = new SentMessageCache();
+    private int failedReads;
+    private long lostPosts;
 
     public ChatCaller(DeliveryContext<M> context, String channel) {
         api = new LeaderOnlyClient<>(context.api(), context.outbox()::isLeader);
@@ -87,6 +92,16 @@ public final class ChatCaller<M> {
         return backoff.lastOutage(wallTime());
     }
 
+    /// A turn begins only in a channel that is not paused. So after a call, this tells a failure from a rate limit.
+    boolean isPaused() {
+        return now().isBefore(backoff.pausedUntil());
+    }
+
+    /// Counts the posts that broke off, and that a read then showed to be missing.
+    long lostPosts() {
+        return lostPosts;
+    }
+
     boolean isDown() {
         return backoff.isDown();
     }
@@ -111,11 +126,19 @@ public final class ChatCaller<M> {
         if (since.isPresent()) {
             Predicate<OwnMessage> hasKey =
                     own -> own.key().filter(key::isSameMessage).isPresent();
+            var failedBefore = failedReads;
             var lookup = searchOwnMessages(thread, since.get(), queuedAt, hasKey);
             var answer = confirmByLookup(
                     key, lookup, own -> new PostedMessage(own.id(), own.key().orElse(key), true));
-            if (answer.isPresent()) {
+            // A history that cannot be read must not silence a chat that takes posts. The price may be a duplicate.
+            var skipsRead = failedReads > failedBefore
+                    && failedReads >= FAILED_READS_TO_SKIP
+                    && Integer.bitCount(failedReads) == 1;
+            if (answer.isPresent() && !skipsRead) {
                 return answer.get();
+            }
+            if (answer.isEmpty()) {
+                lostPosts++;
             }
         }
         postLimiter.tryTakeToken(now());
@@ -127,6 +150,8 @@ public final class ChatCaller<M> {
         switch (outcome) {
             case Result.Done<String>(var id) -> {
                 unconfirmed.markSettled(key);
+                failedReads = 0;
+                backoff.pauseFor(now(), Duration.ZERO);
                 messageCache.markPosted(id, key);
             }
             case Result.Unknown<String> _ -> unconfirmed.markInterrupted(key, wallTime());
@@ -226,7 +251,9 @@ public final class ChatCaller<M> {
         if (!limits.reads().tryTakeToken(now())) {
             return retryAt(limits.reads().nextAllowedAt(now()));
         }
-        return switch (resolveOutcome(api.listOwnMessages(channel, thread, since), limits.reads(), queuedAt)) {
+        var read = api.listOwnMessages(channel, thread, since);
+        failedReads = read instanceof Result.Unknown ? failedReads + 1 : 0;
+        return switch (resolveOutcome(read, limits.reads(), queuedAt)) {
             case Result.Done<List<OwnMessage>>(var there) ->
                 new Result.Done<>(there.stream().filter(wanted).findFirst());
             case Result.Later<List<OwnMessage>>(var pause) -> new Result.Later<>(pause);
@@ -272,10 +299,12 @@ public final class ChatCaller<M> {
         return refusal.reach() == Result.Scope.UNCLEAR ? retryTimeWhileDenied(refusal, queuedAt) : Optional.empty();
     }
 
+    boolean isWorthRetrying(Instant queuedAt) {
+        return wallTime().isBefore(queuedAt.plus(DENIED_RETRY_WINDOW));
+    }
+
     private Optional<Instant> retryTimeWhileDenied(Result.Refused<?> refusal, Instant queuedAt) {
-        return wallTime().isBefore(queuedAt.plus(DENIED_RETRY_WINDOW))
-                ? Optional.of(backoff.onRefusal(now(), refusal))
-                : Optional.empty();
+        return isWorthRetrying(queuedAt) ? Optional.of(backoff.onRefusal(now(), refusal)) : Optional.empty();
     }
 
     /// Settles an unconfirmed message by what was read back. Returns empty if it is not there, and so may be sent.

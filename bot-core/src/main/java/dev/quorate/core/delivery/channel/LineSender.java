@@ -8,6 +8,7 @@ import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.layout.MentionText;
 import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.store.Outbox.OutboxEntry;
@@ -41,6 +42,9 @@ final class LineSender<M> {
             "I cannot attach this answer's file, because I am not in this conversation. To get the file, ask again in"
                     + " a direct message to me.";
 
+    /// After so many failures of a private answer, its fallback is tried in public, because all later lines wait.
+    private static final int MAX_PRIVATE_FAILURES = 3;
+
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
     private final ChatRenderer<M> renderer;
@@ -71,6 +75,9 @@ final class LineSender<M> {
 
     /// Set once that message is sent, while the note on its missing file is not.
     private boolean owesFileNote;
+
+    private int privateFailures;
+    private boolean isPrivateRefused;
 
     LineSender(
             ChatCaller<M> chatCaller,
@@ -118,6 +125,9 @@ final class LineSender<M> {
     }
 
     private Instant sendPrivately(OutboxEntry entry, CommandOrigin commandOrigin) {
+        if (isPrivateRefused) {
+            return answerInPublic(entry);
+        }
         var message = refused.map(why -> renderFallback(entry, why))
                 .orElseGet(() -> owesFileNote
                         ? renderer.renderText(NO_FILE_TEXT)
@@ -129,10 +139,24 @@ final class LineSender<M> {
                         && render(entry).file().isPresent();
                 yield owesFileNote ? chatCaller.now() : markDelivered(List.of(entry), Optional.empty());
             }
-            case Result.Later<Boolean>(var pause) -> chatCaller.timeAfter(pause);
+            case Result.Later<Boolean>(var pause) -> {
+                if (chatCaller.isPaused() && !isOutsider) {
+                    privateFailures++;
+                    // In an outage this fails too, and the next turn begins with the private answer again.
+                    if (privateFailures >= MAX_PRIVATE_FAILURES) {
+                        yield answerInPublic(entry);
+                    }
+                }
+                yield chatCaller.timeAfter(pause);
+            }
             case Result.Refused<Boolean> no
-            when no.reach() == Result.Scope.UNCLEAR && refused.isEmpty() -> {
+            when no.reach() != Result.Scope.CONVERSATION && refused.isEmpty() -> {
                 refused = Optional.of(no);
+                yield chatCaller.now();
+            }
+            case Result.Refused<Boolean> no
+            when no.reach() != Result.Scope.CONVERSATION && !isOutsider -> {
+                isPrivateRefused = true;
                 yield chatCaller.now();
             }
             case Result.Refused<Boolean> no -> {
@@ -142,6 +166,23 @@ final class LineSender<M> {
                 yield markDelivered(List.of(entry), Optional.empty());
             }
         };
+    }
+
+    /// Replaces a private answer that does not get through. Only a refusal keeps its words, because any other private
+    /// answer may hold a host's logs.
+    private Instant answerInPublic(OutboxEntry entry) {
+        var notice = withoutTimes(noticeOf(entry));
+        var text =
+                notice instanceof Notice.Refused refusal && refusal.findings().isEmpty()
+                        ? notice.text()
+                        : FallbackText.summarize(notice);
+        var thread = channelMetadata.threadFor(entry.outgoing().place(), notice);
+        var message = renderer.renderPlain(text + mentionHintSuffix(entry));
+        var posted = chatCaller.post(thread, false, () -> message, MessageKey.of(entry.number(), "plain"), entry.at());
+
+        return posted instanceof Result.Later<PostedMessage>(var pause)
+                ? chatCaller.timeAfter(pause)
+                : markDelivered(List.of(entry), thread);
     }
 
     private Instant sendPublicly(OutboxEntry entry, List<OutboxEntry> first) {
@@ -276,8 +317,8 @@ final class LineSender<M> {
         var words = why.reach() == Result.Scope.UNCLEAR
                 ? FallbackText.summarize(notice)
                 : FallbackText.truncate(notice.text());
-        return renderer.renderText(
-                words + " (" + chat + " refused the full message: " + why.error() + ". It is in the audit record.)");
+        return renderer.renderPlain(words + " (" + chat + " refused the full message: " + why.error()
+                + ". It is in the audit record.)" + mentionHintSuffix(entry));
     }
 
     private Instant markDelivered(List<OutboxEntry> entries, Optional<String> thread) {
@@ -293,6 +334,8 @@ final class LineSender<M> {
         sendUnbatched = false;
         isOutsider = false;
         owesFileNote = false;
+        privateFailures = 0;
+        isPrivateRefused = false;
         numbers.forEach(mentionsByEntry::remove);
         numbers.forEach(cardLinksByEntry::remove);
         onDelivered.accept(entries);
@@ -302,15 +345,45 @@ final class LineSender<M> {
     private RenderedNotice<M> render(OutboxEntry entry) {
         var calls = usersToMention(entry);
         var link = cardLink(entry);
+        var hasMentionHint = needsMentionHint(entry);
         try {
-            return noticeOf(entry) instanceof Notice.AlreadyAsked asked && link.isPresent()
+            var rendered = noticeOf(entry) instanceof Notice.AlreadyAsked asked && link.isPresent()
                     ? renderer.renderCardLink(asked, link.get())
                     : renderer.renderNotice(noticeOf(entry), entry.at(), calls);
+            if (!hasMentionHint) {
+                return rendered;
+            }
+            var joined = renderer.tryJoin(rendered.message(), renderer.renderText(MentionText.MENTION_HINT));
+            return new RenderedNotice<>(joined.orElse(rendered.message()), rendered.file());
         } catch (RuntimeException e) {
             LOG.error("outbox entry {} cannot be laid out", entry.number(), e);
             return RenderedNotice.of(
                     renderer.renderText(FallbackText.truncate(noticeOf(entry).text())));
         }
+    }
+
+    /// Whether the notice tells people who may only have clicked so far to type a command, in a place where the bot
+    /// would not hear it. The core puts commands between backticks.
+    private boolean needsMentionHint(OutboxEntry entry) {
+        var notice = withoutTimes(noticeOf(entry));
+        var asksToType = notice instanceof Notice.Refused
+                || notice instanceof Notice.VoteCast
+                || notice instanceof Notice.AlreadyAsked
+                || (notice instanceof Notice.RunChanged run && run.state() != RunState.DONE);
+        if (!asksToType || !notice.text().contains("`")) {
+            return false;
+        }
+        var thread = channelMetadata.threadFor(entry.outgoing().place(), notice);
+        return notice.audience() == Notice.Audience.ASKER
+                || thread.filter(channelMetadata::hearsReplies).isEmpty();
+    }
+
+    private String mentionHintSuffix(OutboxEntry entry) {
+        return needsMentionHint(entry) ? " " + MentionText.MENTION_HINT : "";
+    }
+
+    private static Notice withoutTimes(Notice notice) {
+        return notice instanceof Notice.Timed(var answer, _) ? answer : notice;
     }
 
     private Optional<String> cardLink(OutboxEntry entry) {

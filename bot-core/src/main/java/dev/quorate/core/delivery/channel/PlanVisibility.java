@@ -17,8 +17,16 @@ public sealed interface PlanVisibility {
     /// - `entry`: the outbox entry named in the file's title
     record FileSent(long entry) implements PlanVisibility {}
 
-    /// The plan is in these messages of the card's thread: one with a file, or those that have it in parts.
+    /// The rest of the plan is in these messages of the card's thread.
     record InThread(List<String> ids) implements PlanVisibility {}
+
+    /// The card or the file has failed, so the plan must be posted as plain messages.
+    ///
+    /// - `wasShown`: the chat has shown the whole plan, and only fails to confirm that it still does
+    record MessagesDue(boolean wasShown) implements PlanVisibility {}
+
+    /// The whole plan is in these plain messages, which need no card.
+    record InMessages(List<String> ids) implements PlanVisibility {}
 
     /// The card or the file is missing or not as it should be. The card must be shown again.
     record Missing() implements PlanVisibility {}
@@ -40,6 +48,8 @@ public sealed interface PlanVisibility {
             case "card" -> new OnCard();
             case "sent" -> new FileSent(Long.parseLong(rest));
             case "at" -> new InThread(List.of(rest.split(" ")));
+            case "due" -> new MessagesDue(Boolean.parseBoolean(rest));
+            case "plain" -> new InMessages(List.of(rest.split(" ")));
             case "file", "missing" -> new Missing();
             default -> new Nowhere();
         };
@@ -54,13 +64,16 @@ public sealed interface PlanVisibility {
                     case OnCard _ -> "card";
                     case FileSent(var entry) -> "sent " + entry;
                     case InThread(var ids) -> "at " + String.join(" ", ids);
+                    case MessagesDue(var wasShown) -> "due " + wasShown;
+                    case InMessages(var ids) -> "plain " + String.join(" ", ids);
                     case Missing _ -> "missing";
                 });
     }
 
     default boolean showsWholePlan() {
         return switch (this) {
-            case OnCard _, InThread _ -> true;
+            case OnCard _, InThread _, InMessages _ -> true;
+            case MessagesDue(var wasShown) -> wasShown;
             case Nowhere _, FileSent _, Missing _ -> false;
         };
     }

@@ -37,13 +37,8 @@ public interface ChatClient<M> {
     /// Returns a URL that opens one of our messages; empty if the chat has none or does not answer.
     Optional<String> permalink(String channel, String id);
 
-    default Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
-        var found = listOwnMessages(channel, thread, Instant.EPOCH)
-                .map(there -> there.stream().map(OwnMessage::id).toList().containsAll(ids));
-        return found instanceof Result.Refused<Boolean> no && no.reach() == Result.Scope.THREAD
-                ? new Result.Done<>(false)
-                : found;
-    }
+    /// Looks up one of our messages by its id. Returns false if it was deleted, or if somebody else has edited it.
+    Result<Boolean> isIntact(String channel, String id);
 
     /// - `broadcast`: a thread reply that is also shown in the channel
     record Post<M>(String channel, Optional<String> thread, boolean broadcast, M message, MessageKey key) {}

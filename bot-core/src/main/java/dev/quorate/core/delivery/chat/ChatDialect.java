@@ -19,6 +19,21 @@ public interface ChatDialect {
         return false;
     }
 
+    /// Whether anybody but its author can edit a message.
+    default boolean letsOthersEdit() {
+        return false;
+    }
+
+    /// Whether a deleted message that has replies can still be looked up. Only an edit then shows that it is gone.
+    default boolean keepsTombstones() {
+        return false;
+    }
+
+    /// Whether the bot receives replies in its own threads that do not mention it.
+    default boolean deliversThreadReplies() {
+        return true;
+    }
+
     /// Returns who wrote from this place. Empty if nobody did: the place is a room, or belongs to another chat.
     Optional<CommandOrigin> originOf(Place place);
 

@@ -60,4 +60,18 @@ public interface ChatRenderer<M> {
 
     /// The same for a sentence with times in it, which a chat may show in the reader's own zone.
     M renderText(Line line);
+
+    /// Renders the lines, columns and mentions in the chat's simplest kind of message, which has no blocks or
+    /// components. Returns empty if they do not fit.
+    Optional<M> tryRenderPlain(MessageLayout layout);
+
+    /// Like `tryRenderPlain`, for one line. It is cut until it fits.
+    default M renderPlain(Line line, List<String> mentions) {
+        return tryRenderPlain(MessageLayout.of(List.of(line)).withMentions(mentions))
+                .orElseGet(() -> renderPlain(line.truncate(line.length() / 2), mentions));
+    }
+
+    default M renderPlain(String text) {
+        return renderPlain(Line.fromProse(text), List.of());
+    }
 }

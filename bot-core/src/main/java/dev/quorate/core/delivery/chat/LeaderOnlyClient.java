@@ -51,7 +51,7 @@ public record LeaderOnlyClient<M>(ChatClient<M> chat, BooleanSupplier isOurs) im
     }
 
     @Override
-    public Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
-        return chat.messagesExist(channel, thread, ids);
+    public Result<Boolean> isIntact(String channel, String id) {
+        return chat.isIntact(channel, id);
     }
 }

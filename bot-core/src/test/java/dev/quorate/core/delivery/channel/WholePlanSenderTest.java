@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A plan counts as shown only when all of it can be read.
 final class WholePlanSenderTest {
@@ -52,13 +54,16 @@ final class WholePlanSenderTest {
     }
 
     @Test
-    void as_long_as_the_file_is_not_there_the_plan_is_not_shown() {
+    void a_plan_whose_file_host_is_unreachable_is_shown_only_once_it_is_in_plain_messages() {
+        post.approvers(_ -> List.of("U000000BOB"));
         post.rendering.hideSteps();
         post.chat.script(method -> method.equals("upload") ? Fate.UNREACHED : Fate.WELL);
         story.card(0, RunState.WAITING, "c0");
-        post.run(Duration.ofMinutes(2));
+        post.run(Duration.ofSeconds(5));
         assertThat(texts()).containsExactly("card run-1 waiting c0");
         assertThat(isShown()).isFalse();
+        post.run(Duration.ofMinutes(1));
+        assertPlainPlanAndCall();
     }
 
     @Test
@@ -84,14 +89,14 @@ final class WholePlanSenderTest {
         assertThat(texts()).hasSize(2);
         assertThat(isShown()).isFalse();
         post.run(Duration.ofMinutes(3));
-        var parts = texts().subList(2, texts().size());
+        var parts = texts().subList(2, texts().size() - 1);
         assertThat(parts).hasSizeGreaterThan(2).allMatch(part -> part.length() <= 600);
         assertThat(parts.getFirst()).startsWith("All of plan " + Samples.PLAN + ", part 1 of " + parts.size() + ":");
         var said = parts.stream()
                 .map(part -> part.substring(part.indexOf('\n') + 1))
                 .collect(Collectors.joining("\n"));
         var file = post.chat.standing().get(1).file.orElseThrow();
-        assertThat(said.replace("\n", "")).isEqualTo(file.replace("\n", ""));
+        assertThat(said.replace("\n", "")).contains("Risk").endsWith(file.replace("\n", ""));
         assertThat(isShown()).isTrue();
         assertThat(post.outbox.isEmpty()).isTrue();
     }
@@ -106,12 +111,44 @@ final class WholePlanSenderTest {
         assertThat(texts()).containsExactly("card run-1 waiting c1", FILE);
     }
 
-    @Test
-    void a_plan_whose_card_the_chat_refuses_is_in_a_file_too() {
-        post.chat.refuse("card run-1", new Result.Refused<>("invalid_blocks", "", Result.Scope.MESSAGE));
+    @ParameterizedTest
+    @CsvSource({
+        "card run-1,MESSAGE",
+        "card run-1,UNCLEAR",
+        "card run-1,THREAD",
+        "card run-1,CHANNEL",
+        "card run-1,ACCOUNT",
+        "file plan,MESSAGE",
+        "file plan,UNCLEAR",
+        "file plan,CHANNEL",
+        "file plan,ACCOUNT"
+    })
+    void a_plan_whose_card_or_file_is_refused_is_posted_as_plain_messages(String what, Result.Scope scope) {
+        post.approvers(_ -> List.of("U000000BOB"));
+        post.rendering.hideSteps();
+        post.chat.refuse(what, new Result.Refused<>("no", "", scope));
         story.card(0, RunState.WAITING, "c0");
-        post.run(Duration.ofMinutes(1));
-        assertThat(texts()).hasSize(2).last().isEqualTo(FILE);
+        post.run(Duration.ofMinutes(2));
+        assertPlainPlanAndCall();
+    }
+
+    @Test
+    void a_restart_amid_the_plain_messages_neither_repeats_nor_skips_one() {
+        post.approvers(_ -> List.of("U000000BOB"));
+        post.chat.refuse("card run-1", new Result.Refused<>("invalid_blocks", "", Result.Scope.MESSAGE));
+        post.chat.script(_ -> texts().size() == 3 && post.crashes() == 0 ? Fate.CRASH_AFTER : Fate.WELL);
+        story.card(0, RunState.WAITING, "c0");
+        post.run(Duration.ofMinutes(3));
+        assertThat(post.crashes()).isOne();
+        assertPlainPlanAndCall();
+    }
+
+    private void assertPlainPlanAndCall() {
+        var parts = texts().subList(1, texts().size() - 1);
+        assertThat(parts).doesNotHaveDuplicates().allMatch(part -> part.contains(" of " + parts.size() + ":"));
+        assertThat(Samples.request().plan().steps())
+                .allMatch(step -> parts.toString().contains(step.title()));
+        assertThat(texts().getLast()).endsWith("approve " + Samples.PLAN + " @U000000BOB");
         assertThat(isShown()).isTrue();
         assertThat(post.outbox.isEmpty()).isTrue();
     }
@@ -129,7 +166,7 @@ final class WholePlanSenderTest {
     }
 
     @Test
-    void whatever_fails_the_file_is_there_once() {
+    void whatever_fails_the_plan_is_shown_and_nothing_is_there_twice() {
         for (var seed = 1; seed <= 300; seed++) {
             var random = new Random(seed);
             var faulty = new VirtualDispatcher();
@@ -148,7 +185,10 @@ final class WholePlanSenderTest {
             faulty.run(Duration.ofMinutes(14));
             assertThat(faulty.chat.standing().stream().map(Standing::text))
                     .as("seed %s", seed)
-                    .containsExactly("card run-1 waiting c0", FILE);
+                    .startsWith("card run-1 waiting c0")
+                    .doesNotHaveDuplicates()
+                    .last()
+                    .matches(last -> last.equals(FILE) || last.startsWith("That was all of plan"));
         }
     }
 

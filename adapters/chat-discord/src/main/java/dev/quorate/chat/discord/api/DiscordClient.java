@@ -185,24 +185,23 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
         return DiscordLocation.isId(guild) ? Optional.of(url) : Optional.empty();
     }
 
-    /// Checks that the messages still exist. An embed does not count, because Discord does not show embeds to
-    /// everybody. Earlier versions posted their cards as embeds.
+    /// Nobody but its author can edit a message. A card that an earlier version posted as an embed does not count,
+    /// because Discord does not show embeds to everybody. The preview of a link is an embed of another type.
     @Override
-    public Result<Boolean> messagesExist(String channel, Optional<String> thread, List<String> ids) {
-        for (var id : ids) {
-            var at = MessageRef.parse(id);
-            var found =
-                    rest.call(RestCall.get(MESSAGES_ROUTE + "/{}", at.containingChannel(channel), at.id()), TIMEOUT);
-            if (isMessageGone(found)) {
-                return new Result.Done<>(false);
-            }
-            var exists = DiscordErrors.toResult(
-                    found, message -> message.path("embeds").isEmpty());
-            if (!exists.equals(new Result.Done<>(true))) {
-                return exists;
-            }
+    public Result<Boolean> isIntact(String channel, String id) {
+        var at = MessageRef.parse(id);
+        var found = rest.call(RestCall.get(MESSAGES_ROUTE + "/{}", at.containingChannel(channel), at.id()), TIMEOUT);
+        if (isMessageGone(found)) {
+            return new Result.Done<>(false);
         }
-        return new Result.Done<>(true);
+        if (found instanceof RestReply.Done(var message) && !idOf(message).equals(at.id())) {
+            return new Result.Unknown<>("Discord did not return the message");
+        }
+        return DiscordErrors.toResult(
+                found,
+                message -> message.path("embeds")
+                        .valueStream()
+                        .noneMatch(embed -> embed.path("type").asText("rich").equals("rich")));
     }
 
     private static String idOf(JsonNode message) {

@@ -47,4 +47,9 @@ public final class DiscordDialect implements ChatDialect {
         return Long.parseUnsignedLong(MessageRef.parse(message).id())
                 < DiscordHistory.firstSnowflakeAt(now.minus(Duration.ofHours(1)));
     }
+
+    @Override
+    public boolean deliversThreadReplies() {
+        return false;
+    }
 }

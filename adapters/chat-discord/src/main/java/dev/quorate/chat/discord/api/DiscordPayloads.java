@@ -134,7 +134,7 @@ final class DiscordPayloads {
     private static ObjectNode allowedMentions(Collection<String> userIds) {
         var mentions = newObject();
         mentions.putArray("parse");
-        userIds.forEach(mentions.putArray("users")::add);
+        userIds.forEach(id -> mentions.withArrayProperty("users").add(id));
         return mentions.put("replied_user", false);
     }
 }

@@ -14,10 +14,16 @@ final class ThreadPoster {
     private static final int ARCHIVE_MINUTES = 1_440;
     private static final int MAX_FALLBACKS = 10_000;
 
+    private static final int MAX_FAILED_CREATIONS = 3;
+
     private final DiscordRest rest;
 
     /// Threads that fell back to the channel. They stay there, so that their messages stay together. In memory only.
     private final Cache<String, Boolean> fallbackThreads =
+            Caffeine.newBuilder().maximumSize(MAX_FALLBACKS).build();
+
+    /// How often the creation of a thread has failed without a clear answer, while Discord answered posts.
+    private final Cache<String, Integer> failedCreations =
             Caffeine.newBuilder().maximumSize(MAX_FALLBACKS).build();
 
     ThreadPoster(DiscordRest rest) {
@@ -55,22 +61,29 @@ final class ThreadPoster {
             return first;
         }
         return switch (refused.code()) {
-            case DiscordErrorCodes.UNKNOWN_CHANNEL -> createThread(channel, root, postTo);
+            case DiscordErrorCodes.UNKNOWN_CHANNEL -> createThread(channel, root, refused, postTo);
             case DiscordErrorCodes.THREAD_ARCHIVED -> unarchive(root, refused, postTo);
             default -> refused;
         };
     }
 
-    private RestReply createThread(String channel, String root, Function<String, RestReply> postTo) {
+    /// Returns `missing` if the thread cannot be had, so that the post goes to the channel.
+    private RestReply createThread(
+            String channel, String root, RestReply.Refused missing, Function<String, RestReply> postTo) {
         var body = DiscordPayloads.newObject()
                 .put("name", ThreadName.of(rest.call(RestCall.get("channels/{}/messages/{}", channel, root))))
                 .put("auto_archive_duration", ARCHIVE_MINUTES);
         var made = rest.call(RestCall.post("channels/{}/messages/{}/threads", body, channel, root));
-        return made instanceof RestReply.Done
-                        || (made instanceof RestReply.Refused refused
-                                && refused.hasCode(DiscordErrorCodes.THREAD_EXISTS))
-                ? postTo.apply(root)
-                : unknownToUnreached(made);
+        return switch (made) {
+            case RestReply.Done _ -> postTo.apply(root);
+            case RestReply.Refused refused when refused.hasCode(DiscordErrorCodes.THREAD_EXISTS) -> postTo.apply(root);
+            case RestReply.Refused refused -> isThreadUnavailable(refused) ? refused : missing;
+            case RestReply.RetryLater _ -> made;
+            case RestReply.Unreached _, RestReply.Unknown _ ->
+                failedCreations.asMap().merge(root, 1, Integer::sum) < MAX_FAILED_CREATIONS
+                        ? unknownToUnreached(made)
+                        : missing;
+        };
     }
 
     private RestReply unarchive(String thread, RestReply.Refused archived, Function<String, RestReply> act) {

@@ -55,10 +55,8 @@ final class DiscordLayoutRenderer {
     }
 
     private static RenderedNotice<MessageCreateData> render(MessageLayout layout, boolean silent) {
-        // Only a Discord id (a snowflake) becomes a mention.
-        var users =
-                layout.calls().stream().filter(id -> id.matches("[0-9]{15,20}")).toList();
-        var mentions = users.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
+        var users = usersToMention(layout);
+        var mentions = mentionText(users);
         var text = DiscordMarkdown.of(layout.lines(), DiscordLimits.CONTENT_CHARS - mentions.length()) + mentions;
         var message = layout.columns().isEmpty()
                 ? textMessage(text.isBlank() ? "(blank)" : text, silent)
@@ -76,6 +74,28 @@ final class DiscordLayoutRenderer {
         }
         layout.link().map(DiscordLayoutRenderer::linkButton).ifPresent(whole::addComponents);
         return new RenderedNotice<>(whole.build(), layout.file());
+    }
+
+    /// Renders a message that has only content. Returns empty if that would be too long.
+    static Optional<MessageCreateData> tryRenderPlain(MessageLayout layout) {
+        var users = usersToMention(layout);
+        var columns = layout.columns().isEmpty() ? "" : "\n" + DiscordMarkdown.codeBlock(layout.columns());
+        var content = DiscordMarkdown.of(layout.lines(), Integer.MAX_VALUE) + mentionText(users) + columns;
+        return content.length() > DiscordLimits.CONTENT_CHARS
+                ? Optional.empty()
+                : Optional.of(newMessage(users.isEmpty())
+                        .setContent(content)
+                        .mentionUsers(users)
+                        .build());
+    }
+
+    /// Only a Discord id (a snowflake) becomes a mention.
+    private static List<String> usersToMention(MessageLayout layout) {
+        return layout.calls().stream().filter(id -> id.matches("[0-9]{15,20}")).toList();
+    }
+
+    private static String mentionText(List<String> users) {
+        return users.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
     }
 
     static ActionRow linkButton(MessageLayout.Link link) {

@@ -54,6 +54,11 @@ public final class DiscordRenderer extends LayoutChatRenderer<MessageCreateData>
     }
 
     @Override
+    public Optional<MessageCreateData> tryRenderPlain(MessageLayout layout) {
+        return DiscordLayoutRenderer.tryRenderPlain(layout);
+    }
+
+    @Override
     public Optional<MessageCreateData> tryJoin(MessageCreateData first, MessageCreateData next) {
         return DiscordLayoutRenderer.tryJoin(first, next);
     }

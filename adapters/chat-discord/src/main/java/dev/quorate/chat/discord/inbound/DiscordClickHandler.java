@@ -9,6 +9,7 @@ import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.delivery.chat.ChatInputNormalizer;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,7 @@ record DiscordClickHandler(
         Clock clock) {
     static final String WRONG_DIGEST_REPLY =
             "I did nothing. These are not the last four digits of the plan's digest. They are"
-                    + " at the end of the file with the whole plan, in this thread; read it and approve again.";
+                    + " at the end of the whole plan, in this thread; read it and approve again.";
 
     static final String UNCONFIRMED_REPLY = "I did nothing. To abort the run, click Abort run again and type abort.";
 
@@ -110,7 +111,10 @@ record DiscordClickHandler(
                 tag.digest(),
                 inputValue(form, DiscordModals.CLUSTER_INPUT),
                 inputValue(form, DiscordModals.REASON_INPUT));
-        sendCommand(form, validClick.location(), words, "form/" + form.getId());
+        // Earlier versions posted cards as embeds, whose buttons Discord may show without the plan.
+        var card = form.getMessage();
+        var origin = card != null && card.getEmbeds().isEmpty() ? IncomingMessage.FROM_CARD : "";
+        sendCommand(form, validClick.location(), words, "form/" + form.getId() + origin);
     }
 
     /// The handler returns in time, and tells the person if it could not keep the words.

@@ -226,14 +226,11 @@ final class DiscordClientTest {
     void a_card_exists_until_somebody_deletes_it() {
         var card = posted(Optional.empty(), Texts.card("Waiting for approval"));
         var line = posted(Optional.of(card), Texts.line("all of the plan"));
-        assertThat(chatClient.messagesExist(ROOM, Optional.of(card), List.of(card, line)))
-                .isEqualTo(done());
+        assertThat(chatClient.isIntact(ROOM, line)).isEqualTo(done());
         discord.stage().deleteMessage(card, MessageRef.parse(line).id());
-        assertThat(chatClient.messagesExist(ROOM, Optional.of(card), List.of(card, line)))
-                .isEqualTo(new Result.Done<>(false));
+        assertThat(chatClient.isIntact(ROOM, line)).isEqualTo(new Result.Done<>(false));
         discord.faults().outage(true);
-        assertThat(chatClient.messagesExist(ROOM, Optional.of(card), List.of(card)))
-                .isNotInstanceOf(Result.Done.class);
+        assertThat(chatClient.isIntact(ROOM, card)).isNotInstanceOf(Result.Done.class);
     }
 
     @Test
@@ -242,11 +239,9 @@ final class DiscordClientTest {
         body.putArray("embeds").addObject().put("title", "Waiting").put("description", "the steps");
         var posted = (RestReply.Done) rest.call(RestCall.post("channels/{}/messages", body, ROOM));
         var card = posted.body().path("id").asText();
-        assertThat(chatClient.messagesExist(ROOM, Optional.empty(), List.of(card)))
-                .isEqualTo(new Result.Done<>(false));
+        assertThat(chatClient.isIntact(ROOM, card)).isEqualTo(new Result.Done<>(false));
         chatClient.update(ROOM, card, Texts.card("Waiting for approval"));
-        assertThat(chatClient.messagesExist(ROOM, Optional.empty(), List.of(card)))
-                .isEqualTo(done());
+        assertThat(chatClient.isIntact(ROOM, card)).isEqualTo(done());
         assertThat(FakeDiscord.readsWithoutEmbeds(discord.message(ROOM, card).orElseThrow()))
                 .startsWith("Waiting for approval: replace member")
                 .contains("the steps");

@@ -56,7 +56,9 @@ final class ResponseUrls {
         body.addProperty("response_type", "ephemeral");
         body.addProperty("replace_original", false);
         body.addProperty("text", message.text());
-        body.add("blocks", JsonParser.parseString(BlockKit.toJson(message.blocks())));
+        if (!message.blocks().isEmpty()) {
+            body.add("blocks", JsonParser.parseString(BlockKit.toJson(message.blocks())));
+        }
         var json = RequestBody.create(body.toString(), MediaType.get("application/json"));
         var request = new Request.Builder().url(replyUrl.url()).post(json).build();
         try (var answer = http.newCall(request).execute()) {

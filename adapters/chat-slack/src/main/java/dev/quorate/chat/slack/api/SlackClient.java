@@ -4,6 +4,7 @@ import com.slack.api.Slack;
 import com.slack.api.methods.MethodsClient;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
+import com.slack.api.model.Message;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.cards.BlockKit;
 import dev.quorate.chat.slack.cards.SlackMessage;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,7 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
         slack = new SlackHttp(apiUrl, network);
         this.token = token;
         slackUploader = new SlackUploader(slack.http(), this);
-        historyReader = new SlackHistory(this, clock);
+        historyReader = new SlackHistory(this, token, clock);
         pauses = new RateLimitPauses(clock);
         responseUrls = new ResponseUrls(slack.http(), apiUrl, clock);
     }
@@ -61,6 +63,17 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
 
     @Override
     public Result<String> post(Post<SlackMessage> post) {
+        var posted = post(post, MessageKeyMetadata.of(post.key()));
+        // The metadata only helps to avoid a duplicate, so no message may fail for it. A refused post has had no
+        // effect.
+        var mayBeMetadata = posted instanceof Result.Refused<String> no
+                && (no.error().contains("metadata")
+                        || (post.message().blocks().isEmpty()
+                                && (no.reach() == Result.Scope.MESSAGE || no.reach() == Result.Scope.UNCLEAR)));
+        return mayBeMetadata ? post(post, null) : posted;
+    }
+
+    private Result<String> post(Post<SlackMessage> post, Message.@Nullable Metadata metadata) {
         return callIn(
                 post.channel(),
                 "chat.postMessage",
@@ -68,26 +81,31 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
                         .threadTs(post.thread().orElse(null))
                         .replyBroadcast(post.broadcast())
                         .text(post.message().text())
-                        .blocksAsString(BlockKit.toJson(post.message().blocks()))
-                        .metadata(MessageKeyMetadata.of(post.key()))
+                        .blocksAsString(blocksOrNull(post.message()))
+                        .metadata(metadata)
                         .unfurlLinks(false)
-                        .unfurlMedia(false)
-                        .linkNames(false)
-                        .parse("none")),
-                answer -> answer.getTs());
+                        .unfurlMedia(false)),
+                answer -> Objects.requireNonNull(answer.getTs()));
+    }
+
+    private static @Nullable String blocksOrNull(SlackMessage message) {
+        return message.blocks().isEmpty() ? null : BlockKit.toJson(message.blocks());
     }
 
     @Override
     public Result<String> update(String channel, String ts, SlackMessage message) {
         return call(
-                "chat.update",
-                slack -> slack.chatUpdate(request -> request.channel(channel)
-                        .ts(ts)
-                        .text(message.text())
-                        .blocksAsString(BlockKit.toJson(message.blocks()))
-                        .linkNames(false)
-                        .parse("none")),
-                _ -> ts);
+                        "chat.update",
+                        slack -> slack.chatUpdate(request -> request.channel(channel)
+                                .ts(ts)
+                                .text(message.text())
+                                .blocksAsString(BlockKit.toJson(message.blocks()))
+                                // This is the default only for a new message.
+                                .parse("none")),
+                        answer -> answer.getMessage() != null
+                                && "tombstone".equals(answer.getMessage().getSubtype()))
+                .flatMap(isDeleted ->
+                        isDeleted ? errorToResult("chat.update", "message_not_found") : new Result.Done<>(ts));
     }
 
     @Override
@@ -102,9 +120,7 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
                         .user(user)
                         .threadTs(thread.orElse(null))
                         .text(message.text())
-                        .blocksAsString(BlockKit.toJson(message.blocks()))
-                        .linkNames(false)
-                        .parse("none")),
+                        .blocksAsString(blocksOrNull(message))),
                 _ -> true);
     }
 
@@ -132,12 +148,24 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
 
     @Override
     public Optional<String> permalink(String channel, String ts) {
-        var found = call(
+        return getPermalink(channel, ts) instanceof Result.Done<String>(var url) ? Optional.of(url) : Optional.empty();
+    }
+
+    /// Slack has no other lookup of a single message. Nobody but its author can edit one.
+    @Override
+    public Result<Boolean> isIntact(String channel, String ts) {
+        var found = getPermalink(channel, ts);
+        return found instanceof Result.Refused<String> no && no.reach() == Result.Scope.THREAD
+                ? new Result.Done<>(false)
+                : found.map(_ -> true);
+    }
+
+    private Result<String> getPermalink(String channel, String ts) {
+        return call(
                 "chat.getPermalink",
                 slack -> slack.chatGetPermalink(
                         request -> request.channel(channel).messageTs(ts)),
-                answer -> Optional.ofNullable(answer.getPermalink()));
-        return found instanceof Result.Done<Optional<String>>(var url) ? url : Optional.empty();
+                answer -> Objects.requireNonNull(answer.getPermalink()));
     }
 
     /// Returns the SDK, set up with the same URL and the same timeouts.
@@ -174,7 +202,9 @@ public final class SlackClient implements ChatClient<SlackMessage>, AutoCloseabl
             if (answer.isOk()) {
                 return new Result.Done<>(value.apply(answer));
             }
-            return errorToResult(name, String.valueOf(answer.getError()));
+            return answer.getError() == null
+                    ? new Result.Unknown<>(name + ": the answer is not Slack's")
+                    : errorToResult(name, answer.getError());
         } catch (SlackApiException e) {
             return statusToResult(name, e.getResponse().code(), e.getResponse().header("Retry-After"));
         } catch (SlackHttp.NotSentException e) {

@@ -61,4 +61,9 @@ public final class SlackDialect implements ChatDialect {
     static RateLimiter newTier3Limiter() {
         return new RateLimiter(Duration.ofMillis(1_500), 38);
     }
+
+    @Override
+    public boolean keepsTombstones() {
+        return true;
+    }
 }

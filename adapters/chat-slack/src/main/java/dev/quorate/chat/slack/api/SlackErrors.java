@@ -19,15 +19,21 @@ final class SlackErrors {
                         error,
                         "The bot cannot see that channel: check its id in the configuration, or invite the bot.");
             case "is_archived" -> channelRefusal(error, "The channel is archived: unarchive it, or bind another room.");
+            case String code
+            when code.equals("restricted_action") && method.startsWith("files.") ->
+                new Result.Refused<>(
+                        error, "A workspace setting keeps the bot from uploading files.", Result.Scope.MESSAGE);
             case "restricted_action", "restricted_action_read_only_channel", "restricted_action_thread_only_channel" ->
                 channelRefusal(error, "A workspace setting keeps the bot from posting there: ask a workspace admin.");
             case "invalid_auth", "not_authed", "token_revoked", "token_expired", "account_inactive" ->
                 accountRefusal(error, "Slack rejects the bot token: reinstall the app and replace the token file.");
             case "missing_scope", "no_permission", "not_allowed_token_type" ->
-                accountRefusal(
+                // Without files or the history, the bot can still post.
+                new Result.Refused<>(
                         error,
                         "The app lacks a scope for " + method
-                                + ": reinstall it from the manifest, and run `quorate check`.");
+                                + ": reinstall it from the manifest, and run `quorate check`.",
+                        method.startsWith("chat.") ? Result.Scope.ACCOUNT : Result.Scope.MESSAGE);
             case "ekm_access_denied",
                     "org_login_required",
                     "accesslimited",

@@ -7,6 +7,7 @@ import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.Result;
 import java.io.IOException;
 import java.util.List;
+import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -34,10 +35,11 @@ record SlackUploader(OkHttpClient http, SlackClient api) {
 
     /// Sends the bytes to the URL exactly as given. The URL is itself a secret, and no token is sent to it.
     private Result<String> sendBytes(ChatClient.Upload file, FilesGetUploadURLExternalResponse to, FileBody body) {
-        var request = new Request.Builder()
-                .url(to.getUploadUrl())
-                .post(streamingBody(body))
-                .build();
+        var url = HttpUrl.parse(String.valueOf(to.getUploadUrl()));
+        if (url == null) {
+            return new Result.Unreached<>("files.getUploadURLExternal: the answer has no URL");
+        }
+        var request = new Request.Builder().url(url).post(streamingBody(body)).build();
         var timeout = SlackHttp.CALL_TIMEOUT.plusSeconds(body.length() / MIN_BYTES_PER_SECOND);
         var client = http.newBuilder().callTimeout(timeout).build();
         try (var answer = client.newCall(request).execute()) {
@@ -82,7 +84,7 @@ record SlackUploader(OkHttpClient http, SlackClient api) {
                                 FileDetails.builder().id(id).title(file.title()).build()))
                         .channelId(file.channel())
                         .threadTs(file.thread().orElse(null))
-                        .initialComment(file.comment())),
+                        .initialComment(file.comment().isEmpty() ? null : file.comment())),
                 _ -> id);
     }
 }

@@ -19,6 +19,8 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /// Renders lines as blocks. Uses rich text throughout, because its text elements are shown literally and need no
@@ -76,10 +78,7 @@ final class BlockWriter {
             blocks.addAll(part.getFirst().isInBlock() ? preformattedBlocks(part) : textBlocks(part));
         }
         blocks.addAll(preformattedBlocks(layout.columns()));
-        // Only a member id becomes a mention.
-        var members = layout.calls().stream()
-                .filter(id -> id.matches("[UW][A-Z0-9]{1,29}"))
-                .toList();
+        var members = membersToMention(layout);
         if (!members.isEmpty()) {
             var mentions = new ArrayList<RichTextElement>();
             for (var id : members) {
@@ -90,11 +89,37 @@ final class BlockWriter {
         }
         blocks.addAll(SlackButtons.commandButtons(layout.buttons()));
         layout.link().map(SlackButtons::linkButton).ifPresent(blocks::add);
-        var mentionText = members.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
+        var mentionText = mentionText(members);
         return new SlackMessage(
                 fallbackText(layout.notificationLines(), SlackLimits.TEXT_BYTES - countBytes(mentionText))
                         + mentionText,
                 blocks);
+    }
+
+    /// Renders a message without blocks. Returns empty if its text would be too long.
+    static Optional<SlackMessage> toPlainMessage(MessageLayout layout) {
+        var text = new StringJoiner("\n");
+        layout.lines().forEach(line -> text.add(Mrkdwn.of(line)));
+        if (!layout.columns().isEmpty()) {
+            text.add("```");
+            layout.columns().forEach(line -> text.add(Mrkdwn.escapeForCode(line.toPlainText())));
+            text.add("```");
+        }
+        var whole = text + mentionText(membersToMention(layout));
+        return countBytes(whole) > SlackLimits.PLAIN_BYTES
+                ? Optional.empty()
+                : Optional.of(new SlackMessage(whole, List.of()));
+    }
+
+    /// Only a member id becomes a mention.
+    private static List<String> membersToMention(MessageLayout layout) {
+        return layout.calls().stream()
+                .filter(id -> id.matches("[UW][A-Z0-9]{1,29}"))
+                .toList();
+    }
+
+    private static String mentionText(List<String> members) {
+        return members.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
     }
 
     static RenderedNotice<SlackMessage> toRenderedNotice(MessageLayout layout) {

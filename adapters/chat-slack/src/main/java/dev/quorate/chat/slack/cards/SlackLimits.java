@@ -8,6 +8,9 @@ final class SlackLimits {
     /// In bytes of UTF-8, because chat.update refuses a `text` of more than 4,000 bytes.
     static final int TEXT_BYTES = 3_500;
 
+    /// The text of a message without blocks, which leaves room for a label.
+    static final int PLAIN_BYTES = TEXT_BYTES - 100;
+
     static final int BLOCK_CHARS = 2_800;
     static final int MESSAGE_CHARS = 8_000;
     static final int HEADER_CHARS = 150;

@@ -44,6 +44,11 @@ public final class SlackRenderer extends LayoutChatRenderer<SlackMessage> {
     }
 
     @Override
+    public Optional<SlackMessage> tryRenderPlain(MessageLayout layout) {
+        return BlockWriter.toPlainMessage(layout);
+    }
+
+    @Override
     public Optional<SlackMessage> tryJoin(SlackMessage first, SlackMessage next) {
         var blocks = new ArrayList<LayoutBlock>(first.blocks());
         blocks.addAll(next.blocks());

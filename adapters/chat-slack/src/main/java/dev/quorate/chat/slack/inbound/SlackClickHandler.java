@@ -8,6 +8,7 @@ import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.IncomingMessage.Addressing;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Objects;
@@ -90,7 +91,7 @@ record SlackClickHandler(
 
     private static String formFailureText(Click click) {
         var typed = click.action() + " " + click.digest().substring(0, 8) + " because ...";
-        return "I did nothing. The form could not be opened. Click once more, or type `" + typed + "` to me.";
+        return "I did nothing. The form could not be opened. Click once more, or mention me and type `" + typed + "`.";
     }
 
     /// Handles a submitted form. Returns false if input is missing, which keeps the form open.
@@ -119,7 +120,7 @@ record SlackClickHandler(
     }
 
     private void handle(SlackLocation location, String words, String delivery) {
-        handler.handle(location.toIncoming(words, Addressing.ADDRESSED, delivery));
+        handler.handle(location.toIncoming(words, Addressing.ADDRESSED, delivery + IncomingMessage.FROM_CARD));
     }
 
     private boolean isCurrentCard(FormContext form) {

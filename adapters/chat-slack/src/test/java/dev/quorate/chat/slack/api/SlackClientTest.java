@@ -71,7 +71,8 @@ final class SlackClientTest {
                 .withHeader("Authorization", equalTo("Bearer the-token")));
         assertThat(sent())
                 .contains("channel=C024BE91L", "thread_ts=1712345678.000100", "reply_broadcast=1")
-                .contains("unfurl_links=0", "unfurl_media=0", "link_names=0", "parse=none")
+                .contains("unfurl_links=0", "unfurl_media=0", "link_names=0")
+                .doesNotContain("parse=", "blocks=")
                 .contains("quorate_notice", "\"letter\":12", "\"with\":\"15 18\"", "\"part\":\"call\"");
     }
 
@@ -244,7 +245,7 @@ final class SlackClientTest {
                 .isEqualTo(new Result.Done<>(List.of(
                         new ChatClient.OwnMessage("1.1", Optional.of(new MessageKey(12, List.of(15L), "")), List.of()),
                         new ChatClient.OwnMessage("1.2", Optional.empty(), List.of("A log (from 7)")))));
-        assertThat(sent()).contains("oldest=1712345678.000000", "include_all_metadata=1");
+        assertThat(sent()).contains("oldest=1712345678&", "include_all_metadata=1");
     }
 
     @Test

@@ -92,11 +92,16 @@ public final class FakeSlack implements AutoCloseable {
 
     /// A full member of the workspace.
     public Person person(String id) {
+        return person(id, apiUrl());
+    }
+
+    /// Returns a person whose clicks have their response URLs on the host of `apiUrl`.
+    public Person person(String id, String apiUrl) {
         synchronized (workspace) {
             if (workspace.findUser(id).isEmpty()) {
                 workspace.user(id);
             }
-            return new Person(id, workspace, deliveries, apiUrl().replace("/api/", "/actions/"));
+            return new Person(id, workspace, deliveries, apiUrl.replace("/api/", "/actions/"));
         }
     }
 
