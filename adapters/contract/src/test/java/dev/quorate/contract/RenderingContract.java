@@ -12,6 +12,8 @@ import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.layout.HostJournal;
+import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -92,6 +94,20 @@ public abstract class RenderingContract<M> {
                 isSafe(rendering().renderNotice(new Notice.PlanPreviewed(card)));
             }
         }
+    }
+
+    @Test
+    void no_line_works_or_breaks_a_limit_in_a_plain_message() {
+        var hostile = hostile();
+        var fitting = 0;
+        for (var round = 0; round < LINES / 5; round++) {
+            isSafe(rendering().renderPlain(Line.of(hostile.get().repeat(1 + round % 40) + "."), List.of()));
+            var columns = Stream.generate(hostile).limit(2).map(Line::of).toList();
+            var part = rendering().tryRenderPlain(new MessageLayout(List.of(), columns, false, Optional.empty()));
+            part.ifPresent(this::isSafe);
+            fitting += part.isPresent() ? 1 : 0;
+        }
+        assertThat(fitting).isGreaterThan(LINES / 20);
     }
 
     @Test

@@ -23,6 +23,15 @@ import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /// Establishes, when a vote is cast, that this chat shows the whole plan. It reads no history.
 ///
 /// The sender has stored the ids of the messages that hold the plan. Since then, an administrator may have deleted
@@ -33,15 +42,6 @@ import java.util.List;
 /// - If the chat gives no usable answer about the card, the vote is refused, and the plan is posted as plain messages.
 /// - If it gives none about a file or a plain message, it is enough that it has accepted that message. This does not
 ///   hold in a chat where others can edit it.
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 final class PostedPlanChecker<M> {
     private static final Logger LOG = LoggerFactory.getLogger(PostedPlanChecker.class);
     private static final String REPOSTING = "the message was deleted or changed, and I am posting it again";

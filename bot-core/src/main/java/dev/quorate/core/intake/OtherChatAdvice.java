@@ -16,10 +16,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-/// Adds a way out to a refusal that a chat service has caused: who can go on in which other room. It names only people
-/// who have an account there.
 import java.util.stream.Collectors;
 
+/// Adds a way out to a refusal that a chat service has caused: who can go on in which other room. It names only people
+/// who have an account there.
 public record OtherChatAdvice(RoomDirectory rooms, People people, Notifier notifier, ApproverVerifier approvers) {
     private static final int MAX_NAMES = 5;
     private static final String NO_OTHER_CHAT =

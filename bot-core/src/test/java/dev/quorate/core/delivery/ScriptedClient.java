@@ -88,6 +88,7 @@ public final class ScriptedClient implements ChatClient<String> {
     private final Map<String, Deque<Instant>> calls = new HashMap<>();
     private final Map<String, Instant> closedUntil = new HashMap<>();
     private final Map<String, Result.Refused<String>> refusals = new HashMap<>();
+    private final List<String> broken = new ArrayList<>();
     private Script script = _ -> Fate.WELL;
     private long clockwork = 1_712_000_000_000_000L;
     private int calledInAll;
@@ -104,6 +105,11 @@ public final class ScriptedClient implements ChatClient<String> {
     /// Refuses everything that contains this text with the given result. A file is matched by its name.
     public void refuse(String text, Result.Refused<String> how) {
         refusals.put(text, how);
+    }
+
+    /// Cuts the connection of every call that has exactly this text.
+    void breakOff(String text) {
+        broken.add(text);
     }
 
     /// Ends all refusals, as if somebody had fixed their cause.
@@ -230,6 +236,9 @@ public final class ScriptedClient implements ChatClient<String> {
     }
 
     private Optional<Result<String>> refusal(String text) {
+        if (broken.contains(text)) {
+            return Optional.of(new Result.Unknown<>("reset"));
+        }
         return refusals.entrySet().stream()
                 .filter(known -> text.contains(known.getKey()))
                 .map(known -> (Result<String>) known.getValue())

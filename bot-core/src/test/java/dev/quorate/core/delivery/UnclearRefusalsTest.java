@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient.Standing;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.layout.MentionText;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.List;
@@ -99,6 +101,41 @@ final class UnclearRefusalsTest {
         post.chat.relent();
         post.run(Duration.ofMinutes(12));
         DeliveryAudit.of(post, "five minutes");
+    }
+
+    @Test
+    void a_line_whose_post_always_breaks_off_does_not_keep_a_later_card_from_being_posted() {
+        post.chat.breakOff("line one");
+        story.said(0, "line one");
+        story.card(100, RunState.WAITING, "c0");
+        post.run(Duration.ofMinutes(1));
+        assertThat(texts())
+                .hasSize(2)
+                .endsWith("card run-1 waiting c0")
+                .first()
+                .asString()
+                .startsWith("line one (Chat refused");
+    }
+
+    @Test
+    void a_refusal_says_to_mention_the_bot_only_where_a_bare_command_is_not_heard() {
+        var refusal = new Refusal("No.", "Not yet.", "Say `status`.");
+        story.card(0, RunState.WAITING, "c0");
+        post.run(Duration.ofSeconds(10));
+        var belowCard =
+                PlainDialect.thread(story.channel(), post.chat.standing().getFirst().ts, "bob");
+        post.at(Duration.ofSeconds(10), belowCard, new Notice.Refused(refusal, Notice.Audience.ROOM));
+        post.at(Duration.ofSeconds(20), story.place(), new Notice.Refused(refusal, Notice.Audience.ROOM));
+        post.run(Duration.ofSeconds(30));
+        assertThat(texts()).endsWith(refusal.text(), refusal.text() + "\n" + MentionText.MENTION_HINT);
+    }
+
+    @Test
+    void a_private_answer_that_cannot_be_sent_does_not_become_public() {
+        post.chat.refuse("a secret", new Result.Refused<>("no", "", Result.Scope.MESSAGE));
+        post.at(Duration.ZERO, story.place(), new Notice.Answered("a secret", Notice.Audience.ASKER));
+        post.run(Duration.ofSeconds(20));
+        assertThat(texts()).containsExactly("I have an answer that I cannot post here.");
     }
 
     private List<String> texts() {

@@ -6,8 +6,6 @@ import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.delivery.RemoteChat;
-/// Alice asks for a repair and tries to approve it herself. Then her colleagues approve it. They type only commands
-/// that the chat shows, and leave for the terminal only if the bot says so or cannot post at all.
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.MemoryPeople;
@@ -26,6 +24,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+/// Alice asks for a repair and tries to approve it herself. Then her colleagues approve it. They type only commands
+/// that the chat shows, and leave for the terminal only if the bot says so or cannot post at all.
 final class ApprovalStory implements AutoCloseable {
     /// Where and how the last vote has counted.
     enum Ending {

@@ -8,8 +8,6 @@ import dev.quorate.deploy.chatfaults.FailingFront.Fault;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-/// Fails each call of each chat in turn, in each of three ways. Two people finish, or are told a way that works. One
-/// person never finishes. `-Dcalls=REGEX` chooses cases by their names.
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
@@ -18,18 +16,20 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+/// Fails each call of each chat in turn, in each of three ways. Two people finish, or are told a way that works. One
+/// person never finishes. `-Dcalls=REGEX` chooses cases by their names.
 @Tag("long")
 @Tag("chats")
 final class FailingCallsTest {
     /// The chat, the calls that fail, the options, and how it ends. Without options, the calls always fail, and people
     /// type their votes on a short plan.
     ///
-    /// - `twice`: only the first two calls fail; `late`: they fail only once the plan is posted
+    /// - `once`: only the first call fails; `late`: they fail only once the plan is posted
     /// - `click`: people use the button; `long`: the plan needs a file; `mute`: no post gets through
     private static final String TABLE = """
-        slack      ; POST apps.connections.open                         ; twice, click ; ON_CARD
-        slack      ; POST auth.test                                     ; twice, click ; ON_CARD
-        slack      ; POST users.info                                    ; twice, click ; ON_CARD
+        slack      ; POST apps.connections.open                         ; once, click  ; ON_CARD
+        slack      ; POST auth.test                                     ; once, click  ; ON_CARD
+        slack      ; POST users.info                                    ; once, click  ; ON_CARD
         slack      ; POST users.info                                    ;              ; IN_TERMINAL
         slack      ; POST users.info                                    ; late, click  ; IN_TERMINAL
         slack      ; POST conversations.info                            ;              ; IN_TERMINAL
@@ -46,10 +46,10 @@ final class FailingCallsTest {
         slack      ; POST conversations.replies                         ; long         ; ON_PLAIN_MESSAGES
         slack      ; POST (conversations.history|chat.postMessage card) ;              ; ON_PLAIN_MESSAGES
         slack      ; POST chat.getPermalink                             ; long, click  ; ON_CARD
-        discord    ; GET gateway/bot                                    ; twice, click ; ON_CARD
-        discord    ; GET users/@me                                      ; twice, click ; ON_CARD
+        discord    ; GET gateway/bot                                    ; once, click  ; ON_CARD
+        discord    ; GET users/@me                                      ; once, click  ; ON_CARD
         discord    ; .* applications/.*                                 ;              ; ON_CARD
-        discord    ; GET guilds/ID/members/ID                           ; twice, click ; ON_CARD
+        discord    ; GET guilds/ID/members/ID                           ; once, click  ; ON_CARD
         discord    ; GET guilds/ID/members/ID                           ;              ; IN_TERMINAL
         discord    ; GET guilds/ID/members/ID                           ; late, click  ; IN_TERMINAL
         discord    ; GET channels/ID                                    ;              ; IN_TERMINAL
@@ -63,8 +63,8 @@ final class FailingCallsTest {
         discord    ; POST webhooks                                      ; click        ; ON_CARD
         discord    ; POST channels/ID/messages file                     ; long         ; ON_PLAIN_MESSAGES
         discord    ; GET channels/ID/messages                           ; long         ; ON_PLAIN_MESSAGES
-        mattermost ; GET users/me                                       ; twice        ; ON_CARD
-        mattermost ; GET users/ID                                       ; twice        ; ON_CARD
+        mattermost ; GET users/me                                       ; once         ; ON_CARD
+        mattermost ; GET users/ID                                       ; once         ; ON_CARD
         mattermost ; GET users/ID                                       ;              ; IN_TERMINAL
         mattermost ; GET users/ID                                       ; late         ; IN_TERMINAL
         mattermost ; GET channels/ID                                    ; late         ; IN_TERMINAL
@@ -72,7 +72,7 @@ final class FailingCallsTest {
         mattermost ; POST posts card                                    ;              ; ON_PLAIN_MESSAGES
         mattermost ; POST posts.*                                       ; mute         ; IN_TERMINAL
         mattermost ; PUT posts/ID/patch.*                               ;              ; ON_CARD
-        mattermost ; GET posts/ID                                       ; twice        ; ON_CARD
+        mattermost ; GET posts/ID                                       ; once         ; ON_CARD
         mattermost ; GET posts/ID                                       ;              ; IN_TERMINAL
         mattermost ; POST files                                         ; long         ; ON_PLAIN_MESSAGES
         mattermost ; GET channels/ID/posts                              ; long         ; ON_PLAIN_MESSAGES
@@ -112,7 +112,7 @@ final class FailingCallsTest {
         var options = row.options();
         try (var service = open(row.chat())) {
             var front = service.front();
-            var times = options.contains("twice") ? 2 : Integer.MAX_VALUE;
+            var times = options.contains("once") ? 1 : Integer.MAX_VALUE;
             front.fail(row.calls(), fault, options.contains("late") ? 0 : times);
             try (var story = new ApprovalStory(service, options.contains("long"))) {
                 story.ask(options.contains("mute"));

@@ -12,14 +12,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-/// A reverse proxy before a chat's API, which makes chosen calls fail.
-///
-/// A call is named by its method and path, with `ID` for each id, as in `GET channels/ID`. One that carries a waiting
-/// card ends in ` card`, and a multipart one in ` file`.
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
+/// A reverse proxy before a chat's API, which makes chosen calls fail.
+///
+/// A call is named by its method and path, with `ID` for each id, as in `GET channels/ID`. One that carries a waiting
+/// card ends in ` card`, and a multipart one in ` file`.
 final class FailingFront implements AutoCloseable {
     enum Fault {
         UNKNOWN_ERROR,
@@ -27,8 +27,8 @@ final class FailingFront implements AutoCloseable {
         CLOSED_CONNECTION
     }
 
-    /// A proxy's page, JSON without the expected fields, and JSON that breaks off. They take turns.
-    private static final List<String> MALFORMED = List.of("<html>Sign in</html>", "{}", "{\"ok\":tr");
+    /// JSON without the expected fields, a proxy's page, and JSON that breaks off. They take turns.
+    private static final List<String> MALFORMED = List.of("{}", "<html>Sign in</html>", "{\"ok\":tr");
 
     final Set<String> seen = ConcurrentHashMap.newKeySet();
     final AtomicInteger failures = new AtomicInteger();
@@ -115,6 +115,8 @@ final class FailingFront implements AutoCloseable {
     }
 
     private static void answer(HttpExchange call, int status, String body) throws IOException {
+        // The server would close an idle connection, which would be a second fault.
+        call.getResponseHeaders().set("Connection", "close");
         var bytes = body.getBytes(StandardCharsets.UTF_8);
         call.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
         call.getResponseBody().write(bytes);

@@ -1,6 +1,7 @@
 package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.delivery.chat.ChatLookup;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.delivery.chat.Reconnector;
 import java.net.URLEncoder;
@@ -45,7 +46,10 @@ final class WebSocketLoop implements Reconnector.Loop {
     public void run() throws InterruptedException {
         while (true) {
             reconnector.backOff(failures++);
-            var why = listen(reconnector.retryUntilAllowed(() -> rest.get("users/me")));
+            var why = listen(reconnector.retryUntilAllowed(() -> ChatLookup.requireComplete(
+                    rest.get("users/me"),
+                    "GET users/me",
+                    self -> self.hasNonNull("id") && self.hasNonNull("username"))));
             LOG.warn("Mattermost's WebSocket {}; connecting again", why);
             reconnector.setState(new ConnectionState.Connecting("its WebSocket " + why));
         }

@@ -2,6 +2,7 @@ package dev.quorate.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.approval.PlanProof;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Evidence;
@@ -15,6 +16,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,6 +42,17 @@ final class EventCodecTest {
             "digest":"7f3a91c27f3a91c27f3a91c27f3a91c27f3a91c27f3a91c27f3a91c27f3a91c2",\
             "at":"2026-11-22T02:11:40.500Z","reason":null,"named":"prod-eu"}}\
             """);
+    }
+
+    @Test
+    void an_approval_keeps_the_proof_that_its_plan_was_shown() {
+        var vote = new Vote.Yes(
+                "bob", "slack:U1", new Digest("7f3a91c2".repeat(8)), AT, Optional.empty(), Optional.empty());
+        var event =
+                new RunEvent.Voted(vote, Optional.of(new PlanProof("slack", PlanProof.Basis.CLICKED, List.of("1.2"))));
+        assertThat(written(event))
+                .endsWith("\"planProof\":{\"chat\":\"slack\",\"basis\":\"clicked\",\"messages\":[\"1.2\"]}}");
+        assertThat(codec.read(new RunId("r"), 1, written(event))).isEqualTo(event);
     }
 
     @Test

@@ -124,10 +124,10 @@ final class CardSender<M> {
                 yield chatCaller.now();
             }
             case Result.Later<PostedMessage>(var pause) -> {
-                if (chatCaller.isPaused() && !chatCaller.isDown()) {
-                    // The chat denies us the channel, but may mean only the card. The next turn tries the card first
-                    // again.
-                    yield postFallback(card, "not permitted", onOpened);
+                if (chatCaller.isPaused() && (!chatCaller.isDown() || chatCaller.hasGivenUpReading())) {
+                    // The whole channel seems closed, but it may be only the card. If the fallback fails too, the
+                    // next turn begins with the card again.
+                    yield postFallback(card, chatCaller.isDown() ? "no usable answer" : "not permitted", onOpened);
                 }
                 card.lostPosts += chatCaller.lostPosts() - lostBefore;
                 yield card.lostPosts >= MAX_FAILURES

@@ -182,8 +182,8 @@ public final class ChannelMetadata implements IncidentSender.MessageIds {
         return PlanVisibility.load(outbox, dialect.chat(), run);
     }
 
-    /// Whether the bot takes a command in this thread that does not mention it.
-    boolean hearsReplies(String thread) {
-        return dialect.deliversThreadReplies() && has(threadKey(channel, thread));
+    /// Whether this is the thread of a card or an incident.
+    boolean isOurThread(String root) {
+        return has(threadKey(channel, root));
     }
 }

@@ -102,6 +102,11 @@ public final class ChatCaller<M> {
         return lostPosts;
     }
 
+    /// Whether the latest read was one of those after which a post is tried anyway.
+    boolean hasGivenUpReading() {
+        return failedReads >= FAILED_READS_TO_SKIP && Integer.bitCount(failedReads) == 1;
+    }
+
     boolean isDown() {
         return backoff.isDown();
     }
@@ -131,9 +136,7 @@ public final class ChatCaller<M> {
             var answer = confirmByLookup(
                     key, lookup, own -> new PostedMessage(own.id(), own.key().orElse(key), true));
             // A history that cannot be read must not silence a chat that takes posts. The price may be a duplicate.
-            var skipsRead = failedReads > failedBefore
-                    && failedReads >= FAILED_READS_TO_SKIP
-                    && Integer.bitCount(failedReads) == 1;
+            var skipsRead = failedReads > failedBefore && hasGivenUpReading();
             if (answer.isPresent() && !skipsRead) {
                 return answer.get();
             }

@@ -45,6 +45,9 @@ final class LineSender<M> {
     /// After so many failures of a private answer, its fallback is tried in public, because all later lines wait.
     private static final int MAX_PRIVATE_FAILURES = 3;
 
+    /// A message that breaks off so often, while the chat answers reads, counts as refused.
+    private static final int MAX_LOST_POSTS = 6;
+
     private final ChatCaller<M> chatCaller;
     private final ChannelMetadata channelMetadata;
     private final ChatRenderer<M> renderer;
@@ -76,6 +79,7 @@ final class LineSender<M> {
     /// Set once that message is sent, while the note on its missing file is not.
     private boolean owesFileNote;
 
+    private long lostPosts;
     private int privateFailures;
     private boolean isPrivateRefused;
 
@@ -214,12 +218,19 @@ final class LineSender<M> {
         var together = mayShare && !sendUnbatched && late.isBacklogged(entry.at())
                 ? LineBatch.of(first, one -> renderIfJoinable(one, thread), renderer::tryJoin, message)
                 : new LineBatch<>(message, MessageKey.of(entry.number()));
+        var lostBefore = chatCaller.lostPosts();
         return switch (chatCaller.post(thread, false, together::message, together.key(), entry.at())) {
             case Result.Done<PostedMessage>(var sent) -> {
                 alreadySent = Optional.of(sent);
                 yield Optional.empty();
             }
-            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.timeAfter(pause));
+            case Result.Later<PostedMessage>(var pause) -> {
+                lostPosts += chatCaller.lostPosts() - lostBefore;
+                if (lostPosts >= MAX_LOST_POSTS) {
+                    refused = Optional.of(new Result.Refused<>("no usable answer", "", Result.Scope.MESSAGE));
+                }
+                yield Optional.of(chatCaller.timeAfter(pause));
+            }
             case Result.Refused<PostedMessage> _
             when !together.key().with().isEmpty() -> {
                 sendUnbatched = true;
@@ -334,6 +345,7 @@ final class LineSender<M> {
         sendUnbatched = false;
         isOutsider = false;
         owesFileNote = false;
+        lostPosts = 0;
         privateFailures = 0;
         isPrivateRefused = false;
         numbers.forEach(mentionsByEntry::remove);
@@ -366,16 +378,21 @@ final class LineSender<M> {
     /// would not hear it. The core puts commands between backticks.
     private boolean needsMentionHint(OutboxEntry entry) {
         var notice = withoutTimes(noticeOf(entry));
-        var asksToType = notice instanceof Notice.Refused
+        var isAnswer = notice instanceof Notice.Answered || notice instanceof Notice.Reported;
+        var isAboutDecision = notice instanceof Notice.Refused
                 || notice instanceof Notice.VoteCast
                 || notice instanceof Notice.AlreadyAsked
                 || (notice instanceof Notice.RunChanged run && run.state() != RunState.DONE);
-        if (!asksToType || !notice.text().contains("`")) {
+        if (!(isAnswer || isAboutDecision) || !notice.text().contains("`")) {
             return false;
         }
-        var thread = channelMetadata.threadFor(entry.outgoing().place(), notice);
-        return notice.audience() == Notice.Audience.ASKER
-                || thread.filter(channelMetadata::hearsReplies).isEmpty();
+        var isOurThread = channelMetadata
+                .threadFor(entry.outgoing().place(), notice)
+                .filter(channelMetadata::isOurThread)
+                .isPresent();
+        var isHeard =
+                isOurThread && context.dialect().deliversThreadReplies() && notice.audience() != Notice.Audience.ASKER;
+        return !isHeard && (isAboutDecision || isOurThread);
     }
 
     private String mentionHintSuffix(OutboxEntry entry) {

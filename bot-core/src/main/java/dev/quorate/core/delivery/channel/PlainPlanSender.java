@@ -15,13 +15,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-/// The fallback for a card or a file that has failed. It posts the whole plan as plain messages, which depend on no
-/// other call than the simplest post.
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// The fallback for a card or a file that has failed. It posts the whole plan as plain messages, which depend on no
+/// other call than the simplest post.
 final class PlainPlanSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(PlainPlanSender.class);
 

@@ -13,7 +13,7 @@ public final class ChatLookup {
     private static final int MAX_FAILURES = 3;
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    /// No attempt begins later than this. Each attempt has the timeout of its HTTP client.
+    /// Only the retry of the first failure may begin later than this, because a dead connection fails by its timeout.
     private static final Duration RETRY_WINDOW = Duration.ofSeconds(10);
 
     private ChatLookup() {}
@@ -47,7 +47,9 @@ public final class ChatLookup {
                 failures++;
                 pause = PAUSE.multipliedBy(failures);
             }
-            if (failures == MAX_FAILURES || clock.elapsed().plus(pause).compareTo(end) > 0) {
+            var isFirstFailure = failures == 1 && !(result instanceof Result.Later);
+            if (failures == MAX_FAILURES
+                    || (!isFirstFailure && clock.elapsed().plus(pause).compareTo(end) > 0)) {
                 throw failure;
             }
             try {

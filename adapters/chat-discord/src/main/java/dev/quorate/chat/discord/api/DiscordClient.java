@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.ChatLookup;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.Result;
 import java.io.IOException;
@@ -108,7 +109,9 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
         if (pass.isPresent()) {
             var reply = rest.call(ephemeralCall(pass.get(), message));
             if (!(reply instanceof RestReply.Refused)) {
-                return Optional.of(DiscordErrors.toResult(reply, _ -> true));
+                var sent = DiscordErrors.toResult(reply, DiscordClient::idOf);
+                return Optional.of(ChatLookup.requireComplete(sent, "a private answer", DiscordLocation::isId)
+                        .map(_ -> true));
             }
             tokens.forget(channel, user, pass.get());
         }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
@@ -22,6 +23,11 @@ final class ResponseUrls {
     private static final int MAX_USES = 5;
 
     private static final Duration VALIDITY = Duration.ofMinutes(29);
+
+    /// Slack answers with nothing, with the word, or in JSON. A proxy's page comes with the status 200 too.
+    private static final Pattern ACCEPTED = Pattern.compile("(?s)|ok|\\{\\s*\"ok\"\\s*:\\s*true.*");
+
+    private static final int MAX_ANSWER_BYTES = 1_000;
 
     private record ResponseUrl(String url, AtomicInteger used) {}
 
@@ -62,7 +68,10 @@ final class ResponseUrls {
         var json = RequestBody.create(body.toString(), MediaType.get("application/json"));
         var request = new Request.Builder().url(replyUrl.url()).post(json).build();
         try (var answer = http.newCall(request).execute()) {
-            return answer.isSuccessful();
+            return answer.isSuccessful()
+                    && ACCEPTED.matcher(
+                                    answer.peekBody(MAX_ANSWER_BYTES).string().strip())
+                            .matches();
         } catch (IOException _) {
             return false;
         }

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
 import dev.quorate.chat.slack.cards.SlackMessage;
 import dev.quorate.core.delivery.chat.ChatClient;
@@ -118,6 +119,21 @@ final class SlackClientTest {
         answers("conversations.replies", okJson("{\"ok\":true,\"messages\":[]}"));
         api.listOwnMessages("C024BE91L", Optional.of("1.0"), Instant.EPOCH);
         assertThat(sent()).contains("ts=1.0").doesNotContain("oldest");
+    }
+
+    @Test
+    void a_message_whose_metadata_is_refused_is_posted_without_it() {
+        answers("chat.postMessage", okJson("{\"ok\":true,\"ts\":\"1.2\"}"));
+        server.stubFor(WireMock.post("/api/chat.postMessage")
+                .withRequestBody(WireMock.containing("metadata="))
+                .willReturn(okJson("{\"ok\":false,\"error\":\"invalid_arguments\"}")));
+        assertThat(api.post(POST)).isEqualTo(new Result.Done<>("1.2"));
+    }
+
+    @Test
+    void an_edit_of_a_tombstone_is_refused_even_if_slack_says_ok() {
+        answers("chat.update", okJson("{\"ok\":true,\"message\":{\"subtype\":\"tombstone\"}}"));
+        assertThat(api.update("C024BE91L", "1.2", POST.message())).isInstanceOf(Result.Refused.class);
     }
 
     @Test

@@ -45,7 +45,10 @@ final class HostileTextTest extends RenderingContract<SlackMessage> {
 
     @Override
     protected void isSafe(SlackMessage message) {
-        assertThat(Oracle.alive(RenderedJson.of(message))).isEmpty();
+        var withoutOurFence = message.blocks().isEmpty()
+                ? new SlackMessage(message.text().replaceFirst("(?s)^```\\n(.*)\\n```$", "$1"), List.of())
+                : message;
+        assertThat(Oracle.alive(RenderedJson.of(withoutOurFence))).isEmpty();
         RenderedJson.isWithinLimits(message);
     }
 
