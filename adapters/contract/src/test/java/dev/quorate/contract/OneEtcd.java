@@ -113,7 +113,7 @@ public final class OneEtcd implements AutoCloseable {
                 assertThat(started.isAlive()).as("etcd runs").isTrue();
                 return snapshot.isPresent()
                         ? isHealthy()
-                        : tried("--command-timeout=300ms", "get", "any").isPresent();
+                        : tried("--command-timeout=300ms", "get", "any").isPresent() && hasClusterVersion();
             });
         } catch (AssertionError e) {
             started.destroyForcibly();
@@ -124,10 +124,19 @@ public final class OneEtcd implements AutoCloseable {
 
     /// Needs no password, which a snapshot may bring with it.
     private boolean isHealthy() {
-        try (var answer = URI.create(url() + "/health").toURL().openStream()) {
-            return new String(answer.readAllBytes(), StandardCharsets.UTF_8).contains("\"true\"");
+        return fetch("/health").contains("\"true\"");
+    }
+
+    /// A new cluster can record 3.0 as its version for some seconds. A snapshot from then is tested without its hash.
+    private boolean hasClusterVersion() {
+        return fetch("/version").matches("(?s).*\"etcdcluster\":\"3\\.[1-9].*");
+    }
+
+    private String fetch(String path) {
+        try (var answer = URI.create(url() + path).toURL().openStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException _) {
-            return false;
+            return "";
         }
     }
 
