@@ -142,7 +142,7 @@ final class DiscordCardTest {
         assertThat(rows(card)).containsExactly("approve-after-reading deny", "explain plan recheck");
         assertThat(read(message))
                 .containsPattern("\\d+ steps \\(1 without a way back\\) are not shown here")
-                .doesNotContain("you can type");
+                .doesNotContain("mention me and type");
     }
 
     @Test
@@ -165,7 +165,7 @@ final class DiscordCardTest {
         RenderedJson.matches("preview", List.of(rendered.message()));
         assertThat(rows(RenderedJson.of(rendered.message()))).isEmpty();
         assertThat(rendered.file()).contains(FullPlanLayout.toAttachment(card));
-        assertThat(read(rendered.message())).doesNotContain("you can type");
+        assertThat(read(rendered.message())).doesNotContain("mention me and type");
     }
 
     @Test
