@@ -109,7 +109,7 @@ final class WatchedChatsTest {
         try (var _ = new Serving()) {
             var _ = slack.person(ALICE).clicks(SLACK_ROOM, id, "say:replace member 10.0.1.2");
             Await.until("the card", () -> !inSlack("\"approve").isEmpty());
-            var plan = slack.transcript(SLACK_ROOM).replaceFirst("(?s).*you can type: approve (\\w+).*", "$1");
+            var plan = slack.transcript(SLACK_ROOM).replaceFirst("(?s).*and type: approve (\\w+).*", "$1");
             var _ = slack.person(ALICE).mentions(SLACK_ROOM, "approve " + plan + " because I am sure");
             Await.until("the refusal", () -> slack.sent(SLACK_ROOM).toString().contains("does not count"));
             var _ = slack.person(BOB).mentions(SLACK_ROOM, "approve " + plan + " because its disk died");
