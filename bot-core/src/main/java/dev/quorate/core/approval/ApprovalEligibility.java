@@ -52,10 +52,7 @@ public final class ApprovalEligibility {
         if (now.person().filter(request.rule()::allows).isEmpty()) {
             return Optional.of(Disqualification.OUTSIDER);
         }
-        if (now.doubt().isPresent()) {
-            return Optional.of(Disqualification.IN_DOUBT);
-        }
-        return Optional.empty();
+        return now.doubt().map(_ -> Disqualification.IN_DOUBT);
     }
 
     /// Checks that there are enough people: one more than the required approvals, with or without the asker.

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Collects fresh facts for each Eligibility check. Between a vote and its effect, accounts are closed, people change
-/// groups, and the configuration is edited. A person who cannot be looked up decides nothing.
+/// groups, and the configuration is edited. A person who cannot be looked up can neither ask nor vote.
 public record ApproverVerifier(People people, Notifier notifier) {
     private static final Logger LOG = LoggerFactory.getLogger(ApproverVerifier.class);
 

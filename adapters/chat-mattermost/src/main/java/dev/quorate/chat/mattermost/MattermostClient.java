@@ -41,7 +41,7 @@ record MattermostClient(MattermostRest rest, String url, WrittenPosts written)
         });
     }
 
-    /// Returns the mention of a user. Skips an account that cannot be looked up twice, so that the post still goes out.
+    /// Returns the mention of a user. If the lookup keeps failing, the post goes out without it.
     private Result<String> lookUpMention(String user) {
         var found = rest.get("users/" + user);
         if (found instanceof Result.Unknown) {

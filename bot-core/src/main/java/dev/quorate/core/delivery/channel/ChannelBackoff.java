@@ -69,4 +69,8 @@ final class ChannelBackoff {
         pausedUntil = now.plus(pause);
         return pausedUntil;
     }
+
+    void endPause() {
+        pausedUntil = Instant.MIN;
+    }
 }

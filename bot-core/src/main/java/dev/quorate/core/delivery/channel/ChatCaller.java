@@ -154,7 +154,8 @@ public final class ChatCaller<M> {
             case Result.Done<String>(var id) -> {
                 unconfirmed.markSettled(key);
                 failedReads = 0;
-                backoff.pauseFor(now(), Duration.ZERO);
+                // A fallback is posted in the same turn as the call that paused the channel.
+                backoff.endPause();
                 messageCache.markPosted(id, key);
             }
             case Result.Unknown<String> _ -> unconfirmed.markInterrupted(key, wallTime());

@@ -87,7 +87,6 @@ final class WholePlanSender<M> {
     /// Posts the file if it is needed and missing. Returns empty if there is nothing to wait for. A card that showed
     /// the whole plan may show less later, because votes take up space on it.
     Optional<Instant> sendNext(Card card, long entry, Instant queuedAt) {
-
         if (card.state().isOver()) {
             return Optional.empty();
         }
