@@ -112,6 +112,19 @@ final class PostedPlanCheckerTest {
     }
 
     @Test
+    void where_others_can_edit_a_waiting_card_no_edit_of_ours_hides_theirs() {
+        post.useDialect(new PlainDialect(true, false));
+        isPosted();
+        post.chat.standing().getFirst().texts.add("forged");
+        story.card(60_000, RunState.WAITING, "c1");
+        post.run(Duration.ofMinutes(2));
+        assertThat(texts()).containsExactly("forged");
+        story.card(120_000, RunState.DENIED, "c2");
+        post.run(Duration.ofMinutes(3));
+        assertThat(texts()).containsExactly("card run-1 denied c2");
+    }
+
+    @Test
     void a_click_proves_nothing_about_the_file() {
         post.rendering.hideSteps();
         isPosted();

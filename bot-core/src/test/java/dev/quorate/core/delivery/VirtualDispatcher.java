@@ -47,6 +47,7 @@ public final class VirtualDispatcher {
     private final Map<ChannelSender<String>, Instant> turns = new LinkedHashMap<>();
     private Function<Request, List<String>> approvers = _ -> List.of();
     private OutboxDispatcher<String> dispatcher;
+    private PlainDialect dialect = new PlainDialect();
     private int crashes;
 
     public VirtualDispatcher() {
@@ -62,6 +63,11 @@ public final class VirtualDispatcher {
 
     public void approvers(Function<Request, List<String>> function) {
         approvers = function;
+        restart();
+    }
+
+    void useDialect(PlainDialect other) {
+        dialect = other;
         restart();
     }
 
@@ -143,7 +149,7 @@ public final class VirtualDispatcher {
     private OutboxDispatcher<String> restarted() {
         turns.clear();
         chat.forgetPauses();
-        var fresh = new OutboxDispatcher<>(newContext(new PlainDialect()), sender -> turns.put(sender, steady.now()));
+        var fresh = new OutboxDispatcher<>(newContext(dialect), sender -> turns.put(sender, steady.now()));
         fresh.dispatchBacklog();
         return fresh;
     }
