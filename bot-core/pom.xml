@@ -54,6 +54,8 @@
             </goals>
             <configuration>
               <includes>
+                <include>junit-platform.properties</include>
+                <include>META-INF/services/*</include>
                 <include>dev/quorate/core/testing/*.class</include>
                 <include>dev/quorate/core/cluster/Scene*.class</include>
                 <include>dev/quorate/core/layout/Scenes*.class</include>
