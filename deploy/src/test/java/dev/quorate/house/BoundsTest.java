@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// Every queue that others can fill faster than we drain it is bounded. The search for secrets never runs a regular
 /// expression on their input.
-@Tag("slow")
+@Tag("house")
 final class BoundsTest {
     /// Unbounded classes that pass items between threads.
     private static final Set<String> ENDLESS = Set.of(

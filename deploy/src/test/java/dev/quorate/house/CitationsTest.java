@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Comments, messages and pages give the fact itself. A reader cannot look up a code or a page that is not here.
+@Tag("house")
 final class CitationsTest {
     private static final Pattern ELSEWHERE =
             Pattern.compile("\\b[GN]\\d{1,2}\\b|\\b(etcd-operations|guarantees\\.md|lab-facts|chat-facts)\\b"

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Scripts go by the codes of refusals and halts.
-@Tag("slow")
+@Tag("house")
 final class CodesTest {
     @Test
     void every_refusal_names_a_code() {

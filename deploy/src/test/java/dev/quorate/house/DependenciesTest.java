@@ -9,9 +9,11 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Each library that we name is a decision with a line of its own in docs/development/decisions/0002-dependencies.md.
+@Tag("house")
 final class DependenciesTest {
     private static final int MOST_IN_PRODUCT = 35;
 

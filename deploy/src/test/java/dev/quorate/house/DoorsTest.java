@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that dependencies point inward only.
-@Tag("slow")
+@Tag("house")
 final class DoorsTest {
     /// The packages of the core, from the innermost out. A package sees the packages before it and no other.
     private static final List<String> PACKAGES = List.of(

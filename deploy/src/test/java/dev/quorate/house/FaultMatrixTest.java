@@ -8,10 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that `faults.md` names a test for each fault at each step where it must be injected. NamedTestsTest checks
 /// that those tests exist.
+@Tag("house")
 final class FaultMatrixTest {
     /// How a heading begins, and the steps at which that fault strikes: a plan, an approval, an intention, a call, an
     /// outcome, a stream, a post to a chat.

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Sources look alike, so that a change shows only what it changes.
-@Tag("slow")
+@Tag("house")
 final class FormatTest {
     @Test
     void every_source_is_as_the_formatter_would_write_it() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Project conventions that a compiler does not check.
-@Tag("slow")
+@Tag("house")
 final class HouseStyleTest {
     /// Names that say nothing, as words of a camel-case name: found in `DeskImpl`, not in `Implied`.
     private static final Pattern EMPTY_WORD =

@@ -10,9 +10,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The pages name tests as proof; each of them is there.
+@Tag("house")
 final class NamedTestsTest {
     private static final Pattern TEST = Pattern.compile("`(?:[a-z.]+\\.)?([A-Z][A-Za-z0-9]+Test)`");
 

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks that the files that pages name exist, and that their links work in the package.
+@Tag("house")
 final class PagesTest {
     private static final Pattern FILE = Pattern.compile("`([\\w/-]+/[\\w-]+\\.(?:java|sh))`");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)[^)]*\\)");

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /// Follows the way from a vote to a host, and checks that there is no second one. Whoever adds a name to a list here
 /// adds to what a reviewer must read, in docs/operating/security.md.
-@Tag("slow")
+@Tag("house")
 final class PermitRulesTest {
     private static final Set<String> ACTING_METHODS = Set.of("call", "execute", "executeAndObserve");
 

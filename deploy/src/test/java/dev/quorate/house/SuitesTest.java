@@ -15,11 +15,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// `deploy/test all` runs every test and every story. Like that script, this reads the tags from the sources.
+@Tag("house")
 final class SuitesTest {
     /// The tags that keep a test out of the tests of its module.
     private static final Set<String> LEFT_OUT = Set.of("lab", "long");
@@ -27,7 +29,7 @@ final class SuitesTest {
     /// The first is part of `deploy/test`, and the second measures.
     private static final Set<String> NOT_IN_PIECES = Set.of("smoke", "benchmarks");
 
-    private static final Set<String> KINDS = Set.of("lab", "long", "slow", "programs");
+    private static final Set<String> KINDS = Set.of("lab", "long", "slow", "programs", "house");
     /// `upgrade` needs an earlier release's package, `s3-server` is a server for tests, and `procedures` a command
     /// line for ProceduresLabTest.
     private static final Set<String> NO_STORIES =

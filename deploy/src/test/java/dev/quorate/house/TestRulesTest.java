@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A green run means that every test ran and that each could have failed.
+@Tag("house")
 final class TestRulesTest {
     private static final Pattern SKIPS = Pattern.compile(
             "@(Disabled|Enabled(If|On|For)|Ignore)\\w*|\\bAssumptions\\b|\\bassum(e|ing)(That|True|False)\\b");

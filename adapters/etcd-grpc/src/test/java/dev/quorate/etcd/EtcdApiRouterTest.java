@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the choice between gRPC and the v2 API, with a current etcd behind an older version's `/version`.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("programs")
 final class EtcdApiRouterTest {
     private static final Duration SHORT = Duration.ofSeconds(1);
     private static final MemberId STRANGER = new MemberId(0x5eedL);

@@ -13,10 +13,12 @@ import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the ids that we predict with those that a real etcd chooses at its first start.
+@Tag("programs")
 final class FoundersTest {
     private final WallClock clock = new WallClock();
 

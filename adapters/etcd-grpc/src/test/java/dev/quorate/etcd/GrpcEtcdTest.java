@@ -35,6 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 /// Runs the port's contract tests against a real etcd.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("programs")
 final class GrpcEtcdTest extends EtcdV3Contract {
     private final WallClock clock = new WallClock();
     private ClusterPool nursery;

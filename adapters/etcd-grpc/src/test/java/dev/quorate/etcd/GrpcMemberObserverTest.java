@@ -33,12 +33,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /// Tests what a look sees of members that are neither fully healthy nor dead, and how long it takes. The tests share a
 /// cluster and leave it healthy.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("programs")
 final class GrpcMemberObserverTest {
     /// For a look that is polled. etcd can hold a request for seconds that it got during an election.
     private static final Duration ONE_POLL = Duration.ofSeconds(3);

@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the v2 API's own users: each request carries a password, and one without gets the role guest.
+@Tag("programs")
 final class HttpLoginTest {
     private static final String PASSWORD = "four words of secret";
     private static final EtcdAccess.Login ROOT = new EtcdAccess.Login("root", () -> PASSWORD);

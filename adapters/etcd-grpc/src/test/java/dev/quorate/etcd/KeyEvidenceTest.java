@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tells two histories apart on a real etcd, before and after a compaction.
 @Tag("slow")
 @Tag("adapters")
+@Tag("programs")
 final class KeyEvidenceTest {
     @AutoClose
     private final Etcd seen = new Etcd();

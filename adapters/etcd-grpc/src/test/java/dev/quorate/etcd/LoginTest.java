@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /// etcd's own users and passwords.
 @Tag("slow")
+@Tag("programs")
 final class LoginTest {
     private static final Duration SHORT = Duration.ofMillis(200);
 

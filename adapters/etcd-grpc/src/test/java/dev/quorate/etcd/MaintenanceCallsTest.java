@@ -28,9 +28,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compacts, defragments and reads a real member with a small quota.
+@Tag("programs")
 final class MaintenanceCallsTest {
     private static final int VALUE = 100_000;
 

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a client sees that connects for the first time, while the bot's own connection goes on working.
+@Tag("programs")
 final class NewClientTest {
     private final WallClock clock = new WallClock();
 

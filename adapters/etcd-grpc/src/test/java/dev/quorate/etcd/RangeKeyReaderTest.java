@@ -32,9 +32,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tells a deletion from ordinary use, on a real member.
+@Tag("programs")
 final class RangeKeyReaderTest {
     private final RealCluster cluster = RealCluster.start("http", 1, List.of("--max-txn-ops=2000"));
     private final Url endpoint = cluster.endpoints().getFirst();

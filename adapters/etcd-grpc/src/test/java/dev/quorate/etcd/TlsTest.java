@@ -38,6 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A member that wants TLS and our certificate, and everything that can be wrong about it.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("programs")
 final class TlsTest {
     private final WallClock clock = new WallClock();
     private Path home;

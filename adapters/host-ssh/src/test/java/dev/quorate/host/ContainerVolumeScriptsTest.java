@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
+@Tag("programs")
 final class ContainerVolumeScriptsTest {
     private static final Address POD = new Address("etcd-0.etcd");
 

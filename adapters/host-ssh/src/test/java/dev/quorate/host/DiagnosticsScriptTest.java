@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs functions of examine.sh, and reads what hosts have answered to it.
+@Tag("programs")
 final class DiagnosticsScriptTest {
     @TempDir
     private Path temporary;

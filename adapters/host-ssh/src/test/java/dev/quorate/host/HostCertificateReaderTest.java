@@ -20,10 +20,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs read-certificates.sh on files of this machine. The stories of `real-clients` cover its calls to etcd.
+@Tag("programs")
 final class HostCertificateReaderTest {
     private final Path folder;
     private final List<String> printed = new ArrayList<>();

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the real try.sh behind a real sshd.
 @Tag("slow")
+@Tag("programs")
 final class HostProbeRunnerTest {
     private static final Address HOST = ScriptedHost.ADDRESS;
     private static final Probe.Result MET = new Probe.Result.Met();

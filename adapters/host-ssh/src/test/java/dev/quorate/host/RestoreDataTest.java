@@ -22,10 +22,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The script itself with a real etcdctl, on a snapshot of a real etcd.
+@Tag("programs")
 final class RestoreDataTest {
     private static final String LIST = "node1=http://10.0.1.1:2380,node2=http://10.0.1.2:2380";
 

@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a sudo that waits for an unreachable server and runs a command long after its deadline. `timeout` starts only
 /// after sudo.
+@Tag("programs")
 final class SlowSudoTest {
     private static final Duration SHORT = Duration.ofMillis(1200);
 

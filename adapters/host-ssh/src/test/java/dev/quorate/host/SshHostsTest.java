@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("programs")
 final class SshHostsTest {
     private static final Duration SHORT = Duration.ofMillis(1200);
     private static final Address HOST = ScriptedHost.ADDRESS;

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every address here is that of `FakeAws`.
 @Tag("slow")
+@Tag("programs")
 final class AwsBucketTest {
     @TempDir
     Path home;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A long log, for the trees of several levels that short ones do not make. bolt itself checks the result.
 @Tag("slow")
+@Tag("programs")
 final class LocalChangeReplayerTest {
     private static final int KEYS = 30_000;
 

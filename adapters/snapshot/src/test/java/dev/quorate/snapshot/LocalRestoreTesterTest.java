@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Drills with a real etcd.
 @Tag("slow")
+@Tag("programs")
 final class LocalRestoreTesterTest {
     @TempDir
     static Path shared;

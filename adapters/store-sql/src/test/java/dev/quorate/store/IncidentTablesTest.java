@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Incidents beside the runs, in both databases.
+@Tag("programs")
 final class IncidentTablesTest {
     private static final Instant AT = Instant.parse("2026-11-22T02:00:00Z");
     private static final RunId RUN = new RunId("20261122-020000-7f3a91c2");

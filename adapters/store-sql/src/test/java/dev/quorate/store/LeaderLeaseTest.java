@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Two bots on one PostgreSQL, each with a clock of its own: one leads, and what the other writes is refused.
 @ExtendWith(Postgres.Shared.class)
 @Tag("slow")
+@Tag("programs")
 final class LeaderLeaseTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final LeaseTiming TIMING = LeaseTiming.of(Duration.ofSeconds(15));

@@ -16,10 +16,12 @@ import java.time.Instant;
 import java.util.Random;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A journal opens intact, exclusive and private, or one sentence says why not.
+@Tag("programs")
 final class OpeningTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
 

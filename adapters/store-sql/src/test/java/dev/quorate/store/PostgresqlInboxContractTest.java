@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Runs the Inbox contract tests against PostgreSQL.
 @ExtendWith(Postgres.Shared.class)
 @Tag("slow")
+@Tag("programs")
 final class PostgresqlInboxContractTest extends InboxContract {
     private LoneBot bot;
 

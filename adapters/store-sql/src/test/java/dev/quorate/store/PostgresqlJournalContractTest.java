@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Runs the Journal contract tests against PostgreSQL.
 @ExtendWith(Postgres.Shared.class)
 @Tag("slow")
+@Tag("programs")
 final class PostgresqlJournalContractTest extends JournalContract {
     private LoneBot bot;
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Postgres.Shared.class)
 @Tag("slow")
 @Tag("store")
+@Tag("programs")
 final class PostgresqlOutboxContractTest extends OutboxContract {
     private LoneBot bot;
 

@@ -8,10 +8,12 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `quorate record` reads while the bot writes, and changes nothing.
+@Tag("programs")
 final class ReadingTest {
     @TempDir
     Path directory;

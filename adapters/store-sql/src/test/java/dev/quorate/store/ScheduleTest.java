@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Postgres.Shared.class)
 @Tag("slow")
 @Tag("simulations")
+@Tag("programs")
 final class ScheduleTest {
     private static final int SCHEDULES = Sample.size("schedules", 10, 100);
 

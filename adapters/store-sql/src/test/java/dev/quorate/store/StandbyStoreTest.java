@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// A standby bot may store incoming messages, once each, and messages for a chat, but nothing of a run.
 @ExtendWith(Postgres.Shared.class)
 @Tag("slow")
+@Tag("programs")
 final class StandbyStoreTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Place PLACE = new Place("slack:C024BE91L", "top:1712345678.000100:U024BE7LH");

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// `quorate rehearse --room`, from the command line to the fakes of the three chats.
 @Tag("slow")
+@Tag("programs")
 final class RehearseInChatTest {
     private static final String LABEL = "Rehearsal: nothing real is changed.";
     private static final String SLACK_ROOM = "C024BE91L";

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `quorate serve` as a process of its own, ended by signals.
 @Tag("slow")
+@Tag("programs")
 final class ServerProcessTest {
     @TempDir
     Path temporary;

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The help initializes the class of every command, so a logger in one of their constants would double its time.
 @Tag("slow")
+@Tag("programs")
 final class StartupTest {
     @ParameterizedTest
     @ValueSource(strings = {"--help", "--version"})

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests a few crash moments in every build; all of them are in [CrashMatrixTest].
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("programs")
 final class CrashTest {
     @TempDir
     Path folder;

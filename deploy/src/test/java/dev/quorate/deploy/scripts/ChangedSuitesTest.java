@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which pieces of the suites `deploy/test changed` runs.
+@Tag("programs")
 final class ChangedSuitesTest {
     private StubbedCheckout checkout;
 

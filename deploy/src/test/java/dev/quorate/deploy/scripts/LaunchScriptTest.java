@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `deploy/quorate` with stubs for Java and the build that print how they were called.
+@Tag("programs")
 final class LaunchScriptTest {
     @TempDir
     Path temporary;

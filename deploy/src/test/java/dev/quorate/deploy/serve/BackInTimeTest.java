@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// runs
 /// in this process, on its real store.
 @Tag("slow")
+@Tag("programs")
 final class BackInTimeTest {
     private static final String WENT_BACK = "My audit record has been rolled back to an older state.";
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody who owns the database of several bots votes by writing a row into it.
 @Tag("slow")
+@Tag("programs")
 final class ForgedVoteTest {
     private static final Choices SIGNED = new Choices("5m", "\"console:ops\"", "store-key-file: store-key");
 

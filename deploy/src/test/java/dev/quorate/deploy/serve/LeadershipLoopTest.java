@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A bot that cannot begin to lead must not keep the others from leading.
 @Tag("slow")
+@Tag("programs")
 final class LeadershipLoopTest {
     @TempDir
     Path folder;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// What the keeper does about copies that are lost, damaged, or were written by an earlier release.
 @Tag("slow")
+@Tag("programs")
 final class OffSiteCopiesTest extends KeeperStories {
     private Path copyOf(Snapshot snapshot) {
         return home.resolve("second/prod/" + snapshot.fileName() + ".age");

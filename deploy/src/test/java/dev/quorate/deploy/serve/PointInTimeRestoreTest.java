@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What the change log can restore from a real etcd, and what it refuses.
 @Tag("slow")
+@Tag("programs")
 final class PointInTimeRestoreTest {
     @TempDir
     Path home;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// may go across a gap. `-Dquorate.seed=N -Dquorate.rounds=N` plays others.
 @Tag("slow")
 @Tag("adapters")
+@Tag("programs")
 final class RandomReplaysTest {
     private static final long SEED = Long.getLong("quorate.seed", 1);
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Snapshots, a change log and their off-site copies, as version 0.5.0 wrote them for a real etcd that is gone now.
 /// The scheduled snapshot has revision 2, and a replayed one has revision 3. Revision 6 deleted `/orders/`.
 @Tag("slow")
+@Tag("programs")
 final class ReleasedChangeLogTest {
     private static final Instant SOON_AFTER = Instant.parse("2027-01-01T01:30:00Z");
     private static final Stored OLD = new Stored("changed".hashCode(), 2, 4, 2, 0, 0);

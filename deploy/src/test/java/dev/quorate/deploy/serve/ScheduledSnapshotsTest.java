@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 
 /// What the schedule takes, proves, copies, keeps and tells, and what a restore gets from it.
 @Tag("slow")
+@Tag("programs")
 final class ScheduledSnapshotsTest extends KeeperStories {
     @Test
     void a_snapshot_is_taken_restored_and_copied_and_a_restart_takes_none_before_its_time() {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two real members that want certificates, and one that wants a password. The second of the two advertises a port
 /// where nobody listens, as a member behind a tunnel does.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("programs")
 final class ClusterDiscoveryTest {
     private static final String NOWHERE = "https://127.0.0.1:1";
 

@@ -12,12 +12,14 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Kubernetes' failures are not etcd's, and its texts are only evidence.
+@Tag("programs")
 final class KubernetesFailuresTest {
     private static final String API = "bot-kubernetes-api";
     private static final String MARK = "planted";

@@ -14,12 +14,14 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which cause `diagnose` names for a pod.
+@Tag("programs")
 final class PodCausesTest {
     private static final String CONTAINER = "/status/containerStatuses/0";
 

@@ -9,11 +9,13 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Target;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `check reboot`, `logs` and `defragment`, for members that people name by their pod or their node.
+@Tag("programs")
 final class PodQuestionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"node2", "etcd-1"})

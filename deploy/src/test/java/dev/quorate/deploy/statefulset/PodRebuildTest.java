@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// When the commands for a recovery or a restore are printed, and in which order they act. The lab's stories
 /// `lost-quorum` and `restore` run them.
+@Tag("programs")
 final class PodRebuildTest {
     private static final String RECOVER = "recover cluster from etcd-0";
     private static final String RESTORE = "restore cluster from latest";

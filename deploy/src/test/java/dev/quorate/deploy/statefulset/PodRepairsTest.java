@@ -7,12 +7,14 @@ import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.kubernetes.api.KubernetesException.Kind;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// When the commands that make a pod a new member are printed, and when they are withheld.
+@Tag("programs")
 final class PodRepairsTest {
     private static final String REPLACE = "replace member etcd-1";
     private static final String HOLD = "HELD-FOR-REPAIR";

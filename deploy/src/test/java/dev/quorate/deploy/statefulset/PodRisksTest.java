@@ -8,11 +8,13 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Charts and volumes that lose data by themselves, and operators that repair by themselves.
+@Tag("programs")
 final class PodRisksTest {
     private static final String SCRIPTS = "bitnami-deletes-data";
     private static final String NOT_DURABLE = "pod-data-not-durable";

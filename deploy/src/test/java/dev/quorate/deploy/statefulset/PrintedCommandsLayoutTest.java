@@ -11,9 +11,11 @@ import dev.quorate.core.plan.Refusal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The commands for a pod are longer than some chats' messages, and are of use only as a whole.
+@Tag("programs")
 final class PrintedCommandsLayoutTest {
     private static final int SMALLEST_MESSAGE = 500;
     private static final int LARGEST_MESSAGE = 8000;

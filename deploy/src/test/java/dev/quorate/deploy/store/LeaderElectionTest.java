@@ -19,12 +19,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two bots that take turns, each with a clock of its own that goes on when the test says so.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("programs")
 final class LeaderElectionTest {
     private static final Duration LEASE = Duration.ofMinutes(5);
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// muted, and was locked by `stop member`. A replacement on prod-ap waits for its approval. The bot was killed before
 /// a replacement on prod-us started the new member.
 @Tag("slow")
+@Tag("programs")
 final class ReleasedCardsTest {
     private static final String RELEASE = "released-store-cc1c0d61";
     private static final ClusterName WATCHED = new ClusterName("prod-eu");

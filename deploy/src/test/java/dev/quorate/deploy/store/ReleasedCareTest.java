@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A restart on prod-us has halted, with findings. On prod-ap the watch has told of a dead member and is kept quiet,
 /// and `start member` waits.
 @Tag("slow")
+@Tag("programs")
 final class ReleasedCareTest {
     private static final String RELEASE = "released-store-16185362";
     private static final ClusterName WATCHED = new ClusterName("prod-ap");

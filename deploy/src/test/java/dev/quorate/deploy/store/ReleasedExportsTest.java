@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// JSON exports as commit 7a2a186a wrote them: the oldest run of its released store, and the incident of a rehearsal
 /// with its plan. A further run is from version 0.5.0.
+@Tag("programs")
 final class ReleasedExportsTest {
     private static final String EXPORTS = "released-exports-7a2a186a";
     private static final String STORE = "released-store-7a2a186a";

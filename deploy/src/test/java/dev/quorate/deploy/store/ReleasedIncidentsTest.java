@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// were called. The bot was killed before a replacement on prod-us started the new member. prod-ap was restored from
 /// revision 66 to revision 41 and observed again, and a restart there waits with one vote of two.
 @Tag("slow")
+@Tag("programs")
 final class ReleasedIncidentsTest {
     private static final String RELEASE = "released-store-7a2a186a";
     private static final List<String> REVISION_FILES =

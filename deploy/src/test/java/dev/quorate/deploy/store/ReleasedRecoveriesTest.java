@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A recovery of prod-ap waits with one vote of two. On prod-us a replacement was aborted while its host was off, and
 /// a diagnosis that asks for that host waits for Slack.
 @Tag("slow")
+@Tag("programs")
 final class ReleasedRecoveriesTest {
     private static final String RELEASE = "released-store-ffe3f157";
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Stores as commit 59d85aa2 wrote them. prod-eu was restored, and its bot was killed in the middle of a later
 /// replacement; prod-us is in the middle of a restore; a plan for prod-ap waits with one vote of two.
 @Tag("slow")
+@Tag("programs")
 final class ReleasedRestoresTest {
     private static final String RELEASE = "released-store-59d85aa2";
 

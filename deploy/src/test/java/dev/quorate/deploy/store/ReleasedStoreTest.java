@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// that wait with one vote of two, pending outbox entries, and a stored delivery that is the second vote on one of
 /// these plans.
 @Tag("slow")
+@Tag("programs")
 final class ReleasedStoreTest {
     private static final Duration NO_BEAT_IN = Duration.ofMinutes(5);
 

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// says `Answered: step 5`, stands there though the store does not know it. The resources hold the store and both
 /// channels.
 @Tag("slow")
+@Tag("programs")
 final class ReleasedThreadsTest {
     private static final Instant SOON_AFTER = Instant.parse("2026-12-25T18:27:00Z");
     private static final String IN_SLACK = "C0OPS0001";

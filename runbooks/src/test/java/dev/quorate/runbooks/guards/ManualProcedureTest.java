@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// `ByHandLabTest` types these commands on real hosts.
+@Tag("programs")
 final class ManualProcedureTest {
     private static final Snapshot SAVED = new Snapshot(Scene.AT, "/var/lib/quorate/a.db", 20_480, "0a".repeat(32), 30);
 

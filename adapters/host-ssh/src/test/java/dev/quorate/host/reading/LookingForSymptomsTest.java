@@ -13,12 +13,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests how look.sh finds out why etcd does not start. Each function is taken from the script unchanged.
+@Tag("programs")
 final class LookingForSymptomsTest {
     private static final String MOUNTS = """
         22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw

@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The scripts themselves, on a folder like kubelet's.
+@Tag("programs")
 final class RivalManifestFinderTest {
     private static final String POD = """
         metadata: {name: etcd, namespace: kube-system}

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The script itself with a real etcdctl, on the data of a real etcd that serves the v2 API.
 @Tag("slow")
+@Tag("programs")
 final class BackUpDataTest {
     private static final String ETCDCTL = EtcdBinary.etcdctl().toString();
 

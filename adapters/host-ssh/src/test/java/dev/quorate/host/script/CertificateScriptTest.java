@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs change-certificates.sh on files of this machine. It does not look into them.
+@Tag("programs")
 final class CertificateScriptTest {
     private static final Address HOST = new Address("10.0.1.1");
     private static final String SUFFIX = "quorate-1";

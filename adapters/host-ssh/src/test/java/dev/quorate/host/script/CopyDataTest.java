@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the real script: it leaves a complete copy with its checksums, or no copy.
+@Tag("programs")
 final class CopyDataTest {
     private static final String NO_SPACE_LEFT = "the partial result was discarded";
 

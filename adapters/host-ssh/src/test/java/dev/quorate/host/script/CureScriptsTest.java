@@ -6,10 +6,12 @@ import dev.quorate.host.ScriptResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the scripts that mount a disk and change an owner refuse. `CuresLabTest` lets them succeed.
+@Tag("programs")
 final class CureScriptsTest {
 
     private static void isRefused(ScriptResult result, String why) {

@@ -3,10 +3,12 @@ package dev.quorate.host.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.host.ScriptResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests what needs no real unit; HostContract tests the rest on real hosts.
+@Tag("programs")
 final class EnableTest {
     @ParameterizedTest
     @ValueSource(strings = {"enable", "disable"})

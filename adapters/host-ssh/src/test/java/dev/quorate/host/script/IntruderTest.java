@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// An intruder has taken over etcd and waits in its data directory for root. Our scripts never write there with more
 /// rights than the intruder has. Without root, the only user plays the intruder.
 @Tag("slow")
+@Tag("programs")
 final class IntruderTest {
     private static final String INTRUDER = SmallDisk.isRoot() ? "nobody" : System.getProperty("user.name");
 

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a systemd that refuses to reload, as it does with less than 16 MB free in /run. The masks are in a test
 /// directory.
+@Tag("programs")
 final class MaskTest {
     private static final String UNIT = "quorate-nobody.service";
 

@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs change-certificates.sh with stand-ins for the tools that renew certificates. etcd's files are in `tls`.
+@Tag("programs")
 final class RenewalToolsScriptTest {
     private static final String SUFFIX = "quorate-1";
 

@@ -6,10 +6,12 @@ import dev.quorate.contract.EtcdBinary;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The trial of a restore's tool in try.sh, which runs it as restore-data.sh does.
+@Tag("programs")
 final class RestoreToolTest {
     /// Stands in for the `ctr` of containerd 1.6, and starts the host's etcdctl as the image's.
     private static final String OLD_CTR = """

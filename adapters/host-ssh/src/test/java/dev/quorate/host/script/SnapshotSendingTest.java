@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Sends a snapshot over a real sshd to the real script. It arrives completely or not at all.
 @Tag("slow")
+@Tag("programs")
 final class SnapshotSendingTest {
     private static final int MIB = 1 << 20;
     private static final int LARGE = 64 * MIB;

@@ -13,10 +13,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the real script: it leaves the file with these bytes and this owner, or no file.
+@Tag("programs")
 final class WriteSettingsTest {
     private static final String CONTENT = "name: \"node'1\"\ninitial-cluster: $(reboot)\n";
 

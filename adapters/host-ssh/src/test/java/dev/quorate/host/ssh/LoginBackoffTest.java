@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// OpenSSH 9.8 and newer counts failed logins by address, and turns the address away when there are too many.
+@Tag("programs")
 final class LoginBackoffTest {
     @TempDir
     private Path directory;

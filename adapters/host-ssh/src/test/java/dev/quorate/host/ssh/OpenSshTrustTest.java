@@ -25,12 +25,14 @@ import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.config.keys.OpenSshCertificateImpl;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Quorate trusts the hosts that OpenSSH trusts. Of those that OpenSSH refuses, it warns of some and refuses the
 /// rest.
+@Tag("programs")
 final class OpenSshTrustTest {
     private static final KeyPair HOST = generate("EC", 256);
     private static final KeyPair OTHER = generate("EC", 384);

@@ -30,12 +30,14 @@ import org.apache.sshd.common.config.keys.OpenSshCertificateImpl;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A host with a key of each type, as every host has them, and what a known-hosts file may say of it.
+@Tag("programs")
 final class PinnedHostKeysTest {
     private static final KeyPair RSA = rsa();
     private static final KeyPair P256 = elliptic("secp256r1");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the script and the reader to find one member's entry in the log of another.
 @Tag("slow")
+@Tag("programs")
 final class CommittedEntryFinderTest {
     @TempDir
     private Path temporary;

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the script and the reader on a real etcd's log, and compares with that etcd's last reported status.
 @Tag("slow")
+@Tag("programs")
 public final class RealLogTest {
     private static final int MOST_ENTRIES = 100;
 

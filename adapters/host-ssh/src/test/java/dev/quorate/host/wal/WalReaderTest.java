@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Reading a log over a real sshd whose commands answer as a test says.
 @Tag("slow")
+@Tag("programs")
 final class WalReaderTest {
     private static final Duration SHORT = Duration.ofMillis(1200);
     private static final String DATA = "/var/lib/etcd2";

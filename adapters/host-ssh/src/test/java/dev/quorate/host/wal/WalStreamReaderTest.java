@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What log-end.sh leaves out of a log, and what the entries say about earlier lone starts.
+@Tag("programs")
 final class WalStreamReaderTest {
     private static final String FILE = "0000000000000000-0000000000000000.wal";
     private static final int ALLOCATED = 64_000_000;

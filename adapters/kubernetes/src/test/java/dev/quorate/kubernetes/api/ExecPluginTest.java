@@ -12,10 +12,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("programs")
 final class ExecPluginTest extends ApiFixture {
     private static final String PRINT_TOKEN = """
         printf '{"status": {"token": "%s", "expirationTimestamp": "2030-01-01T01:00:00Z"}}' "$(cat token)"

@@ -15,8 +15,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("programs")
 final class ExecShellTest extends ApiFixture {
     private static final String EXEC = POD + "/exec";
 

@@ -8,10 +8,12 @@ import dev.quorate.kubernetes.api.fake.FakeApiServer;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("programs")
 final class KubernetesClientTest extends ApiFixture {
     private KubernetesClient client;
 

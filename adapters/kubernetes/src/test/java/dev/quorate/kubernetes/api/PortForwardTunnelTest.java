@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("programs")
 final class PortForwardTunnelTest extends ApiFixture {
     private static final Url ENDPOINT = new Url("https", "etcd-0.etcd.store.svc", 2379);
     private static final String FORWARD = POD + "/portforward";

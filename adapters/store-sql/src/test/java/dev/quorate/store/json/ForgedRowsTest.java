@@ -30,12 +30,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The owner of a shared database's tables cannot act in anybody's name without the key.
 @ExtendWith(Postgres.Shared.class)
+@Tag("programs")
 final class ForgedRowsTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Instant NOW = Instant.parse("2026-11-22T02:11:40Z");
