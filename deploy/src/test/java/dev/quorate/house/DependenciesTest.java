@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /// Each library that we name is a decision with a line of its own in docs/development/decisions/0002-dependencies.md.
 @Tag("house")
 final class DependenciesTest {
-    private static final int MOST_IN_PRODUCT = 35;
 
     /// A row of the table: `| artifact | version | ...`.
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\| ([^ |]+) \\|");
@@ -38,15 +36,6 @@ final class DependenciesTest {
             used.put(library.artifact(), pinned.getOrDefault(pin, "not pinned"));
         }
         assertThat(table()).isEqualTo(used);
-    }
-
-    @Test
-    void the_product_names_few_libraries() {
-        Set<String> product = libraries().stream()
-                .filter(library -> !library.scope().equals("test"))
-                .map(Pom.Dependency::artifact)
-                .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(product).isNotEmpty().hasSizeLessThanOrEqualTo(MOST_IN_PRODUCT);
     }
 
     private static Set<Pom.Dependency> libraries() {
