@@ -38,8 +38,6 @@
     <!-- One fixed time inside every jar: the same sources give the same bytes. Moved by hand with each release. -->
     <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Error Prone needs Java 21 or newer and Maven may run on 17. The scripts run Maven on 25, and turn this off. -->
-    <maven.compiler.fork>true</maven.compiler.fork>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- One argument on one line: javac hands the whole of it to the plug-in. -->
@@ -54,17 +52,19 @@
     <format.paths/>
     <!-- Processes that run the tests of a module, each a class at a time. -->
     <test.forks>1</test.forks>
-    <test.compilers>4</test.compilers>
+    <!-- Java's second compiler (4) pays only in long computations. Elsewhere it takes more processor time than it saves. -->
+    <test.compilers>1</test.compilers>
+    <!-- The same for bot-core and runbooks, whose slow tests are such computations. -->
+    <test.simulationCompilers>1</test.simulationCompilers>
     <!-- For each test, and for each method that runs before or after one. -->
     <test.deadline>10m</test.deadline>
     <!-- For each of those processes. It ends what JUnit does not time: constructors, dynamic tests, sources of arguments. -->
     <test.processSeconds>1800</test.processSeconds>
-    <!--
-      "lab" marks tests that need root and real hosts, and "long" others that only a suite of deploy/test runs.
-      docs/development/testing.md has all tags.
-    -->
+    <!-- Without a profile, only the fast tests run that need nothing but a JDK. docs/development/testing.md has the tags. -->
     <test.groups/>
-    <test.excludedGroups>lab,long</test.excludedGroups>
+    <test.excludedGroups>lab,long,house,slow,programs</test.excludedGroups>
+    <!-- Many tests provoke errors. What they log goes to target/surefire-reports/CLASS-output.txt. -->
+    <test.quiet>true</test.quiet>
     <!-- A module whose tests silently vanish must not be green. -->
     <test.mustExist>true</test.mustExist>
   </properties>
@@ -584,58 +584,14 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
-              <!-- A javac lives for half a minute: with these it takes a third less of two processors. -->
+              <!-- A forked javac lives for half a minute: with these it takes a third less of two processors. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <!-- Error Prone lives inside javac, whose packages are closed since Java 16. -->
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <!-- -processing: it complains of every annotation no processor claims, which is all of them. -->
               <arg>-Xlint:all,-processing</arg>
               <arg>-Werror</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>${lint.main}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>${lint.test}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
 
         <plugin>
@@ -669,6 +625,7 @@
             <failIfNoTests>${test.mustExist}</failIfNoTests>
             <failIfNoSpecifiedTests>${test.mustExist}</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
           </configuration>
         </plugin>
 
@@ -709,9 +666,6 @@
                   <requireMavenVersion>
                     <version>[3.8.7,)</version>
                   </requireMavenVersion>
-                  <requireJavaVersion>
-                    <version>[17,)</version>
-                  </requireJavaVersion>
                   <requirePluginVersions/>
                   <requireReleaseDeps/>
                   <banDynamicVersions/>
@@ -742,10 +696,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
     </plugins>
@@ -753,14 +703,141 @@
 
   <profiles>
     <profile>
-      <!-- `deploy/test quick`. Error Prone and NullAway take most of the compiler's time; every other build runs them. -->
+      <!-- Maven runs on another Java. It goes on if the system has a JDK 25, and otherwise says what to do. -->
+      <id>other-jdk</id>
+      <activation>
+        <jdk>!25</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>java-25</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <evaluateBeanshell>
+                      <condition>java.util.Arrays.toString(new java.io.File("/usr/lib/jvm").list()).contains("-25")</condition>
+                      <message>Quorate needs a JDK 25, and this is ${java.version}. Set JAVA_HOME to a JDK 25, or run deploy/test, which fetches one.</message>
+                    </evaluateBeanshell>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Error Prone and NullAway see what is compiled, so begin with `clean`: `mvn -Plint clean test-compile`. -->
+      <id>lint</id>
+      <properties>
+        <!-- Only a compiler in its own process takes the -J arguments. The scripts give them to Maven instead. -->
+        <maven.compiler.fork>true</maven.compiler.fork>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <!-- Error Prone lives inside javac, whose packages are closed since Java 16. -->
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${lint.main}</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${lint.test}</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Adds the fast tests that start other programs, such as etcd. `deploy/test` fetches those, and runs this. -->
+      <id>programs</id>
+      <properties>
+        <test.excludedGroups>lab,long,house,slow</test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The house rules: `mvn -Phouse verify`. Only deploy has them, so the other modules start no test process. -->
+      <id>house</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <test.groups>house</test.groups>
+        <test.compilers>4</test.compilers>
+        <test.excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- `mvn test -Dtest=CLASS` runs that class, even if it is slow or starts programs. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excludedGroups>lab,long</test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Another name for `programs`. -->
       <id>quick</id>
       <properties>
-        <lint.main>-proc:none</lint.main>
-        <lint.test>-proc:none</lint.test>
-        <!-- Java's second compiler pays only in the slow tests, which take half as long with it. -->
-        <test.compilers>1</test.compilers>
-        <test.excludedGroups>lab,long,slow</test.excludedGroups>
+        <test.excludedGroups>lab,long,house,slow</test.excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -808,8 +885,8 @@
         <test.deadline>20m</test.deadline>
         <test.processSeconds>10800</test.processSeconds>
         <test.groups>lab</test.groups>
-        <test.compilers>1</test.compilers>
         <test.excludedGroups/>
+        <test.quiet>false</test.quiet>
         <test.mustExist>false</test.mustExist>
       </properties>
     </profile>
@@ -822,6 +899,7 @@
         <test.processSeconds>10800</test.processSeconds>
         <test.groups>flavors</test.groups>
         <test.excludedGroups/>
+        <test.quiet>false</test.quiet>
         <test.mustExist>false</test.mustExist>
       </properties>
     </profile>
@@ -832,6 +910,7 @@
         <test.groups>crashes</test.groups>
         <test>CrashMatrixTest#*_at_some_moment_*</test>
         <test.excludedGroups/>
+        <test.quiet>false</test.quiet>
         <test.mustExist>false</test.mustExist>
       </properties>
     </profile>
@@ -842,7 +921,10 @@
         <test.deadline>2h</test.deadline>
         <test.processSeconds>28800</test.processSeconds>
         <test.groups>long</test.groups>
+        <test.simulationCompilers>4</test.simulationCompilers>
+        <test.compilers>4</test.compilers>
         <test.excludedGroups/>
+        <test.quiet>false</test.quiet>
         <test.mustExist>false</test.mustExist>
       </properties>
     </profile>

@@ -16,6 +16,7 @@
   <properties>
     <!-- This module is built first and alone, so its tests can use two JVMs. -->
     <test.forks>2</test.forks>
+    <test.compilers>${test.simulationCompilers}</test.compilers>
   </properties>
 
   <dependencies>

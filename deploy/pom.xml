@@ -163,9 +163,8 @@
   </dependencies>
 
   <properties>
-    <!-- The last module to be built, when nothing else runs. Many of its tests wait, so it takes four to fill two cores. -->
-    <test.forks>4</test.forks>
-    <test.compilers>1</test.compilers>
+    <!-- The last module to be built, when nothing else runs. Many of its tests wait, so it takes three to fill two cores. -->
+    <test.forks>3</test.forks>
     <test.jvm.args>--enable-native-access=ALL-UNNAMED ${format.jvm.args}</test.jvm.args>
   </properties>
 
@@ -253,6 +252,13 @@
 
   <profiles>
     <profile>
+      <id>house</id>
+      <properties>
+        <test.forks>1</test.forks>
+        <skipTests>false</skipTests>
+      </properties>
+    </profile>
+    <profile>
       <id>lab</id>
       <properties>
         <test.forks>1</test.forks>
@@ -301,11 +307,10 @@
       </build>
     </profile>
     <profile>
-      <!-- Benchmarks get the processor to themselves, and both compilers. -->
+      <!-- Benchmarks get the processor to themselves. -->
       <id>long</id>
       <properties>
         <test.forks>1</test.forks>
-        <test.compilers>4</test.compilers>
       </properties>
     </profile>
     <profile>

@@ -16,6 +16,7 @@
   <properties>
     <!-- The simulation runs virtual threads on its own scheduler, and abandons the threads of a crashed bot. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</test.jvm.args>
+    <test.compilers>${test.simulationCompilers}</test.compilers>
   </properties>
 
   <dependencies>

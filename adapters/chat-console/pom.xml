@@ -13,11 +13,6 @@
   <name>Quorate: chat-console</name>
   <description>A terminal chat over a Unix socket; who you are is what the kernel says.</description>
 
-  <properties>
-    <!-- These tests mostly wait, so Java's second compiler would take more processor time than it saves. -->
-    <test.compilers>1</test.compilers>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

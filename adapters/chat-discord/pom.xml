@@ -13,11 +13,6 @@
   <name>Quorate: chat-discord</name>
   <description>Discord: interactions in, text and components out; owns Discord's ids, limits and retries.</description>
 
-  <properties>
-    <!-- Java's second compiler pays only for large samples. -->
-    <test.compilers>1</test.compilers>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

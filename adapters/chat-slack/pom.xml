@@ -13,11 +13,6 @@
   <name>Quorate: chat-slack</name>
   <description>Slack: envelopes in, Block Kit out; owns Slack's ids, limits and retries.</description>
 
-  <properties>
-    <!-- Java's second compiler pays only for large samples. -->
-    <test.compilers>1</test.compilers>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

@@ -14,8 +14,6 @@
   <description>Abstract tests, one per port, that each adapter and its in-memory counterpart must pass.</description>
 
   <properties>
-    <!-- These tests mostly wait, so Java's second compiler would take more processor time than it saves. -->
-    <test.compilers>1</test.compilers>
     <!-- The search for changed dependencies warns that this module has no main classes. -->
     <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
   </properties>

@@ -13,11 +13,6 @@
   <name>Quorate: etcd-grpc</name>
   <description>etcd over jetcd, one client per endpoint; members of etcd 2 over their HTTP API.</description>
 
-  <properties>
-    <!-- These tests mostly wait, so Java's second compiler would take more processor time than it saves. -->
-    <test.compilers>1</test.compilers>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

@@ -13,11 +13,6 @@
   <name>Quorate: host-ssh</name>
   <description>The host of a member over SSH: units, drop-ins, data directories, journal.</description>
 
-  <properties>
-    <!-- These tests mostly wait, so Java's second compiler would take more processor time than it saves. -->
-    <test.compilers>1</test.compilers>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

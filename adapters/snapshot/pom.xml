@@ -13,11 +13,6 @@
   <name>Quorate: snapshot</name>
   <description>Restore tests, and encrypted off-site copies of snapshots in a folder or a bucket.</description>
 
-  <properties>
-    <!-- Java's second compiler pays only for large samples. -->
-    <test.compilers>1</test.compilers>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

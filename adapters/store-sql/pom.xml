@@ -13,11 +13,6 @@
   <name>Quorate: store-sql</name>
   <description>The store on SQLite and PostgreSQL: the audit record, the inbox and the outbox.</description>
 
-  <properties>
-    <!-- Java's second compiler pays only for large samples. -->
-    <test.compilers>1</test.compilers>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

@@ -74,9 +74,9 @@ is_built() {
   [[ -f $jar ]] && [[ -z $(find "$root"/pom.xml "$root"/*/pom.xml "$root"/adapters/*/pom.xml "$root"/*/src/main "$root"/adapters/*/src/main -newer "$jar" -print -quit) ]]
 }
 
-# Builds without the linters. They take most of the time, and deploy/test runs them.
+# Builds without the tests.
 build() {
   is_built && return
   say "building Quorate; the first time, Maven also downloads its libraries"
-  (cd "$root" && maven -T 2 -Pquick -Denforcer.skip -Dmaven.test.skip=true package) | build_progress || stop 1 "the build failed; its messages are above."
+  (cd "$root" && maven -T 2 -Denforcer.skip -Dmaven.test.skip=true package) | build_progress || stop 1 "the build failed; its messages are above."
 }

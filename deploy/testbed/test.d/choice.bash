@@ -57,7 +57,7 @@ rank_pieces() { # FILES
 choose_pieces() { # [COMMIT]
   local piece reason seconds left=$budget_seconds
   while read -r piece reason; do
-    seconds=$(own_rows "$piece" takes)
+    seconds=$(own_rows "$piece" takes | cut -d' ' -f1)
     if ((seconds <= left + overrun_seconds)); then
       left=$((left - seconds))
       printf '%-22s %4d s  %s\n' "$piece" "$seconds" "$reason"

@@ -6,7 +6,7 @@ properties=()
 
 # Despite its name, Maven's incremental compilation compiles a whole module again. Without it, Maven compiles the
 # sources whose class file is older or missing.
-only_changes=(-Dmaven.compiler.useIncrementalCompilation=false -Dlint.main=-proc:none -Dlint.test=-proc:none -Denforcer.skip)
+only_changes=(-Dmaven.compiler.useIncrementalCompilation=false -Denforcer.skip)
 
 # Its time is that of the start of the last build with tests.
 built=deploy/target/built-with-tests
@@ -15,9 +15,6 @@ stamped_build() { # ARGUMENTS of Maven
   touch "$logs/building"
   maven -T 2 -DskipTests "$@" | build_progress && cp -p "$logs/building" "$built"
 }
-
-# What other builds have compiled has not met the linters.
-build_from_scratch() { stamped_build -fae clean verify; }
 
 build_changes() {
   [[ -e $built && -z $(find pom.xml ./*/pom.xml adapters/*/pom.xml ./*/src adapters/*/src -newer "$built" -print -quit) ]] && is_built && return
@@ -46,14 +43,19 @@ sources_of() { # [PACKAGE.]CLASS[#METHOD]
   find {bot-core,runbooks,adapters/*,deploy}/src/test/java -path "*/${class//.//}.java" 2>/dev/null || true
 }
 
+modules_of() { printf '%s\n' "${@%%/src/*}" | sort -u | paste -sd,; } # FILE...
+
 # With --fail-never Maven always exits 0, so its log decides. A choice of tests that matches nothing fails too.
 run_tests() { # ARGUMENTS of Maven
-  maven "${only_changes[@]}" "$@" "${properties[@]}" | tee "$logs/maven" | test_progress || return
+  local code=0
+  maven "${only_changes[@]}" "$@" "${properties[@]}" | tee "$logs/maven" | "${progress:-progress_by_class}" || code=$?
+  # shellcheck disable=SC2046  # two numbers
+  record_tests $(count_tests "$logs/maven")
+  show_output_of_failures "$logs/maven"
+  ((code == 0)) || return "$code"
   grep -qx '\[INFO\] BUILD SUCCESS' "$logs/maven" || return
   grep -q '^\[INFO\] Tests run: [1-9]' "$logs/maven" || { say "No test has run." && return 1; }
 }
-
-test_progress() { sed -un '/^\[INFO\]/!p; /^\[INFO\] \(Compiling\|Running\|Tests run\|Quorate.*FAILURE\)/p'; }
 
 # Leaves the jars as they are, and also tests the modules that depend on one that has failed.
 test_built() { run_tests --fail-never verify -Dmaven.clean.skip -Dmdep.skip -Dcyclonedx.skip "$@"; }
@@ -67,6 +69,22 @@ host_tests() {
     "-Dtest.forks=$labs" "-Djvm=$root/deploy/testbed/test.d/bin/java" "$@"
 }
 
-compile_and_test() { # MODULE,... CLASS[#METHOD]
-  remove_stale_classes && run_tests test -pl "$1" -am "-Dtest=$2" -Dtest.excludedGroups= -Dtest.mustExist=false -Dtest.forks=1
+compile_and_test() { # MODULE,... CLASS[#METHOD],...
+  remove_stale_classes \
+    && run_tests --fail-never test -pl "$1" -am "-Dtest=$2" -Dtest.excludedGroups= -Dtest.mustExist=false -Dtest.forks=1 \
+      -Dtest.quiet=false -Dtest.simulationCompilers=4 \
+    && each_has_run "$2"
+}
+
+named_host_tests() { host_tests "-Dtest=$1" && each_has_run "$1"; } # CLASS[#METHOD],...
+
+# Maven is content if one of several names matches a test.
+each_has_run() { # CLASS[#METHOD],...
+  local name names class
+  IFS=, read -ra names <<<"$1"
+  ((${#names[@]} > 1)) || return 0
+  for name in "${names[@]}"; do
+    class=${name%%#*}
+    grep -qE "Tests run: [1-9].*[ .]${class//\*/.*}([$].*)?$" "$logs/maven" || { say "No test of $name has run." && return 1; }
+  done
 }

@@ -3,7 +3,10 @@
 
 results=()
 failed=()
+# The last line counts JUnit's tests and the stories. A part that fails without a failed test counts as one.
 passed=0
+failures=0
+failed_tests_of_part=0
 download_seconds=0
 
 part() { # NAME COMMAND...
@@ -16,15 +19,24 @@ part() { # NAME COMMAND...
 
 record() { # NAME EXIT-CODE SECONDS
   local result=ok
-  if (($2 == 0)); then passed=$((passed + 1)); else result=FAILED failed+=("$1"); fi
+  if (($2 != 0)); then
+    result=FAILED failed+=("$1")
+    failures=$((failures + (failed_tests_of_part > 0 ? failed_tests_of_part : 1)))
+  fi
+  failed_tests_of_part=0
   printf '== %s: %s, %d s\n' "$1" "$result" "$3"
   results+=("$(printf '%6d s  %-7s  %s' "$3" "$result" "$1")")
 }
 
+record_tests() { passed=$((passed + $1)) failed_tests_of_part=$2; } # PASSED FAILED
+
+# A part that is itself one test, such as a script or a linter.
+counted_part() { part "$@" && record_tests 1 0; } # NAME COMMAND...
+
 # What cannot run on this machine is named, and is an error where CI is set.
 not_run() { # WHAT WHY
   results+=("$(printf '%8s  NOT RUN  %s: %s' '' "$1" "$2")")
-  [[ -z ${CI:-} ]] || failed+=("$1")
+  [[ -z ${CI:-} ]] || failed+=("$1") failures=$((failures + 1))
 }
 
 # Downloads come before the tests, where no deadline runs.
@@ -35,18 +47,12 @@ download() { # COMMAND...
   return "$code"
 }
 
-# Surefire's report on a class has a line that ends with "Time elapsed: 12.34 s -- in CLASS".
-slowest_classes() {
-  find . -path '*/target/surefire-reports/*.txt' -newer "$logs/began" \
-    -exec sed -n 's/^Tests run:.*Time elapsed: \([0-9,]*\)[0-9.]* s.* in dev\.quorate\.\(.*\)/\1 \2/p' {} + \
-    | tr -d , | sort -rn | awk 'NR == 1 { print "\nThe slowest test classes:" } NR <= 10 { printf "%6d s  %s\n", $1, $2 }'
-}
-
-summarize() {
+summarize() { # WHAT-WAS-LEFT-OUT
   printf '\n%6d s  %7s  downloads\n' "$download_seconds" ''
   printf '%s\n' "${results[@]}"
   printf '%6d s  in all\n' "$SECONDS"
+  [[ -z $1 ]] || printf '\nLEFT OUT: %s\n' "$1"
   ((${#failed[@]} == 0)) || printf 'failed: %s\n' "${failed[@]}"
-  printf '%d passed, %d failed\n' "$passed" "${#failed[@]}"
+  printf '%d passed, %d failed\n' "$passed" "$failures"
   ((${#failed[@]} == 0))
 }

@@ -71,7 +71,7 @@ run_suite() { # SUITE [NAME]
   if [[ -n $modules ]]; then
     download fetch_for_modules
     threads=$(rows "$1" jobs) part "$1: tests" module_tests -pl "${modules#,}" -am "-Dtest.groups=$tag" \
-      -Dtest.excludedGroups=lab -Dtest.mustExist=false "${options[@]}"
+      -Dtest.excludedGroups=lab -Dtest.mustExist=false -Dtest.quiet=false -Dtest.simulationCompilers=4 "${options[@]}"
   fi
   if [[ -n $needs_lab ]]; then
     [[ -z $has_host_tests ]] || part "$1: tests on real hosts" host_tests "-Dtest.groups=lab & $tag" "${options[@]}"
@@ -80,6 +80,16 @@ run_suite() { # SUITE [NAME]
     run_scripts "$@"
   fi
   return 0
+}
+
+# Runs a piece, and writes its time without the downloads into suites.txt, if all of it has run and passed.
+measure_piece() { # PIECE
+  local since=$((SECONDS - download_seconds)) seconds
+  run_suite "$1"
+  [[ ${results[*]} != *@(FAILED|NOT RUN)* ]] || return 0
+  seconds=$((SECONDS - download_seconds - since))
+  sed -i "s,^\($1  *takes  *\).*,\1$seconds," "$suite_table"
+  say "suites.txt now says that $1 takes $seconds s."
 }
 
 # A lab apart has no outside access.
@@ -108,6 +118,7 @@ run_stories() { # SUITE [NAME]
     read -r code seconds <"$folder/$number/result" || code=1 seconds=0
     printf '\n== %s: %s\n' "$1" "${stories[number]}"
     cat "$folder/$number/log"
+    ((code != 0)) || record_tests 1 0
     record "$1: ${stories[number]}" "$code" "$seconds"
   done
 }
@@ -124,7 +135,7 @@ play_story() { # LAB COMMAND FOLDER
 run_scripts() { # SUITE [NAME]
   local words
   while read -ru 3 -a words; do
-    part "$1: ${words[*]}" "${words[@]}" 3<&-
+    counted_part "$1: ${words[*]}" "${words[@]}" 3<&-
   done 3< <(stories_named "$1" script "${2:-}")
 }
 

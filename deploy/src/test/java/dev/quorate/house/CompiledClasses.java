@@ -1,17 +1,20 @@
 package dev.quorate.house;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// The compiled main classes of the modules, each read from its own `target/classes`, so that a class
 /// belongs to a module by where it was compiled and not by what it calls itself.
 final class CompiledClasses {
-    /// Reading them takes seconds, and many rules ask for the same ones.
-    private static final Map<List<Path>, JavaClasses> READ = new ConcurrentHashMap<>();
+    /// Reading them takes many seconds, so all rules share them.
+    private static final JavaClasses ALL = new ClassFileImporter()
+            .importPaths(Tree.modulesWithMainCode().stream()
+                    .map(module -> module.resolve("target/classes"))
+                    .toList());
 
     private CompiledClasses() {}
 
@@ -49,13 +52,11 @@ final class CompiledClasses {
     }
 
     private static JavaClasses imported(List<Path> modules) {
-        return READ.computeIfAbsent(modules, CompiledClasses::read);
+        return ALL.that(DescribedPredicate.describe("are compiled in " + modules, type -> isCompiledIn(type, modules)));
     }
 
-    private static JavaClasses read(List<Path> modules) {
-        return new ClassFileImporter()
-                .importPaths(modules.stream()
-                        .map(module -> module.resolve("target/classes"))
-                        .toList());
+    private static boolean isCompiledIn(JavaClass type, List<Path> modules) {
+        var file = Path.of(type.getSource().orElseThrow().getUri());
+        return modules.stream().anyMatch(file::startsWith);
     }
 }

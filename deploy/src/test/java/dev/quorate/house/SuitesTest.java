@@ -26,7 +26,7 @@ final class SuitesTest {
     /// The tags that keep a test out of the tests of its module.
     private static final Set<String> LEFT_OUT = Set.of("lab", "long");
 
-    /// The first is part of `deploy/test`, and the second measures.
+    /// The first is part of `deploy/test full`, and the second measures.
     private static final Set<String> NOT_IN_PIECES = Set.of("smoke", "benchmarks");
 
     private static final Set<String> KINDS = Set.of("lab", "long", "slow", "programs", "house");

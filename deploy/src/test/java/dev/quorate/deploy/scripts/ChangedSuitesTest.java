@@ -42,11 +42,8 @@ final class ChangedSuitesTest {
         checkout.write("deploy/src/test/java/KillTest.java", "@Tag(\"crashes\")");
         checkout.write("deploy/src/test/java/FreezeTest.java", "@Tag(\"crashes\")");
         checkout.program("deploy/testbed/story", "echo played");
-        checkout.program("commit", """
-            cd "$(dirname "$0")" && git init -q && git add -A
-            git -c user.name=a -c user.email=a@example.org -c commit.gpgsign=false commit -qm a --allow-empty\
-            """);
-        commit();
+
+        checkout.commit();
     }
 
     @Test
@@ -54,7 +51,7 @@ final class ChangedSuitesTest {
             throws IOException, InterruptedException {
         checkout.write("runner/a/A.java", "");
         checkout.write("engine/B.java", "");
-        commit();
+        checkout.commit();
         checkout.write("store/NotCommitted.java", "");
 
         assertThat(choice()).containsExactly("crashes/rest", "store", "crashes/hosts");
@@ -76,7 +73,7 @@ final class ChangedSuitesTest {
     void the_rotation_reaches_every_piece_and_no_benchmark() throws IOException, InterruptedException {
         var leading = new ArrayList<String>();
         for (var commits = 0; commits < 5; commits++) {
-            commit();
+            checkout.commit();
             leading.add(choice().getFirst());
         }
 
@@ -128,9 +125,5 @@ final class ChangedSuitesTest {
         var ended = checkout.run("test", arguments);
         assertThat(ended.code()).as(ended.said()).isZero();
         return ended.said();
-    }
-
-    private void commit() throws IOException, InterruptedException {
-        assertThat(checkout.run("../commit").code()).isZero();
     }
 }

@@ -26,7 +26,7 @@ record StubbedCheckout(Path root) {
         for (var name : List.of("prepare", "java", "download", "deadline")) {
             checkout.copy("tools/" + name + ".bash");
         }
-        for (var name : List.of("parts", "fetch", "maven", "suites", "choice")) {
+        for (var name : List.of("parts", "fetch", "maven", "reports", "lint", "suites", "choice")) {
             checkout.copy("testbed/test.d/" + name + ".bash");
         }
         for (var name : List.of("etcd-binary", "backup-tool", "prometheus-binary")) {
@@ -64,6 +64,14 @@ record StubbedCheckout(Path root) {
     void program(String name, String does) throws IOException {
         assertThat(write(name, "#!/bin/sh\n" + does + "\n").toFile().setExecutable(true))
                 .isTrue();
+    }
+
+    void commit() throws IOException, InterruptedException {
+        program("commit", """
+            cd "$(dirname "$0")" && git init -q && git add -A
+            git -c user.name=a -c user.email=a@example.org -c commit.gpgsign=false commit -qm a --allow-empty
+            """);
+        assertThat(run("../commit").code()).isZero();
     }
 
     ScriptResult run(String script, String... arguments) throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ final class TestCommandTest {
             stories  script   deploy/testbed/third
             random   about    many seeds
             random   options  -Dseeds=9
+            random   takes    900 estimated
             """);
         checkout.write("deploy/src/test/java/SmokeTest.java", "@Tag(\"lab\") @Tag(\"smoke\")");
         checkout.write("runbooks/src/test/java/SeedsTest.java", "@Tag(\"random\")");
@@ -48,11 +50,117 @@ final class TestCommandTest {
     }
 
     @Test
-    void it_times_its_parts_builds_no_etcd_and_names_what_it_leaves_out() throws IOException, InterruptedException {
+    void without_words_it_builds_once_needs_no_root_and_ends_with_what_it_left_out()
+            throws IOException, InterruptedException {
+        checkout.program("bin/id", "echo 1000");
+
         assertThat(passes())
-                .contains("-Dtest.groups=lab & smoke", "LEFT OUT: the suites stories random.")
-                .containsPattern("\\d+ s  ok +tests of every module\n")
+                .containsOnlyOnce("-DskipTests")
+                .containsOnlyOnce("-Pprograms")
+                .containsPattern("\nLEFT OUT: the linters, .*deploy/test rest\n1 passed, 0 failed\n$")
+                .doesNotContain("-Plint", "-Phouse", "-Plab", "groups=slow", "lab fetch", "NOT RUN");
+    }
+
+    @Test
+    void full_times_its_parts_builds_no_etcd_and_names_what_it_leaves_out() throws IOException, InterruptedException {
+        assertThat(passes("full"))
+                .containsOnlyOnce("-DskipTests")
+                .containsSubsequence(
+                        "-Plint",
+                        "-Pprograms",
+                        "-Phouse",
+                        "groups=slow",
+                        "groups=lab & smoke",
+                        "LEFT OUT: the suites stories random.")
+                .containsPattern("\\d+ s  ok +fast tests\n")
                 .doesNotContain("--etcd", "played", "sample=large -Dseeds");
+    }
+
+    @Test
+    void ci_runs_each_part_of_full_once_and_then_the_pieces() throws IOException, InterruptedException {
+        checkout.copy("../.ci/run");
+
+        var ended = checkout.run("../.ci/run");
+
+        assertThat(ended.code()).as(ended.said()).isZero();
+        var parts = List.of("-Pprograms", "-Plint", "-Phouse", "groups=slow", "groups=lab & smoke", "groups=random");
+        assertThat(ended.said()).containsSubsequence(parts);
+        parts.forEach(part -> assertThat(ended.said()).containsOnlyOnce(part));
+    }
+
+    @Test
+    void the_last_line_counts_the_tests_and_only_a_failed_class_shows_its_log()
+            throws IOException, InterruptedException {
+        mavenReports("""
+            echo 'an expected error' >dev.quorate.a.GoodTest-output.txt
+            echo 'the cause' >dev.quorate.b.BadTest-output.txt
+            echo '[INFO] Tests run: 7, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in dev.quorate.a.GoodTest'
+            echo '[INFO] Tests run: 7, Failures: 0, Errors: 0, Skipped: 0'
+            echo '[ERROR] Tests run: 5, Failures: 2, Errors: 1, Skipped: 0, Time elapsed: 1 s <<< FAILURE! -- in dev.quorate.b.BadTest'
+            echo '[ERROR] Tests run: 5, Failures: 2, Errors: 1, Skipped: 0'
+            """);
+
+        assertThat(endsWith(1))
+                .contains(" 7 tests, last in a.GoodTest\n", "the cause\n")
+                .doesNotContain("an expected error")
+                .endsWith("\n9 passed, 3 failed\n");
+    }
+
+    @Test
+    void several_classes_share_one_start_of_maven_and_each_must_run() throws IOException, InterruptedException {
+        checkout.write("bot-core/src/test/java/OtherTest.java", "");
+        checkout.write("bot-core/src/test/java/SilentTest.java", "");
+        checkout.program(
+                "bin/mvn",
+                "printf '[INFO] Tests run: 1, Time elapsed: 1 s -- in a.%s\\n' SeedsTest OtherTest\n"
+                        + StubbedCheckout.MAVEN_PASSES);
+
+        assertThat(passes("SeedsTest#one", "OtherTest"))
+                .containsOnlyOnce("mvn ")
+                .contains("-pl bot-core,runbooks -am -Dtest=SeedsTest#one,OtherTest ");
+        assertThat(passes("SeedsTest,SmokeTest"))
+                .containsPattern("-Plab .*-Dtest=SmokeTest\n")
+                .contains("-Dtest=SeedsTest ");
+        assertThat(endsWith(1, "SeedsTest", "SilentTest#misspelled"))
+                .contains("No test of SilentTest#misspelled has run.");
+        assertThat(endsWith(2, "SeedsTest", "NoTest"))
+                .contains("'NoTest' is neither")
+                .doesNotContain("mvn");
+    }
+
+    @Test
+    void a_slow_class_is_named_unless_it_has_its_tag_or_the_whole_run_was_slow()
+            throws IOException, InterruptedException {
+        checkout.write("deploy/src/test/java/a/ShortTest.java", "");
+        checkout.write("deploy/src/test/java/a/LongTest.java", "");
+        checkout.write("deploy/src/test/java/a/TaggedTest.java", "@Tag(\"slow\")");
+        var report =
+                "printf 'Tests run: 1, Time elapsed: %s s -- in dev.quorate.a.%sTest\\n' >a.txt 9.5 Short 21.5 Long ";
+
+        mavenReports(report + "30 Tagged");
+        assertThat(endsWith(1)).contains("lack @Tag(\"slow\"):\n    21 s  a.LongTest\n\n");
+        mavenReports(report + "3,000 Tagged");
+        assertThat(endsWith(1)).doesNotContain("lack @Tag");
+    }
+
+    @Test
+    void only_a_piece_that_passes_has_its_time_recorded() throws IOException, InterruptedException {
+        var table = checkout.root().resolve("deploy/testbed/test.d/suites.txt");
+        checkout.program("bin/mvn", "echo '[INFO] BUILD FAILURE'");
+        endsWith(1, "random", "--record");
+        assertThat(table).content().contains("takes    900 estimated\n");
+
+        checkout.program("bin/mvn", StubbedCheckout.MAVEN_PASSES);
+        passes("random", "--record");
+        assertThat(table).content().containsPattern("random   takes    \\d+\n").doesNotContain("900");
+    }
+
+    /// The reports must be newer than the start of the run.
+    private void mavenReports(String commands) throws IOException {
+        checkout.program(
+                "bin/mvn",
+                "sleep 0.05 && mkdir -p deploy/target/surefire-reports && cd deploy/target/surefire-reports\n"
+                        + commands);
     }
 
     @Test
@@ -118,10 +226,10 @@ final class TestCommandTest {
             throws IOException, InterruptedException {
         checkout.program(
                 "bin/mvn",
-                "case $* in *--fail-never*Groups=lab,long*) echo '[INFO] Tests run: 1'; echo '[INFO] BUILD FAILURE';"
+                "case $* in *--fail-never*-Pprograms*) echo '[INFO] Tests run: 1'; echo '[INFO] BUILD FAILURE';"
                         + " exit 0; esac\n"
                         + StubbedCheckout.MAVEN_PASSES);
-        assertThat(endsWith(1)).contains("failed: tests of every module\n", "smoke: tests on real hosts: ok");
+        assertThat(endsWith(1, "full")).contains("failed: fast tests\n", "smoke: tests on real hosts: ok");
     }
 
     @Test
@@ -135,7 +243,7 @@ final class TestCommandTest {
         checkout.program("deploy/testbed/first", "echo lost; exit 1");
         assertThat(endsWith(1, "stories"))
                 .contains("lost\n", "played second", "played third")
-                .endsWith("failed: stories: deploy/testbed/first --short\n3 passed, 1 failed\n");
+                .endsWith("failed: stories: deploy/testbed/first --short\n2 passed, 1 failed\n");
     }
 
     @Test
@@ -149,13 +257,13 @@ final class TestCommandTest {
     @Test
     void without_root_the_hosts_are_named_as_not_run_which_fails_in_ci() throws IOException, InterruptedException {
         checkout.program("bin/id", "echo 1000");
-        assertThat(endsWith(1)).contains("NOT RUN  smoke: real hosts", "tests of every module: ok");
+        assertThat(endsWith(1, "full")).contains("NOT RUN  smoke: real hosts", "slow tests: ok");
     }
 
     @Test
     void a_linter_that_fails_fails_the_command() throws IOException, InterruptedException {
         checkout.program("bin/shellcheck", "echo SC2086; exit 1");
-        assertThat(endsWith(1)).contains("SC2086\n").containsPattern("failed: .*ShellCheck\n");
+        assertThat(endsWith(1, "rest")).contains("SC2086\n").containsPattern("failed: .*ShellCheck\n");
     }
 
     @Test
@@ -166,12 +274,11 @@ final class TestCommandTest {
 
     @Test
     void it_lists_the_slowest_classes() throws IOException, InterruptedException {
-        checkout.program("bin/mvn", """
-            sleep 0.05 && mkdir -p deploy/target/surefire-reports && cd deploy/target/surefire-reports
+        mavenReports("""
             echo 'Tests run: 2, Failures: 0, Time elapsed: 9.512 s -- in dev.quorate.a.ShortTest' >a.txt
             echo 'Tests run: 1, Failures: 1, Time elapsed: 120.3 s <<< FAILURE! -- in dev.quorate.b.LongTest' >b.txt\
             """);
-        assertThat(endsWith(1, "quick")).contains("classes:\n   120 s  b.LongTest\n     9 s  a.ShortTest\n");
+        assertThat(endsWith(1, "slow")).contains("classes:\n   120 s  b.LongTest\n     9 s  a.ShortTest\n");
     }
 
     @Test
