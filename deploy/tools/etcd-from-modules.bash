@@ -16,7 +16,7 @@ build_etcd() { # VERSION FOLDER: builds at most once, even with concurrent calle
     trap "rm -rf '$work'" EXIT
     build_programs "$1" "$work" >"$work/log" 2>&1 || refuse "$(why_not_built "$1" "$work/log")"
     mv -T "$work/out" "$2"
-  ) 8>"$(dirname "$2")/building-etcd.lock"
+  ) 8>"$2.lock"
 }
 
 build_programs() { # VERSION FOLDER

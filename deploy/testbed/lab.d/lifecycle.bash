@@ -34,13 +34,24 @@ fetch_parts() { # [N] [CHOICE...], as chosen
     with_way_out "$here/lab" fetch "$@"
     return
   fi
+  is_image_ready || build_image
+  [[ -z ${choice[etcd]} ]] || etcd_programs >/dev/null
+}
+
+# Needs no lock, because an image or a layer gets its name only when it is complete.
+is_image_ready() {
+  [[ -z $(missing_packages) && -d $(base_image) ]] || return 1
+  ! has_containers || [[ -d $(engine_layer) ]]
+}
+
+# One at a time, because each build removes the drafts that it finds.
+build_image() {
   mkdir -p "$cache"
   (
-    flock 9
+    flock --nonblock 9 || { say "another lab is building an image, waiting for it"; flock 9; }
     install_missing_packages
     build_base_unless_cached
     build_engine_layer_unless_cached
-    [[ -z ${choice[etcd]} ]] || etcd_programs >/dev/null
   ) 9>"$cache/lock"
 }
 
