@@ -1,13 +1,39 @@
 # shellcheck shell=bash
-# Downloads programs that Debian lacks from conda-forge, by name and checksum. Needs neither conda nor root.
-# The caller defines `download_failed`.
+# Downloads programs without root: from the machine's distribution, or from conda-forge by name and checksum.
+# A caller of `unpack_conda` defines `download_failed`.
 #   QUORATE_CONDA_MIRROR   the address of a mirror of that channel
+
+# Unpacks the first of the packages that apt can download, unless the folder exists. apt checks the signature.
+unpack_deb() ( # FOLDER PACKAGE...
+  [[ ! -d $1 ]] || exit 0
+  local work
+  mkdir -p "${1%/*}" && work=$(mktemp -d "${1%/*}/fetching.XXXXXX") || exit
+  # shellcheck disable=SC2064  # the variable is gone by then
+  trap "rm -rf ${work@Q}" EXIT
+  if ! (cd "$work" && download_deb "${@:2}" && dpkg-deb --extract ./*.deb unpacked) &>"$work/log"; then
+    echo "apt could not fetch $2: $(grep -m 1 'Failed to fetch' "$work/log" || tail -n 1 "$work/log")" >&2
+    exit 1
+  fi
+  # A single rename, so that two concurrent runs leave one complete copy.
+  mv -T "$work/unpacked" "$1" 2>/dev/null || [[ -d $1 ]]
+)
+
+# The machine's package lists may be missing or outdated, and only root can update them. So we keep lists of our own.
+download_deb() { # PACKAGE...: into the current folder
+  local own=${XDG_CACHE_HOME:-$HOME/.cache}/quorate/apt name
+  local options=(-o "Dir::State::Lists=$own/lists" -o "Dir::Cache=$own")
+  for name; do apt-get -qq download "$name" &>/dev/null && return; done
+  mkdir -p "$own/lists/partial"
+  # An unrelated source, or a hook that needs root, can fail an update that has fetched the list we need.
+  flock "$own" apt-get -qq update "${options[@]}" || true
+  for name; do apt-get -qq download "$name" "${options[@]}" && return; done
+  return 1
+}
 
 unpack_conda() { # SUBDIR/FILE SHA256 FOLDER [MEMBER...]
   local url=${QUORATE_CONDA_MIRROR:-https://conda.anaconda.org/conda-forge}/$1 archive=$3/${1##*/}
   mkdir -p "$3"
-  download "$url" "$archive" \
-    || download_failed "$url cannot be downloaded. Is this machine offline? Set https_proxy, or QUORATE_CONDA_MIRROR to a mirror."
+  download_file "$url" "$archive" || download_failed "$url cannot be downloaded. $(download_advice)"
   echo "$2  $archive" | sha256sum --check --status || download_failed "$url does not have the checksum $2, so nothing of it is used."
   tar_in "$archive" | tar --extract --no-same-owner --directory="$3" "${@:4}" \
     || download_failed "$url cannot be unpacked; is the disk full, or zstd missing?"
@@ -28,11 +54,19 @@ tar_in() { # ARCHIVE
 # A fresh Debian has neither curl nor zstd, but apt's helper can download and decompress.
 apt_helper=/usr/lib/apt/apt-helper
 
-download() { # URL FILE
+download_file() { # URL FILE
   if command -v curl >/dev/null; then
     curl --fail --silent --show-error --location --connect-timeout 20 --speed-time 60 --output "$2" "$1"
   else
     "$apt_helper" -qq -o APT::Sandbox::User=root download-file "$1" "$2" >&2
+  fi
+}
+
+download_advice() {
+  if [[ -x $apt_helper && ! -s /etc/ssl/certs/ca-certificates.crt ]]; then
+    echo 'This machine trusts no certificate authority: install ca-certificates.'
+  else
+    echo 'Is this machine offline? Set https_proxy, or QUORATE_CONDA_MIRROR to a mirror.'
   fi
 }
 

@@ -38,20 +38,15 @@ install_missing() { # PACKAGE...: installs the first one that apt knows
 find_tinyproxy() {
   command -v tinyproxy && return
   install_missing tinyproxy-bin && command -v tinyproxy && return
-  local folder=$tools/tinyproxy
-  [[ -x $folder/usr/bin/tinyproxy ]] \
-    || (mkdir -p "$folder" && cd "$folder" && apt-get -qq download tinyproxy-bin && dpkg-deb --extract ./*.deb .) >&2 || return
-  echo "$folder/usr/bin/tinyproxy"
+  unpack_deb "$tools/tinyproxy-bin" tinyproxy-bin && echo "$tools/tinyproxy-bin/usr/bin/tinyproxy"
 }
 
 # Prints the path of a BusyBox whose shell prefers its own applets to the PATH, as Debian's static one does. It is only
 # unpacked, because installing it would replace the BusyBox of the initramfs.
 find_busybox() {
   busybox sh -c 'PATH=/nowhere; cmp /dev/null /dev/null' 2>/dev/null && command -v busybox && return
-  local folder=$tools/busybox
-  [[ -d $folder/usr ]] \
-    || (mkdir -p "$folder" && cd "$folder" && { apt-get -qq download busybox-static || { apt-get -qq update && apt-get -qq download busybox-static; }; } \
-      && dpkg-deb --extract ./*.deb .) >&2 || return
+  local folder=$tools/busybox-static
+  unpack_deb "$folder" busybox-static || return
   compgen -G "$folder/bin/busybox" || compgen -G "$folder/usr/bin/busybox"
 }
 

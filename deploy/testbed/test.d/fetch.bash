@@ -10,12 +10,16 @@ need_program() { # PROGRAM [PACKAGE]
 }
 
 fetch_for_modules() {
+  # These do not run if they are only unpacked. A machine that can clone over HTTPS has both.
+  local program
+  for program in openssl git; do
+    command -v "$program" >/dev/null || install_missing "$program" || stop 2 "the tests need $program: install it and call me again."
+  done
   QUORATE_ETCD=$(deploy/tools/etcd-binary) || stop 2 "the tests of adapters/etcd-grpc and adapters/host-ssh need an etcd binary, see above."
   QUORATE_ETCDCTL=$(deploy/tools/etcd-binary etcdctl) || stop 2 "the tests of adapters/host-ssh need an etcdctl, see above."
   QUORATE_TINYPROXY=$(find_tinyproxy) || stop 2 "the tests of the chats need tinyproxy: install it and call me again."
   QUORATE_BUSYBOX=$(find_busybox) || stop 2 "the tests of adapters/host-ssh need busybox-static: install it and call me again."
   export QUORATE_ETCD QUORATE_ETCDCTL QUORATE_TINYPROXY QUORATE_BUSYBOX
-  command -v openssl >/dev/null || install_missing openssl || stop 2 "the tests of the chats need openssl: install it and call me again."
   deploy/tools/backup-tool age >/dev/null || stop 2 "the tests of adapters/snapshot need age, see above."
 }
 

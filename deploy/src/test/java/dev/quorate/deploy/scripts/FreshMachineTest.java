@@ -1,5 +1,6 @@
 package dev.quorate.deploy.scripts;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -59,18 +60,55 @@ final class FreshMachineTest {
     }
 
     @Test
-    void etcd_is_fetched_also_where_apt_has_no_lists_of_packages_yet() throws IOException, InterruptedException {
-        checkout.copy("tools/etcd-binary");
-        checkout.program("bin/etcd", "exit 1");
-        checkout.program("bin/apt-get", """
+    void etcd_is_fetched_without_root_where_apt_has_no_lists_of_packages_yet()
+            throws IOException, InterruptedException {
+        assertThat(fetchEtcdWithApt("""
+            for word; do
+              case $word in Dir::State::Lists=*) lists=${word#*=} ;; esac
+            done
+            [ -d "$lists/partial" ] || exit 100
             case $2 in
-              update) touch "$XDG_CACHE_HOME/updated" ;;
-              download) [ -e "$XDG_CACHE_HOME/updated" ] && touch etcd-server_3.4_amd64.deb ;;
-            esac\
-            """);
-        checkout.program("bin/dpkg-deb", "mkdir -p \"$3/usr/bin\" && ln -s /bin/true \"$3/usr/bin/etcd\"");
-        assertThat(checkout.run("tools/etcd-binary"))
+              update) touch "$lists/Packages"; echo 'E: a hook needs root'; exit 100 ;;
+              download) [ -e "$lists/Packages" ] && touch etcd-server_3.4_amd64.deb ;;
+            esac
+            """))
                 .isEqualTo(new ScriptResult(0, temporary + "/cache/quorate/etcd/usr/bin/etcd\n"));
+    }
+
+    @Test
+    void no_lists_are_fetched_where_those_of_the_machine_serve() throws IOException, InterruptedException {
+        assertThat(fetchEtcdWithApt("touch etcd-server_3.4_amd64.deb").code()).isZero();
+        assertThat(temporary.resolve("cache/quorate").toFile().list()).containsExactly("etcd");
+    }
+
+    @Test
+    void a_failed_download_names_its_cause_and_leaves_no_half_copy() throws IOException, InterruptedException {
+        var ended = fetchEtcdWithApt("""
+            [ $2 != update ] || { echo 'W: Failed to fetch InRelease'; exit; }
+            echo 'E: Unable to locate package'; exit 100
+            """);
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.said()).containsSubsequence("Failed to fetch InRelease", "set QUORATE_ETCD");
+        assertThat(temporary.resolve("cache/quorate").toFile().list()).containsExactly("apt");
+    }
+
+    private ScriptResult fetchEtcdWithApt(String apt) throws IOException, InterruptedException {
+        checkout.copy("tools/etcd-binary");
+        checkout.program("bin/id", "echo 1000");
+        checkout.program("bin/etcd", "exit 1");
+        checkout.program("bin/apt-get", apt);
+        checkout.program("bin/dpkg-deb", "[ -e $2 ] && mkdir -p $3/usr/bin && ln -s /bin/true $3/usr/bin/etcd");
+        return checkout.run("tools/etcd-binary");
+    }
+
+    @Test
+    void the_test_command_downloads_a_missing_jdk_and_checks_it() throws IOException, InterruptedException {
+        Files.writeString(temporary.resolve("deploy/tools/java.bash"), "have_java() { false; }\n", APPEND);
+        checkout.program("bin/uname", "echo Linux x86_64");
+        checkout.program("bin/curl", "until [ $1 = --output ]; do shift; done; echo damaged >\"$2\"");
+        var ended = checkout.run("test");
+        assertThat(ended.code()).isEqualTo(2);
+        assertThat(ended.said()).containsSubsequence("openjdk-25", "does not have the checksum");
     }
 
     /// After such an su, dpkg would refuse to install anything, and debootstrap, nft and mkfs would not be found.
