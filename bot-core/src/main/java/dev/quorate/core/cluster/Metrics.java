@@ -30,7 +30,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     public record Series(Metric metric, MemberId peer, double upTo) {}
 
     public Metrics {
-        values = new CompactMetricsMap(values);
+        values = CompactMetricsMap.copyOf(values);
     }
 
     /// Reads Prometheus' text format. Empty if the text does not come from an etcd server.
@@ -117,9 +117,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     }
 
     Metrics minus(Metrics earlier) {
-        var gained = new HashMap<>(values);
-        earlier.values.forEach((series, then) -> gained.computeIfPresent(series, (_, now) -> now - then));
-        return new Metrics(at, gained);
+        return new Metrics(at, CompactMetricsMap.copyOf(values).minus(earlier.values));
     }
 
     /// Leaves the buckets out.

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The stored form of a mark or a break: lines of words, each named by its first word. Lines of another name are
 /// ignored, so that a later release can add some. Reading a damaged text throws a RuntimeException.
 public record MarkText(String text) {
+    private static final Pattern HEX = Pattern.compile("[0-9a-f]*+");
+
     /// `after` names the last events that had changed the cluster's history, in one word.
     public static MarkText of(HistoryMark mark, String after) {
         var lines = new ArrayList<String>();
@@ -126,7 +129,7 @@ public record MarkText(String text) {
     }
 
     private static String toKey(String word) {
-        if (word.isEmpty() || word.length() % 2 != 0 || !word.matches("[0-9a-f]*+")) {
+        if (word.isEmpty() || word.length() % 2 != 0 || !HEX.matcher(word).matches()) {
             throw new IllegalArgumentException("a key is not in hex");
         }
         return word;
@@ -141,8 +144,9 @@ public record MarkText(String text) {
     }
 
     private Stream<List<String>> all(String name) {
+        var prefix = name + " ";
         return text.lines()
-                .filter(line -> line.startsWith(name + " "))
-                .map(line -> List.of(line.substring(name.length() + 1).split(" ", -1)));
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> List.of(line.substring(prefix.length()).split(" ", -1)));
     }
 }
