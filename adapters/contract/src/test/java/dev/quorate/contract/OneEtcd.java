@@ -111,9 +111,7 @@ public final class OneEtcd implements AutoCloseable {
         try {
             Await.until("etcd answers", () -> {
                 assertThat(started.isAlive()).as("etcd runs").isTrue();
-                return snapshot.isPresent()
-                        ? isHealthy()
-                        : tried("--command-timeout=300ms", "get", "any").isPresent() && hasClusterVersion();
+                return isHealthy() && (snapshot.isPresent() || hasClusterVersion());
             });
         } catch (AssertionError e) {
             started.destroyForcibly();
@@ -133,8 +131,12 @@ public final class OneEtcd implements AutoCloseable {
     }
 
     private String fetch(String path) {
-        try (var answer = URI.create(url() + path).toURL().openStream()) {
-            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            var connection = URI.create(url() + path).toURL().openConnection();
+            connection.setReadTimeout(Math.toIntExact(Await.DEADLINE.toMillis()));
+            try (var answer = connection.getInputStream()) {
+                return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+            }
         } catch (IOException _) {
             return "";
         }
@@ -147,16 +149,14 @@ public final class OneEtcd implements AutoCloseable {
     }
 
     public String ctl(String... words) throws IOException {
-        var within = Await.DEADLINE.toSeconds() + "s";
-        var all = new ArrayList<>(List.of("--dial-timeout=" + within, "--command-timeout=" + within));
-        all.addAll(List.of(words));
-        return tried(all.toArray(String[]::new))
-                .orElseThrow(() -> new IOException("etcdctl failed: " + String.join(" ", words)));
+        return tried(words).orElseThrow(() -> new IOException("etcdctl failed: " + String.join(" ", words)));
     }
 
     /// Returns what etcdctl prints, if it succeeds.
     public Optional<String> tried(String... words) throws IOException {
         var command = new ArrayList<>(List.of(EtcdBinary.etcdctl().toString(), "--endpoints=" + url()));
+        var within = Await.DEADLINE.toSeconds() + "s";
+        command.addAll(List.of("--dial-timeout=" + within, "--command-timeout=" + within));
         command.addAll(List.of(words));
         var call = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

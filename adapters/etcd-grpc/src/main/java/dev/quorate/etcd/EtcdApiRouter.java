@@ -17,6 +17,7 @@ import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.GrpcDeadlines;
@@ -55,7 +56,8 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public EndpointView observe(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration within) {
+        var deadline = NetworkDeadline.of(within);
         return observeWith(endpoint, deadline, port -> port.observe(endpoint, deadline));
     }
 
@@ -100,7 +102,8 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public EndpointView poll(Url endpoint, Duration deadline) {
+    public EndpointView poll(Url endpoint, Duration within) {
+        var deadline = NetworkDeadline.of(within);
         if (apiByEndpoint.get(endpoint) != Generation.V3 || credentials.fetch().isPresent()) {
             return observeWith(endpoint, deadline, port -> port.poll(endpoint, deadline));
         }
@@ -117,14 +120,16 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public DataHash readHash(Url endpoint, long revision, Duration deadline) {
+    public DataHash readHash(Url endpoint, long revision, Duration within) {
+        var deadline = NetworkDeadline.of(within);
         var time = GrpcDeadlines.after(deadline);
         return clientFor(findGeneration(endpoint, deadline))
                 .readHash(endpoint, revision, GrpcDeadlines.remaining(time));
     }
 
     @Override
-    public <T> Optional<T> readKeys(Url endpoint, Duration deadline, Function<KeySpace, T> reading) {
+    public <T> Optional<T> readKeys(Url endpoint, Duration within, Function<KeySpace, T> reading) {
+        var deadline = NetworkDeadline.of(within);
         var time = GrpcDeadlines.after(deadline);
         return clientFor(findGeneration(endpoint, deadline)).readKeys(endpoint, GrpcDeadlines.remaining(time), reading);
     }
@@ -135,31 +140,35 @@ public final class EtcdApiRouter implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public StoredMembers readStoredMembers(Url endpoint, Duration deadline) {
+    public StoredMembers readStoredMembers(Url endpoint, Duration within) {
+        var deadline = NetworkDeadline.of(within);
         var time = GrpcDeadlines.after(deadline);
         return clientFor(findGeneration(endpoint, deadline)).readStoredMembers(endpoint, GrpcDeadlines.remaining(time));
     }
 
     @Override
-    public Probe.Result probeAdminRights(Url endpoint, Duration deadline) {
+    public Probe.Result probeAdminRights(Url endpoint, Duration within) {
+        var deadline = NetworkDeadline.of(within);
         var time = GrpcDeadlines.after(deadline);
         return clientFor(findGeneration(endpoint, deadline)).probeAdminRights(endpoint, GrpcDeadlines.remaining(time));
     }
 
     @Override
     public Vitals readVitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
-        return grpc.readVitals(endpoint, parts, deadline);
+        return grpc.readVitals(endpoint, parts, NetworkDeadline.of(deadline));
     }
 
     @Override
-    public CallOutcome call(EtcdCall call, Url via, Duration deadline) {
+    public CallOutcome call(EtcdCall call, Url via, Duration within) {
+        var deadline = NetworkDeadline.of(within);
         var time = GrpcDeadlines.after(deadline);
         return clientFor(findGeneration(via, deadline)).call(call, via, GrpcDeadlines.remaining(time));
     }
 
     @Override
     public CallOutcome save(EtcdCall.Save call, Url via, Duration still, TransferListener transfer) {
-        return clientFor(findGeneration(via, still)).save(call, via, still, transfer);
+        var stallTimeout = NetworkDeadline.of(still);
+        return clientFor(findGeneration(via, stallTimeout)).save(call, via, stallTimeout, transfer);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.ChangeWatch;
 import dev.quorate.core.port.KeyChange;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.GrpcDialer;
@@ -85,12 +86,12 @@ final class GrpcChangeWatch implements ChangeWatch {
     static ChangeWatch open(Url endpoint, GrpcDialer dialer, AuthTokens authTokens) throws IOException {
         ManagedChannel connection = null;
         try {
-            connection = dialer.channelBuilder(endpoint, TIMEOUT)
+            connection = dialer.channelBuilder(endpoint, NetworkDeadline.of(TIMEOUT))
                     .directExecutor()
                     .flowControlWindow(WINDOW_BYTES)
                     .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                     .build();
-            var deadline = GrpcDeadlines.after(TIMEOUT);
+            var deadline = GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT));
             var channel = authTokens.authenticate(connection, endpoint, deadline);
             var answer = KVGrpc.newBlockingStub(channel).withDeadline(deadline).range(PROBE);
             return new GrpcChangeWatch(endpoint, connection, channel, answer.getHeader());
@@ -105,7 +106,8 @@ final class GrpcChangeWatch implements ChangeWatch {
     private static IOException explainFailure(Throwable thrown, Url endpoint) {
         return new IOException(
                 endpoint + " sends no changes: "
-                        + NoAnswerCause.of(thrown, endpoint, TIMEOUT).clause(),
+                        + NoAnswerCause.of(thrown, endpoint, NetworkDeadline.of(TIMEOUT))
+                                .clause(),
                 thrown);
     }
 
@@ -172,7 +174,7 @@ final class GrpcChangeWatch implements ChangeWatch {
         if (probe.isEmpty() && nextProbe.isExpired()) {
             nextProbe = GrpcDeadlines.after(PROBE_INTERVAL);
             probe = Optional.of(KVGrpc.newFutureStub(channel)
-                    .withDeadline(GrpcDeadlines.after(TIMEOUT))
+                    .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT)))
                     .range(PROBE));
         }
         var answer = probe.filter(Future::isDone);
@@ -191,7 +193,7 @@ final class GrpcChangeWatch implements ChangeWatch {
     @Override
     public Future<Long> readLeaseTtl(long lease) {
         var asked = LeaseGrpc.newFutureStub(channel)
-                .withDeadline(GrpcDeadlines.after(TIMEOUT))
+                .withDeadline(GrpcDeadlines.after(NetworkDeadline.of(TIMEOUT)))
                 .leaseTimeToLive(
                         LeaseTimeToLiveRequest.newBuilder().setID(lease).build());
         var done = new CompletableFuture<Boolean>();

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.KeyUsageScanner;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.etcd.connection.AuthTokens;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.GrpcDialer;
@@ -115,11 +116,13 @@ final class KeyspaceReader {
     }
 
     private NettyChannelBuilder channelBuilder(Url endpoint) {
-        return dialer.channelBuilder(endpoint, CONNECT_TIMEOUT).keepAliveTime(PING_SECONDS, TimeUnit.SECONDS);
+        return dialer.channelBuilder(endpoint, NetworkDeadline.of(CONNECT_TIMEOUT))
+                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS);
     }
 
     private Channel authenticate(ManagedChannel channel, Url endpoint, Deadline deadline) {
-        return authTokens.authenticate(channel, endpoint, deadline.minimum(GrpcDeadlines.after(CONNECT_TIMEOUT)));
+        return authTokens.authenticate(
+                channel, endpoint, deadline.minimum(GrpcDeadlines.after(NetworkDeadline.of(CONNECT_TIMEOUT))));
     }
 
     /// Only the whole file tells free pages from used ones, so it goes to the disk. It loses its name as soon as it is

@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.CallOutcome;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.etcd.connection.CallFailure;
 import dev.quorate.etcd.connection.GrpcDeadlines;
 import dev.quorate.etcd.connection.GrpcDialer;
@@ -73,16 +74,17 @@ record MaintenanceCalls(GrpcDialer dialer, ClientInterceptor login, Url via, Dur
     }
 
     private CallOutcome callMember(Function<Channel, CallOutcome> call) {
-        var channel = dialer.channelBuilder(via, CONNECT_TIMEOUT)
+        var connectWithin = NetworkDeadline.of(CONNECT_TIMEOUT);
+        var channel = dialer.channelBuilder(via, connectWithin)
                 .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
                 .build();
         try {
             try {
-                if (!GrpcDialer.awaitConnection(channel, GrpcDeadlines.after(CONNECT_TIMEOUT))) {
+                if (!GrpcDialer.awaitConnection(channel, GrpcDeadlines.after(connectWithin))) {
                     return new CallOutcome.NotNow(via + " does not accept connections; nothing was sent.");
                 }
             } catch (StatusRuntimeException e) {
-                return GrpcOutcomes.notSent(e, via, CONNECT_TIMEOUT);
+                return GrpcOutcomes.notSent(e, via, connectWithin);
             }
             return call.apply(ClientInterceptors.intercept(channel, login));
         } finally {

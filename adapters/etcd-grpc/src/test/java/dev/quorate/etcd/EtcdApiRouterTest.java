@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.CallOutcome;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import java.io.IOException;
@@ -148,10 +149,11 @@ final class EtcdApiRouterTest {
         try (var old = OldVersionProxy.of(member, OLD)) {
             eventuallyCurrent(old.url());
             old.freezes();
-            assertThat(etcd.observe(old.url(), SHORT)).isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
-                assertThat(silent.kind()).isEqualTo(Silence.TIMEOUT);
-                assertThat(silent.why()).isEqualTo("no answer within 1 s");
-            });
+            assertThat(LongDeadlines.except(() -> etcd.observe(old.url(), SHORT)))
+                    .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
+                        assertThat(silent.kind()).isEqualTo(Silence.TIMEOUT);
+                        assertThat(silent.why()).isEqualTo("no answer within 1 s");
+                    });
         }
     }
 
@@ -227,7 +229,7 @@ final class EtcdApiRouterTest {
                             ? Optional.of(answered)
                             : Optional.empty());
         } catch (AssertionError e) {
-            throw new AssertionError("still " + etcd.observe(endpoint, SHORT), e);
+            throw new AssertionError("still " + LongDeadlines.except(() -> etcd.observe(endpoint, SHORT)), e);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.SshTunnelPort;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.connection.SharedEventLoops;
@@ -23,7 +24,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +40,9 @@ final class GlanceTest {
     private EtcdApiRouter etcd;
     private Url member;
 
-    @BeforeEach
-    void start() {
-        cluster = RealCluster.start("http", 2, List.of("--heartbeat-interval=50", "--election-timeout=500"));
+    /// A lone member stays the leader however long the machine stalls.
+    private void start(int members) {
+        cluster = RealCluster.start("http", members, List.of("--heartbeat-interval=50", "--election-timeout=500"));
         member = cluster.endpoints().getFirst();
         etcd = connect(Optional.empty(), Optional.empty());
         cluster.endpoints().forEach(Listening::await);
@@ -71,6 +71,7 @@ final class GlanceTest {
     @ValueSource(booleans = {false, true})
     void a_death_and_a_stop_are_reported_but_no_failed_connect_or_own_close(boolean tunneled)
             throws InterruptedException {
+        start(2);
         etcd.close();
         etcd = connect(Optional.empty(), tunneled ? Optional.of(new PlainTunnel(false)) : Optional.empty());
         awaitRead(member);
@@ -93,21 +94,26 @@ final class GlanceTest {
 
     @Test
     void a_member_without_a_leader_is_not_waited_for() {
+        start(2);
         awaitRead(member);
         cluster.killMember(1);
         Await.value(
                 "it has no leader",
-                () -> Optional.of(etcd.poll(member, SHORT))
+                () -> Optional.of(LongDeadlines.except(() -> etcd.poll(member, SHORT)))
                         .filter(view -> view instanceof EndpointView.Answered answered
                                 && answered.status().leader().isNobody()));
 
         var view = (EndpointView.Answered) etcd.poll(member, Await.DEADLINE);
-        assertThat(view.reading()).isInstanceOf(EndpointView.NotCurrent.class);
-        assertThat(view.evidence().took()).isLessThan(Duration.ofSeconds(4));
+        // A read that was waited for would give its timeout as the reason.
+        assertThat(view.reading())
+                .isInstanceOfSatisfying(
+                        EndpointView.NotCurrent.class,
+                        reading -> assertThat(reading.why()).isEqualTo("it has no leader"));
     }
 
     @Test
     void a_timeout_keeps_the_handshake_the_connection_and_the_login() throws IOException {
+        start(1);
         awaitRead(member);
         etcd.close();
         etcd = connect(Optional.of(new EtcdAccess.Login("root", () -> "secret")), Optional.empty());
@@ -125,6 +131,7 @@ final class GlanceTest {
 
     @Test
     void a_half_open_connection_costs_one_glance() throws IOException {
+        start(1);
         try (var proxy = FaultyProxy.to(member.port())) {
             var way = new Url("http", "127.0.0.1", proxy.port());
             awaitRead(way);
@@ -132,7 +139,9 @@ final class GlanceTest {
             proxy.becomes(Condition.OPEN);
 
             assertSilent(way, SHORT, Silence.TIMEOUT);
-            assertThat(etcd.poll(way, Duration.ofSeconds(6))).isInstanceOf(EndpointView.Answered.class);
+            // The dead connection uses up a third of this time.
+            assertThat(LongDeadlines.except(() -> etcd.poll(way, Duration.ofSeconds(15))))
+                    .isInstanceOf(EndpointView.Answered.class);
             assertThat(disconnects.availablePermits()).isZero();
         }
     }
@@ -140,6 +149,7 @@ final class GlanceTest {
     @ParameterizedTest
     @CsvSource({"false, 3", "true, 1"})
     void observations_share_a_connection_only_through_a_costly_tunnel(boolean isCostly, int connections) {
+        start(1);
         var tunnel = connectThrough(isCostly);
 
         for (var round = 0; round < 3; round++) {
@@ -154,6 +164,7 @@ final class GlanceTest {
 
     @Test
     void a_shared_connection_hides_neither_a_death_nor_a_restart() {
+        start(1);
         connectThrough(true);
         assertThat(etcd.observe(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
 
@@ -182,7 +193,7 @@ final class GlanceTest {
     }
 
     private void assertSilent(Url endpoint, Duration deadline, Silence kind) {
-        assertThat(etcd.poll(endpoint, deadline))
+        assertThat(LongDeadlines.except(() -> etcd.poll(endpoint, deadline)))
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.kind()).isEqualTo(kind));

@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.SnapshotFolder;
-import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.snapshot.SnapshotPorts;
@@ -16,7 +15,6 @@ import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.snapshot.SnapshotSource;
-import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.EtcdApiRouter;
 import dev.quorate.etcd.connection.EtcdAccess;
 import dev.quorate.etcd.snapshot.SnapshotDirectory;
@@ -35,7 +33,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,7 +89,7 @@ abstract class KeeperStories {
                 List.of(new SnapshotPorts(
                         PROD,
                         Optional.of(new SnapshotSchedule(Duration.ofHours(6), 2)),
-                        new SnapshotSource(withLongDeadlines(port), List.of(etcd.url())),
+                        new SnapshotSource(port, List.of(etcd.url())),
                         withDisk(folder),
                         new LocalRestoreTester(home.resolve("drills"), new EtcdPrograms(programs), clock),
                         Optional.of(
@@ -103,17 +100,6 @@ abstract class KeeperStories {
                 clock,
                 Runnable::run);
         round = snapshotScheduler::tick;
-    }
-
-    /// The clock stands still, so the schedule would not try again after a read that a busy machine has delayed.
-    private SnapshotReader withLongDeadlines(SnapshotReader real) {
-        return (SnapshotReader) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {SnapshotReader.class}, (_, method, arguments) -> {
-                    if (arguments != null) {
-                        Arrays.asList(arguments).replaceAll(one -> one instanceof Duration ? Await.DEADLINE : one);
-                    }
-                    return invoke(method, real, arguments);
-                });
     }
 
     private SnapshotFolder withDisk(SnapshotFolder real) {

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.EtcdBinary;
+import dev.quorate.contract.RealCluster;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("programs")
 final class ClusterDiscoveryTest {
-    private static final String NOWHERE = "https://127.0.0.1:1";
+    /// Holds a port without listening on it.
+    private final Socket closedPort = new Socket();
 
     private final List<Process> members = new ArrayList<>();
     private final CountDownLatch ready = new CountDownLatch(3);
@@ -38,6 +42,7 @@ final class ClusterDiscoveryTest {
     private String first;
     private String second;
     private String guarded;
+    private String nowhere;
 
     @BeforeAll
     void clusters(@TempDir Path folder) throws IOException, InterruptedException {
@@ -48,13 +53,17 @@ final class ClusterDiscoveryTest {
             $new -subj /CN=one -keyout peer.key | openssl x509 -req -CA ca.crt -CAkey ca.key -set_serial 1 -extfile names -out peer.crt &&
             cp peer.crt ../apiserver-etcd-client.crt && cp peer.key ../apiserver-etcd-client.key
             """);
-        var urls = freeUrls(6);
+        closedPort.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        nowhere = "127.0.0.1:" + closedPort.getLocalPort();
+        var urls = Stream.generate(() -> "http://127.0.0.1:" + RealCluster.freePort())
+                .limit(6)
+                .toList();
         first = urls.get(0).replace("http", "https");
         second = urls.get(1).replace("http", "https");
         guarded = urls.get(2);
         var both = "a=" + urls.get(3) + ",b=" + urls.get(4);
         start("a", first, first, urls.get(3), both);
-        start("b", second, NOWHERE, urls.get(4), both);
+        start("b", second, "https://" + nowhere, urls.get(4), both);
         start("c", guarded, guarded, urls.get(5), "c=" + urls.get(5));
         Await.latch("members that are ready", ready);
         var etcdctl =
@@ -63,7 +72,8 @@ final class ClusterDiscoveryTest {
     }
 
     @AfterAll
-    void end() throws InterruptedException {
+    void end() throws IOException, InterruptedException {
+        closedPort.close();
         for (var member : members) {
             member.destroyForcibly().waitFor();
         }
@@ -72,7 +82,7 @@ final class ClusterDiscoveryTest {
     @Test
     void one_member_and_the_folder_of_kubeadm_give_all_members() throws SetupException, InterruptedException {
         assertThat(found(hints(pki).withEndpoint(first.replace("https://", "")), Map.of()))
-                .containsExactly(NOWHERE, first);
+                .containsExactly(first, "https://" + nowhere);
     }
 
     @Test
@@ -108,8 +118,8 @@ final class ClusterDiscoveryTest {
 
     @Test
     void an_endpoint_that_does_not_answer_leads_to_the_way_through_a_bastion() {
-        assertThatThrownBy(() -> found(none().withEndpoint("127.0.0.1:1"), Map.of()))
-                .hasMessageStartingWith("127.0.0.1:1 does not answer from here")
+        assertThatThrownBy(() -> found(none().withEndpoint(nowhere), Map.of()))
+                .hasMessageStartingWith(nowhere + " does not answer from here")
                 .hasMessageContaining("--jump USER@BASTION");
     }
 
@@ -192,18 +202,5 @@ final class ClusterDiscoveryTest {
                 .start();
         var said = shell.inputReader().readAllAsString();
         assertThat(shell.waitFor()).as(said).isZero();
-    }
-
-    private static List<String> freeUrls(int count) throws IOException {
-        var sockets = new ArrayList<ServerSocket>();
-        while (sockets.size() < count) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        for (var socket : sockets) {
-            socket.close();
-        }
-        return sockets.stream()
-                .map(socket -> "http://127.0.0.1:" + socket.getLocalPort())
-                .toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.etcd.connection;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.NetworkDeadline;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthRoleListRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
@@ -151,7 +152,7 @@ public final class AuthTokens {
         try {
             KVGrpc.newBlockingStub(channel)
                     .withInterceptors(token.toInterceptor())
-                    .withDeadline(deadline.minimum(GrpcDeadlines.after(TOKEN_CHECK_TIMEOUT)))
+                    .withDeadline(deadline.minimum(GrpcDeadlines.after(NetworkDeadline.of(TOKEN_CHECK_TIMEOUT))))
                     .range(request.build());
             return true;
         } catch (StatusRuntimeException e) {
@@ -195,7 +196,7 @@ public final class AuthTokens {
     private synchronized CompletableFuture<Token> joinOrStartLogin(Url endpoint) {
         var begun = pendingLogins.get(endpoint);
         if (begun == null || begun.isDone()) {
-            begun = CompletableFuture.supplyAsync(() -> logIn(endpoint, LOGIN_TIMEOUT), threads);
+            begun = CompletableFuture.supplyAsync(() -> logIn(endpoint, NetworkDeadline.of(LOGIN_TIMEOUT)), threads);
             pendingLogins.put(endpoint, begun);
         }
         return begun;

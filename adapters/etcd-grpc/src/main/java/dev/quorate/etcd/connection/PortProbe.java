@@ -2,6 +2,7 @@ package dev.quorate.etcd.connection;
 
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.SshTunnelPort;
 import io.grpc.Deadline;
 import java.io.IOException;
@@ -82,7 +83,8 @@ public record PortProbe(Url url, Optional<SshTunnelPort> tunnel, Deadline deadli
         }
     }
 
-    private Socket connect(long connectMillis) throws IOException {
+    private Socket connect(long usualMillis) throws IOException {
+        var connectMillis = NetworkDeadline.of(Duration.ofMillis(usualMillis)).toMillis();
         if (tunnel.isPresent()) {
             return tunnel.get()
                     .open(url, Duration.ofMillis(Math.min(Math.max(TUNNEL_MILLIS, connectMillis), millisLeft())));
