@@ -20,7 +20,18 @@ fetch_for_modules() {
   QUORATE_TINYPROXY=$(find_tinyproxy) || stop 2 "the tests of the chats need tinyproxy: install it and call me again."
   QUORATE_BUSYBOX=$(find_busybox) || stop 2 "the tests of adapters/host-ssh need busybox-static: install it and call me again."
   export QUORATE_ETCD QUORATE_ETCDCTL QUORATE_TINYPROXY QUORATE_BUSYBOX
+  fetch_ssh || stop 2 "the tests of the setup need ssh: install openssh-client and call me again."
   deploy/tools/backup-tool age >/dev/null || stop 2 "the tests of adapters/snapshot need age, see above."
+}
+
+# The libraries that it needs come with git and openssl.
+# shellcheck disable=SC2154  # prepare.bash has `tools`
+fetch_ssh() {
+  command -v ssh >/dev/null && return
+  install_missing openssh-client && return
+  unpack_deb "$tools/openssh-client" openssh-client || return
+  PATH=$PATH:$tools/openssh-client/usr/bin
+  ssh -V 2>/dev/null
 }
 
 fetch_browser() { need_program "${QUORATE_CHROMIUM:-chromium}" chromium; }
