@@ -221,7 +221,10 @@ public final class RealCluster implements AutoCloseable {
 
     private void signal(String signal, int index) {
         var process = run(
-                List.of("kill", signal, Long.toString(processes.get(name(index)).pid())),
+                List.of(
+                        "sh",
+                        "-c",
+                        "kill " + signal + " " + processes.get(name(index)).pid()),
                 directory.resolve("kill.log"));
         waitFor(process);
     }
