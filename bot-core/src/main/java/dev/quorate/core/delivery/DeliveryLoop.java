@@ -1,6 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
+import dev.quorate.core.delivery.channel.ChannelSender;
 import dev.quorate.core.delivery.channel.DeliveryContext;
 import dev.quorate.core.delivery.channel.UnstoredIncidentSender;
 import dev.quorate.core.delivery.chat.ChatClient;
@@ -9,6 +10,7 @@ import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.Store;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
@@ -63,7 +65,8 @@ public final class DeliveryLoop<M> implements AutoCloseable {
                 approvers,
                 clock,
                 dialect,
-                ChatLimits.SharedLimiters.of(dialect.limits()));
+                ChatLimits.SharedLimiters.of(dialect.limits()),
+                NetworkDeadline.of(ChannelSender.MAX_SUMMARY_WAIT));
         dispatcher = new OutboxDispatcher<>(context, sender -> startSender(sender::sendNext));
     }
 
@@ -96,7 +99,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
             running = List.copyOf(threads);
         }
         running.forEach(Thread::interrupt);
-        var deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        var deadline = System.nanoTime() + NetworkDeadline.of(CLOSE_TIMEOUT).toNanos();
         for (var thread : running) {
             try {
                 thread.join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));

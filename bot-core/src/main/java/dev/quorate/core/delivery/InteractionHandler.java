@@ -5,6 +5,7 @@ import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.NetworkDeadline;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,7 @@ public record InteractionHandler<M>(
         }
         try {
             var keeping = Thread.ofVirtual().name("keeping").start(() -> handleBlocking(incoming));
-            keeping.join(HANDLER_TIMEOUT);
+            keeping.join(NetworkDeadline.of(HANDLER_TIMEOUT));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -43,6 +43,7 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.SignInLinks;
 import dev.quorate.core.port.store.AuditRecord;
@@ -417,7 +418,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         watch.close();
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(TERMINATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(
+                    NetworkDeadline.of(TERMINATION_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("something is still being answered while I close");
             }
         } catch (InterruptedException e) {

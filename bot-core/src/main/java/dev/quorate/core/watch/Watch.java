@@ -7,6 +7,7 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord;
 import dev.quorate.core.watch.alert.AlertReceiver;
 import dev.quorate.core.watch.alert.AlertRouter;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     /// A crash loses no more of a history's figures than this, unless the bot watches hundreds of clusters.
     private static final Duration HISTORY_SAVE_INTERVAL = Duration.ofMinutes(1);
@@ -311,7 +313,7 @@ public final class Watch implements WatchStatus, AlertReceiver, AutoCloseable {
     public void close() {
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(2, TimeUnit.SECONDS)) {
+            if (!threads.awaitTermination(NetworkDeadline.of(CLOSE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("an observation of the watch is still under way while I close");
             }
         } catch (InterruptedException _) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.ScriptedClient.Standing;
+import dev.quorate.core.delivery.channel.ChannelSender;
 import dev.quorate.core.delivery.channel.ChatCaller;
 import dev.quorate.core.delivery.channel.DeliveryContext;
 import dev.quorate.core.delivery.chat.ChatLimits;
@@ -180,7 +181,8 @@ public final class DeliveryLoopTest {
                         _ -> List.of(),
                         post.clock,
                         dialect,
-                        ChatLimits.SharedLimiters.of(dialect.limits())),
+                        ChatLimits.SharedLimiters.of(dialect.limits()),
+                        ChannelSender.MAX_SUMMARY_WAIT),
                 "C1");
         var calls = new ArrayList<String>();
         for (var second = 0; second < 100; second += 2) {

@@ -164,6 +164,7 @@ public final class VirtualDispatcher {
                 approvers,
                 clock,
                 dialect,
-                ChatLimits.SharedLimiters.of(dialect.limits()));
+                ChatLimits.SharedLimiters.of(dialect.limits()),
+                ChannelSender.MAX_SUMMARY_WAIT);
     }
 }

@@ -92,8 +92,8 @@ final class JournalBatcherTest {
     /// journald hands new lines to its readers up to 250 ms late, and etcd can be up sooner than that.
     @Test
     void a_short_silence_does_not_end_the_wait_for_the_rest_of_a_start() throws InterruptedException {
-        voice.line.accept("Starting etcd.service - etcd...");
         var began = System.nanoTime();
+        voice.line.accept("Starting etcd.service - etcd...");
         listening.awaitLastLines();
         assertThat(System.nanoTime() - began).isGreaterThan(250_000_000L);
     }

@@ -17,6 +17,7 @@ import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.core.watch.ClusterStatus;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.stage.TestBot;
@@ -125,6 +126,7 @@ final class RunningWatchTest {
     }
 
     @Test
+    @RealDeadlines
     void hosts_that_hang_hold_back_no_call_and_their_cause_follows_as_an_edit() {
         try (var _ = watchEvery(Duration.ofMillis(300))) {
             cluster.kill(2);

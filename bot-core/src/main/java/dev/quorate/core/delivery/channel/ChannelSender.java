@@ -25,7 +25,7 @@ public final class ChannelSender<M> {
     private static final int QUEUE_CAPACITY = 2_000;
 
     /// The summary calls people and holds up the channel's other lines, so it waits no longer after the run's end.
-    private static final Duration MAX_SUMMARY_WAIT = Duration.ofSeconds(10);
+    public static final Duration MAX_SUMMARY_WAIT = Duration.ofSeconds(10);
 
     /// After an outage, all journals of the run may be waiting. This counts from the report of the outage.
     private static final Duration MAX_CATCH_UP_WAIT = Duration.ofSeconds(30);
@@ -49,11 +49,13 @@ public final class ChannelSender<M> {
     private final HostLogSender<M> logs;
     private final QuorumPictureSender<M> pictures;
     private final LateDeliveryReporter<M> late;
+    private final Duration summaryWait;
     private final Deque<QueuedItem> sendQueue = new ArrayDeque<>();
     private final Queue<OutboxEntry> unroutedEntries = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
 
     public ChannelSender(String channel, DeliveryContext<M> context) {
         chatCaller = new ChatCaller<>(context, channel);
+        summaryWait = context.summaryWait();
         channelMetadata = new ChannelMetadata(context.outbox(), context.dialect(), channel);
         late = new LateDeliveryReporter<>(chatCaller, channelMetadata, context);
         approverNotifier =
@@ -138,7 +140,7 @@ public final class ChannelSender<M> {
                     logs.endLogs(run.run(), entry.number());
                 }
                 if (run.state().isOver()) {
-                    var until = chatCaller.deadlineAfter(MAX_SUMMARY_WAIT, entry.at());
+                    var until = chatCaller.deadlineAfter(summaryWait, entry.at());
                     sendQueue.addLast(new QueuedItem.Summary(entry, run.run(), until));
                 } else {
                     sendQueue.addLast(new QueuedItem.Line(entry));
@@ -210,7 +212,7 @@ public final class ChannelSender<M> {
         }
         // An outage that has just begun either ends soon, or gets its report.
         var isNewOutage = thread.isPresent() && chatCaller.isDown() && !late.isExplained(entry.at(), thread);
-        var until = isNewOutage ? chatCaller.timeAfter(MAX_SUMMARY_WAIT) : summary.until();
+        var until = isNewOutage ? chatCaller.timeAfter(summaryWait) : summary.until();
         if (chatCaller.now().isBefore(until) && (logs.hasLogsOf(run) || !pictures.isSentOrSkipped(run))) {
             pictures.enqueue(run);
             return NextTurn.earlierOf(until, logs.hasLogsOf(run) ? logs.sendNext() : pictures.sendNext());

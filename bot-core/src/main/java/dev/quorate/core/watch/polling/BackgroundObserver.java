@@ -13,6 +13,7 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Detail;
+import dev.quorate.core.port.NetworkDeadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -110,7 +111,7 @@ public final class BackgroundObserver {
             var seen = observation
                     .orElseThrow()
                     .result
-                    .get((isNew ? firstWait : furtherWait).toMillis(), TimeUnit.MILLISECONDS);
+                    .get((isNew ? NetworkDeadline.of(firstWait) : furtherWait).toMillis(), TimeUnit.MILLISECONDS);
             hasHadItsRound = true;
             return seen;
         } catch (TimeoutException _) {

@@ -138,11 +138,12 @@ final class PollSchedulerTest {
         }
         assertThat(begun.tryAcquire(2, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
+        var submitted = System.nanoTime();
         var _ = threads.submit(() -> starved.observeInTurn(PollScheduler.Priority.CONNECTED, this::hangUntilTheEnd));
 
-        assertThat(begun.tryAcquire(1200, TimeUnit.MILLISECONDS)).isFalse();
         assertThat(begun.tryAcquire(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
+        assertThat(Duration.ofNanos(System.nanoTime() - submitted)).isGreaterThan(Duration.ofMillis(1200));
     }
 
     @Test
