@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -79,7 +80,7 @@ final class SendQueue {
 
     private void closeAfterTimeout() {
         try {
-            awaitWritten(CLOSE_TIMEOUT);
+            awaitWritten(NetworkDeadline.of(CLOSE_TIMEOUT));
             channel.close();
         } catch (IOException e) {
             LOG.debug("a connection was closed already", e);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -36,7 +37,7 @@ final class MattermostRest implements AutoCloseable {
         http = settings.network()
                 .newClient()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT.dividedBy(2))
+                .connectTimeout(NetworkDeadline.of(TIMEOUT.dividedBy(2)))
                 .build();
     }
 
@@ -67,7 +68,7 @@ final class MattermostRest implements AutoCloseable {
         var url = URI.create(settings.webSocketUrl() + query);
         var socket = http.newWebSocketBuilder()
                 .header("Authorization", "Bearer " + settings.token())
-                .connectTimeout(TIMEOUT);
+                .connectTimeout(NetworkDeadline.of(TIMEOUT));
         settings.network().proxyLogin(url).ifPresent(login -> socket.header("Proxy-Authorization", login));
         return socket.buildAsync(url, listener);
     }
@@ -84,7 +85,7 @@ final class MattermostRest implements AutoCloseable {
                 request.build(),
                 HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MAX_ANSWER_BYTES));
         try {
-            return toResult(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            return toResult(answer.get(NetworkDeadline.of(timeout).toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException e) {
             var cause = e.getCause();
             return cause instanceof ConnectException

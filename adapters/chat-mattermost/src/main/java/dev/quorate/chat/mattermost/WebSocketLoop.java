@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.chat.ChatLookup;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.delivery.chat.Reconnector;
+import dev.quorate.core.port.NetworkDeadline;
 import java.net.URLEncoder;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
@@ -73,7 +74,7 @@ final class WebSocketLoop implements Reconnector.Loop {
                 var frame = frames.messages.poll(PING_AFTER.toSeconds(), TimeUnit.SECONDS);
                 if (frame == null) {
                     var _ = socket.sendPing(ByteBuffer.allocate(0));
-                    frame = frames.messages.poll(PING_AFTER.toSeconds(), TimeUnit.SECONDS);
+                    frame = frames.messages.poll(NetworkDeadline.of(PING_AFTER).toSeconds(), TimeUnit.SECONDS);
                 }
                 if (frame == null || frame.isEmpty()) {
                     return frame == null ? "fell silent" : "was closed";

@@ -26,6 +26,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunProgress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,10 +77,13 @@ final class SlackChatTest {
             try (var chat = new SlackChat(
                     settings(slack), new RemoteChat.Dependencies(store, _ -> List.of(), _ -> VIA, clock))) {
                 chat.start(_ -> busy.acquireUninterruptibly(), SlackMenus.NONE);
-                var command = slack.person("U024BE7LH").commands(CHANNEL, "health");
+                Await.until("readiness", () -> chat.receiveFailure().isEmpty());
+                LongDeadlines.except(() -> {
+                    var command = slack.person("U024BE7LH").commands(CHANNEL, "health");
 
-                Await.until("the command at the store", busy::hasQueuedThreads);
-                command.awaitAnswer();
+                    Await.until("the command at the store", busy::hasQueuedThreads);
+                    return command.awaitAnswer();
+                });
                 assertThat(slack.violations()).isEmpty();
             } finally {
                 busy.release();

@@ -1,5 +1,6 @@
 package dev.quorate.chat.console.client;
 
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -17,7 +18,7 @@ final class IdlePipeListener {
     static void listenUntilInput(BufferedInputStream in, ClientOptions options, PrintStream out)
             throws BotUnreachableException, InterruptedException {
         var reader = Thread.ofVirtual().name("console-pipe").start(() -> peek(in));
-        if (reader.join(PATIENCE)) {
+        if (reader.join(NetworkDeadline.of(PATIENCE))) {
             return;
         }
         var transcript = new TranscriptFormatter(new LineColors(options.color()), options.journal());

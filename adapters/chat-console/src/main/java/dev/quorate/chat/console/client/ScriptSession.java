@@ -1,5 +1,6 @@
 package dev.quorate.chat.console.client;
 
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -104,7 +105,10 @@ final class ScriptSession {
             case CommandTracker.Unfinished _ -> null;
             case CommandTracker.Finished(var code) -> code;
             case CommandTracker.AlmostFinished(var code) -> {
-                deadlineNanos = Math.min(deadlineNanos, System.nanoTime() + CLOSING_LINE_WAIT.toNanos());
+                deadlineNanos = Math.min(
+                        deadlineNanos,
+                        System.nanoTime()
+                                + NetworkDeadline.of(CLOSING_LINE_WAIT).toNanos());
                 timeoutExitCode = code;
                 yield null;
             }

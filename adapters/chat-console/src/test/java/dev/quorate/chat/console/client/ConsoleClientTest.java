@@ -12,6 +12,7 @@ import dev.quorate.core.port.IncomingMessage;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.RealDeadlines;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PipedInputStream;
@@ -184,6 +185,7 @@ final class ConsoleClientTest {
     }
 
     @Test
+    @RealDeadlines
     void a_card_that_is_over_ends_the_wait_although_the_last_sentence_was_lost() throws Exception {
         try (var _ = lodge().on("x", Samples.card(RunState.WAITING), Samples.card(RunState.STOPPED))) {
             assertThat(said("x")).isEqualTo(4);
@@ -230,6 +232,7 @@ final class ConsoleClientTest {
     }
 
     @Test
+    @RealDeadlines
     void a_pipe_without_a_command_listens_to_the_room_until_it_has_one() throws Exception {
         try (var fixture = lodge().on("health", Samples.health(false))) {
             var pipe = new PipedOutputStream();

@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.api;
 
 import dev.quorate.core.network.Network;
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -26,10 +27,10 @@ public final class DiscordHttp {
     DiscordHttp(Network network, CircuitBreaker breaker) {
         Set<okhttp3.Call> underWay = ConcurrentHashMap.newKeySet();
         http = clientBuilder(network)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .readTimeout(READ_TIMEOUT)
-                .writeTimeout(READ_TIMEOUT)
-                .callTimeout(CALL_TIMEOUT)
+                .connectTimeout(NetworkDeadline.of(CONNECT_TIMEOUT))
+                .readTimeout(NetworkDeadline.of(READ_TIMEOUT))
+                .writeTimeout(NetworkDeadline.of(READ_TIMEOUT))
+                .callTimeout(NetworkDeadline.of(CALL_TIMEOUT))
                 // OkHttp's own retry could post a message twice.
                 .retryOnConnectionFailure(false)
                 .followRedirects(false)

@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.api;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -57,10 +58,11 @@ public final class InteractionTokens {
     }
 
     private void awaitPending(Recipient recipient) {
-        var end = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
+        var timeout = NetworkDeadline.of(ANSWER_TIMEOUT);
+        var end = System.nanoTime() + timeout.toNanos();
         try {
             synchronized (awaitingToken) {
-                for (var left = ANSWER_TIMEOUT.toMillis(); awaitingToken.contains(recipient) && left > 0; ) {
+                for (var left = timeout.toMillis(); awaitingToken.contains(recipient) && left > 0; ) {
                     awaitingToken.wait(left);
                     left = Duration.ofNanos(end - System.nanoTime()).toMillis();
                 }

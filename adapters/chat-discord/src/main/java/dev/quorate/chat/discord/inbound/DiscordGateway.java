@@ -11,6 +11,7 @@ import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import java.net.URI;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -176,7 +177,7 @@ public final class DiscordGateway implements AutoCloseable {
     /// JDA takes one factory for all of its sockets, so a resumed session goes the way of the first.
     private WebSocketFactory socketFactory() {
         var sockets = new WebSocketFactory()
-                .setConnectionTimeout((int) CONNECT_TIMEOUT.toMillis())
+                .setConnectionTimeout((int) NetworkDeadline.of(CONNECT_TIMEOUT).toMillis())
                 .setSSLContext(address.network().sslContext());
         address.network().proxyFor(URI.create(address.gateway())).ifPresent(proxy -> {
             var settings = sockets.getProxySettings().setHost(proxy.host()).setPort(proxy.port());

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.rehearsal.MemoryAuditRecord;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import java.util.List;
 import java.util.Optional;
@@ -57,10 +58,12 @@ final class SlowStoreTest {
             Await.until("readiness", () -> chat.receiveFailure().isEmpty());
             Await.until(
                     "the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
-            var command = discord.person("1000000000000000001").commands(ROOM, "quorate health");
+            LongDeadlines.except(() -> {
+                var command = discord.person("1000000000000000001").commands(ROOM, "quorate health");
 
-            Await.until("the command at the store", busy::hasQueuedThreads);
-            command.awaitAnswer();
+                Await.until("the command at the store", busy::hasQueuedThreads);
+                return command.awaitAnswer();
+            });
             assertThat(discord.violations()).isEmpty();
         } finally {
             busy.release();

@@ -10,6 +10,7 @@ import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
@@ -109,7 +110,7 @@ public final class SlackDirectory {
                 () -> !cachedRoom(channel).map(Conversation::isMember).orElse(false));
         Thread.startVirtualThread(lookup);
         try {
-            return lookup.get(COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return lookup.get(NetworkDeadline.of(COMMAND_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException _) {
             return false;
         } catch (InterruptedException _) {

@@ -4,6 +4,7 @@ import com.slack.api.Slack;
 import com.slack.api.SlackConfig;
 import com.slack.api.util.http.SlackHttpClient;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -70,10 +71,10 @@ final class SlackHttp {
 
     private static OkHttpClient buildClient(OkHttpClient.Builder plain) {
         Set<Call> underWay = ConcurrentHashMap.newKeySet();
-        return plain.connectTimeout(CONNECT_TIMEOUT)
-                .readTimeout(READ_TIMEOUT)
-                .writeTimeout(READ_TIMEOUT)
-                .callTimeout(CALL_TIMEOUT)
+        return plain.connectTimeout(NetworkDeadline.of(CONNECT_TIMEOUT))
+                .readTimeout(NetworkDeadline.of(READ_TIMEOUT))
+                .writeTimeout(NetworkDeadline.of(READ_TIMEOUT))
+                .callTimeout(NetworkDeadline.of(CALL_TIMEOUT))
                 // OkHttp's own retry could post a message twice.
                 .retryOnConnectionFailure(false)
                 .followRedirects(false)

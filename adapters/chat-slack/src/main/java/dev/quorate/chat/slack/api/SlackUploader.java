@@ -5,6 +5,7 @@ import com.slack.api.methods.response.files.FilesGetUploadURLExternalResponse;
 import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.port.NetworkDeadline;
 import java.io.IOException;
 import java.util.List;
 import okhttp3.HttpUrl;
@@ -41,7 +42,7 @@ record SlackUploader(OkHttpClient http, SlackClient api) {
         }
         var request = new Request.Builder().url(url).post(streamingBody(body)).build();
         var timeout = SlackHttp.CALL_TIMEOUT.plusSeconds(body.length() / MIN_BYTES_PER_SECOND);
-        var client = http.newBuilder().callTimeout(timeout).build();
+        var client = http.newBuilder().callTimeout(NetworkDeadline.of(timeout)).build();
         try (var answer = client.newCall(request).execute()) {
             return answer.isSuccessful()
                     ? completeUpload(file, to.getFileId())

@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.inbound;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -26,7 +27,7 @@ final class HttpTransport implements SlackTransport {
     private static final int MAX_HEADER_BYTES = 8 * 1024;
 
     /// Each connection uses some memory; further ones wait to be accepted.
-    private static final int MAX_CONNECTIONS = 128;
+    static final int MAX_CONNECTIONS = 128;
 
     private final InboundApi api;
     private final Function<BotIdentity, BoltBridge> bridgeFactory;
@@ -61,7 +62,7 @@ final class HttpTransport implements SlackTransport {
             InboundApi api,
             Function<BotIdentity, BoltBridge> bridgeFactory,
             Clock clock) {
-        this(listen, signature, api, bridgeFactory, clock, CONNECTION_TIMEOUT);
+        this(listen, signature, api, bridgeFactory, clock, NetworkDeadline.of(CONNECTION_TIMEOUT));
     }
 
     /// Throws if the address cannot be listened on.

@@ -5,6 +5,7 @@ import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.NetworkDeadline;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
@@ -154,7 +155,7 @@ final class SocketTransport implements SlackTransport {
     private static boolean awaitHello(SocketSession session) throws InterruptedException {
         var isGreeted = false;
         try {
-            isGreeted = session.connectAndAwaitHello(HELLO_TIMEOUT);
+            isGreeted = session.connectAndAwaitHello(NetworkDeadline.of(HELLO_TIMEOUT));
             return isGreeted;
         } finally {
             if (!isGreeted) {
@@ -170,6 +171,7 @@ final class SocketTransport implements SlackTransport {
     private void replaceSession(Optional<SocketSession> fresh) {
         var old = currentSession;
         currentSession = fresh;
-        old.ifPresent(session -> Thread.ofVirtual().start(() -> session.drainAndClose(DRAIN_TIMEOUT)));
+        old.ifPresent(
+                session -> Thread.ofVirtual().start(() -> session.drainAndClose(NetworkDeadline.of(DRAIN_TIMEOUT))));
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.LongDeadlines;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,23 +50,13 @@ final class HttpTransportTest {
         listener = new Listener();
         alice = slack.person("U024BE7LH");
         slack.channel(ROOM, alice.id());
-        var inbound = listener.inbound(slack, new WallClock());
-        var api = new InboundApi(inbound.slack(), FakeSlack.BOT_TOKEN, Optional.empty());
-        start(new HttpTransport(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new SignatureVerifier(SECRET, new WallClock()),
-                api,
-                inbound.bridgeFactory(api),
-                new WallClock(),
-                Await.DEADLINE));
+        start(newTransport(listener.inbound(slack, new WallClock())));
     }
 
-    private void listenWithTheStandardTimeout() {
-        transport.close();
-        start(listener.inbound(slack, new WallClock())
-                .httpTransport(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new SignatureVerifier(SECRET, new WallClock())));
+    private static HttpTransport newTransport(SlackListener inbound) {
+        return inbound.httpTransport(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new SignatureVerifier(SECRET, new WallClock()));
     }
 
     private void start(HttpTransport made) {
@@ -158,9 +149,9 @@ final class HttpTransportTest {
 
     @Test
     void who_comes_while_too_many_are_connected_is_handled_later() throws Exception {
-        listenWithTheStandardTimeout();
         var idle = new ArrayList<Socket>();
-        for (var at = 0; at < 200; at++) {
+        // The surplus fits into the accept queue, so no connect has to wait for a timeout.
+        for (var at = 0; at < HttpTransport.MAX_CONNECTIONS + 32; at++) {
             idle.add(new Socket(InetAddress.getLoopbackAddress(), transport.port()));
         }
         alice.commands(ROOM, "health");
@@ -220,7 +211,9 @@ final class HttpTransportTest {
     /// Thirteen new requests a second, lasting ten seconds each, would take all slots and lock Slack out.
     @Test
     void a_request_that_trickles_in_is_cut_off() throws Exception {
-        listenWithTheStandardTimeout();
+        transport.close();
+        var inbound = listener.inbound(slack, new WallClock());
+        start(LongDeadlines.except(() -> newTransport(inbound)));
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
             trickleUntilCut(socket);
         }
