@@ -2,23 +2,24 @@ package dev.quorate.store;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 
 /// Opens a PostgreSQL database so that every wait has a timeout and acknowledged writes survive a power cut.
 final class PostgresqlConnections {
-    private static final String CONNECT_SECONDS = "5";
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /// Longer than the server's own limit on a statement, so that the server is the one that answers.
-    private static final String ANSWER_SECONDS = "10";
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
     private static final String JAVA_SSL_FACTORY = "org.postgresql.ssl.DefaultJavaSSLFactory";
-    /// A bot that stalls during a write keeps the lease row locked. Without the last limit, no bot could lead until it
-    /// resumes.
-    private static final String SESSION_OPTIONS = "-c synchronous_commit=on -c lock_timeout=5s -c statement_timeout=8s"
-            + " -c idle_in_transaction_session_timeout=";
-    private static final int POOL_WAIT_MILLIS = 8_000;
+
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(8);
+    private static final Duration POOL_WAIT = Duration.ofSeconds(8);
     private static final int POOL_SIZE = 6;
 
     private PostgresqlConnections() {}
@@ -36,11 +37,10 @@ final class PostgresqlConnections {
         config.setUsername(address.user());
         config.setPassword(password);
         config.addDataSourceProperty("ApplicationName", "quorate");
-        config.addDataSourceProperty("connectTimeout", CONNECT_SECONDS);
-        config.addDataSourceProperty("socketTimeout", ANSWER_SECONDS);
+        config.addDataSourceProperty("connectTimeout", toSeconds(CONNECT_TIMEOUT));
+        config.addDataSourceProperty("socketTimeout", toSeconds(ANSWER_TIMEOUT));
         config.addDataSourceProperty("tcpKeepAlive", "true");
-        config.addDataSourceProperty(
-                "options", SESSION_OPTIONS + timing.longestPauseInWrite().toMillis());
+        config.addDataSourceProperty("options", sessionOptions(timing));
         config.addDataSourceProperty("sslmode", address.sslMode());
         address.rootCertificate()
                 .ifPresentOrElse(
@@ -48,9 +48,22 @@ final class PostgresqlConnections {
                         () -> config.addDataSourceProperty("sslfactory", JAVA_SSL_FACTORY));
         config.setMaximumPoolSize(POOL_SIZE);
         config.setMinimumIdle(1);
-        config.setConnectionTimeout(POOL_WAIT_MILLIS);
+        config.setConnectionTimeout(NetworkDeadline.of(POOL_WAIT).toMillis());
         config.setReadOnly(readOnly);
         return new HikariDataSource(config);
+    }
+
+    /// A bot that stalls during a write keeps the lease row locked. Without the last limit, no bot could lead until it
+    /// resumes.
+    private static String sessionOptions(LeaseTiming timing) {
+        return "-c synchronous_commit=on"
+                + " -c lock_timeout=%ss".formatted(toSeconds(LOCK_TIMEOUT))
+                + " -c statement_timeout=%ss".formatted(toSeconds(STATEMENT_TIMEOUT))
+                + " -c idle_in_transaction_session_timeout=%ss".formatted(toSeconds(timing.longestPauseInWrite()));
+    }
+
+    private static String toSeconds(Duration timeout) {
+        return Long.toString(NetworkDeadline.of(timeout).toSeconds());
     }
 
     /// Refuses a server that could lose acknowledged writes in a power cut.

@@ -2,6 +2,7 @@ package dev.quorate.store;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.quorate.core.port.NetworkDeadline;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.store.file.PrivateFiles;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import javax.sql.DataSource;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
@@ -16,8 +18,8 @@ import org.sqlite.SQLiteDataSource;
 /// Opens the file. A writer uses WAL and syncs each commit, so that acknowledged writes survive a power cut. A
 /// transaction takes the write lock at its start, so that it never fails halfway for lack of it.
 public final class SqliteFile {
-    private static final int BUSY_TIMEOUT_MILLIS = 5_000;
-    private static final int POOL_WAIT_MILLIS = 10_000;
+    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POOL_WAIT = Duration.ofSeconds(10);
 
     private SqliteFile() {}
 
@@ -71,7 +73,7 @@ public final class SqliteFile {
         config.setPoolName("journal");
         config.setDataSource(source);
         config.setMaximumPoolSize(1);
-        config.setConnectionTimeout(POOL_WAIT_MILLIS);
+        config.setConnectionTimeout(NetworkDeadline.of(POOL_WAIT).toMillis());
         config.setMaxLifetime(0);
         config.setReadOnly(readOnly);
         return new HikariDataSource(config);
@@ -94,7 +96,7 @@ public final class SqliteFile {
     }
 
     private static DataSource createDataSource(Path file, SQLiteConfig config) {
-        config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
+        config.setBusyTimeout(Math.toIntExact(NetworkDeadline.of(BUSY_TIMEOUT).toMillis()));
         var source = new SQLiteDataSource(config);
         source.setUrl("jdbc:sqlite:" + file.toAbsolutePath());
         return source;

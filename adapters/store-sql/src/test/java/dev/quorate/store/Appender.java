@@ -4,6 +4,7 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.LongDeadlines;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +41,7 @@ final class Appender implements AutoCloseable {
     private static List<String> words(Path file) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                LongDeadlines.jvmOption(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
                 "--enable-native-access=ALL-UNNAMED",

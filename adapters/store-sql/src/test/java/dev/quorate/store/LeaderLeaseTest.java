@@ -9,6 +9,7 @@ import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.RealDeadlines;
 import dev.quorate.store.table.RecordVerification;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -136,6 +137,7 @@ final class LeaderLeaseTest {
 
     /// The frozen leader holds the lease's row in a transaction that it does not end.
     @Test
+    @RealDeadlines
     void a_leader_that_stalls_in_the_middle_of_a_write_keeps_nobody_from_leading() throws InterruptedException {
         var old = begun();
         assertThat(bob.tryAcquireLease()).isEmpty();
@@ -164,6 +166,7 @@ final class LeaderLeaseTest {
     }
 
     @Test
+    @RealDeadlines
     void a_leader_with_a_long_lease_may_stall_longer_in_a_write() {
         var timing = LeaseTiming.of(Duration.ofMinutes(5));
         try (var patient =

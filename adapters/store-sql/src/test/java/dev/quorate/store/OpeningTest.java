@@ -7,6 +7,7 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.port.store.AuditRecord.StoreException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.RealDeadlines;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,6 +172,7 @@ final class OpeningTest {
     }
 
     @Test
+    @RealDeadlines
     void commits_are_synced() throws Exception {
         begun().close();
         try (var pool = SqliteFile.openPool(SqliteFile.openForWriting(file), false);
