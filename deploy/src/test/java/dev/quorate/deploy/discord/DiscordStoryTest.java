@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The story of the README on Discord.
-@Tag("slow")
 final class DiscordStoryTest {
     private DiscordStage stage;
 
@@ -67,6 +66,7 @@ final class DiscordStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void the_post_mortem_comes_as_a_file_and_its_picture_as_another() {
         asks();
         var opened = stage.presses(BOB, "approve");
@@ -92,6 +92,7 @@ final class DiscordStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void whoever_asked_does_not_approve_and_a_stranger_neither() {
         asks();
         var own = stage.presses(ALICE, "approve");
@@ -113,6 +114,7 @@ final class DiscordStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void what_is_typed_after_a_command_is_answered_where_it_was_typed() {
         asks();
         var discord = stage.discord();
@@ -128,6 +130,7 @@ final class DiscordStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void a_denial_with_its_reason_ends_the_plan() {
         asks();
         var opened = stage.presses(BOB, "deny");
@@ -140,6 +143,7 @@ final class DiscordStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void asking_twice_leads_to_the_card_and_an_answer_has_the_times_of_the_reader() {
         asks();
         asks();
@@ -156,6 +160,7 @@ final class DiscordStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void all_of_help_fits_into_a_private_answer() {
         stage.person(BOB).commands(OPS, "quorate help").awaitAnswer();
 
@@ -164,6 +169,7 @@ final class DiscordStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void while_somebody_types_the_members_of_the_latest_look_are_offered() {
         asks();
         var member = choices("quorate replace-member", "member", "10.0.1.2");
@@ -202,6 +208,7 @@ final class DiscordStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void whoever_gave_a_command_that_could_not_be_kept_is_told_alone() throws InterruptedException {
         try (var other = DiscordStage.opened(_ -> _ -> {
             throw new IllegalStateException("the disk is full");

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The story of the README on Slack, in an Enterprise Grid, by people who type no command.
-@Tag("slow")
 final class SlackStoryTest {
     private static final String ROOM = SlackFixture.SHARED;
 
@@ -90,6 +89,7 @@ final class SlackStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void asked_what_is_wrong_it_names_the_member() throws IOException {
         bob.mentions(ROOM, "diagnose on delta");
         Await.until("the answer", () -> slack.transcript(ROOM).contains("10.0.1.2"));
@@ -103,6 +103,7 @@ final class SlackStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void a_refused_click_is_answered_through_its_own_response_and_the_home_tab_has_the_plan() {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
         alice.clicks(ROOM, plan.card(), "approve");
@@ -117,6 +118,7 @@ final class SlackStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void what_is_typed_after_a_click_is_answered_in_its_thread_and_not_through_the_click() {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
         alice.clicks(ROOM, plan.card(), "approve");
@@ -138,6 +140,7 @@ final class SlackStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void a_button_says_a_question_and_never_a_vote() {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
         bob.forges(ROOM, plan.card(), "say:approve " + plan.brief(), "");
@@ -150,6 +153,7 @@ final class SlackStoryTest {
     }
 
     @Test
+    @Tag("slow")
     @Tag("long")
     @Tag("chats")
     void the_story_passes_with_dropped_sockets_twenty_seconds_of_429_and_ten_minutes_of_outage()
@@ -204,6 +208,7 @@ final class SlackStoryTest {
     }
 
     @Test
+    @Tag("slow")
     void whoever_gave_a_command_that_could_not_be_kept_is_told() throws InterruptedException {
         try (var other = FakeSlack.start(new WallClock());
                 var chat = new SlackChat(
