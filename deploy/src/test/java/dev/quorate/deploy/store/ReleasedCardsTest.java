@@ -101,9 +101,7 @@ final class ReleasedCardsTest {
     }
 
     private static void endsOnCard(SqlAuditRecord journal, FakeSlack slack, String cluster, String card) {
-        Await.until(
-                "the end of the run on " + cluster,
-                () -> ReleasedThreadsTest.isTold(journal.store(), ReleasedStore.newest(journal, cluster)));
+        ReleasedThreadsTest.awaitTold(journal, cluster);
         assertThat(slack.reads(
                         slack.message(ReleasedStore.slackChannel(cluster), card).orElseThrow()))
                 .contains("Done: replace")

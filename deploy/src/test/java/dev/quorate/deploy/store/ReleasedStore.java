@@ -93,8 +93,13 @@ final class ReleasedStore {
         }
     }
 
+    /// Reads the run only once it is closed, because parsing it at each poll would keep the bot from its store.
     static void isDone(SqlAuditRecord journal, String cluster) {
-        Await.until("the run on " + cluster, () -> newest(journal, cluster).state() == RunState.DONE);
+        var name = new ClusterName(cluster);
+        Await.until(
+                "the run on " + cluster,
+                () -> !journal.openRuns().contains(journal.runs(name).getFirst())
+                        && newest(journal, cluster).state() == RunState.DONE);
     }
 
     static RunProgress newest(SqlAuditRecord journal, String cluster) {

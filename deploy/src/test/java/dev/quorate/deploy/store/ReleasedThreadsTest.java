@@ -22,11 +22,11 @@ import dev.quorate.core.port.store.Store;
 import dev.quorate.core.rehearsal.MemoryPeople;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.RunProgress;
-import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.runbooks.stage.TestBot;
 import dev.quorate.runbooks.stage.TestCluster;
+import dev.quorate.store.SqlAuditRecord;
 import dev.quorate.store.SqliteAuditRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +85,7 @@ final class ReleasedThreadsTest {
             slack.person(id(BOB, "slack")).clicks(IN_SLACK, card(store, "slack", waiting), "approve");
 
             for (var cluster : List.of("waiting", "halfway")) {
-                Await.until(cluster + " to be told", () -> isTold(store, run(store, cluster)));
+                awaitTold(journal, cluster);
             }
             assertThat(Map.of("slack", cards(store, "slack"), "discord", cards(store, "discord")))
                     .isEqualTo(cards);
@@ -137,10 +137,12 @@ final class ReleasedThreadsTest {
         assertThat(end.contains("<@" + id(ALICE, chat) + ">")).isEqualTo(isSlack == cluster.equals("waiting"));
     }
 
-    static boolean isTold(Store store, RunProgress run) {
-        return run.state() == RunState.DONE
-                && store.outbox().pending("slack", 0, 1).isEmpty()
-                && store.outbox().pending("discord", 0, 1).isEmpty();
+    static void awaitTold(SqlAuditRecord journal, String cluster) {
+        ReleasedStore.isDone(journal, cluster);
+        Await.until(
+                cluster + " to be told",
+                () -> journal.outbox().pending("slack", 0, 1).isEmpty()
+                        && journal.outbox().pending("discord", 0, 1).isEmpty());
     }
 
     private static List<String> cards(Store store, String chat) {
